@@ -105,6 +105,12 @@
         <groupId>io.gavel</groupId>
         <artifactId>client-gateway</artifactId>
         <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>client-gateway</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.gavel</groupId>
