@@ -11,10 +11,12 @@ import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -98,7 +100,7 @@ public final class GavelClient implements AutoCloseable
 
     /**
      * This client for one of the traders whom a gateway serves: the venue executes what is sent through it as if he
-     * sent it, and answers his questions. It costs nothing to make, shares the connection with its reports and timers,
+     * sent it, and answers his questions. It costs nothing to make, shares the connection with its reports,
      * and needs no closing. The venue refuses it with {@code NOT_PERMITTED} to whoever is no gateway.
      *
      * @param participantId a trader.
@@ -258,6 +260,9 @@ public final class GavelClient implements AutoCloseable
      * client never renews the timer by itself: that its thread lives says nothing about the application, which is what
      * the timer is to watch. Call it from where the application decides to trade, a few times within the timeout.
      *
+     * <p>{@link #onBehalfOf(int)} a trader it is that trader's timer: any gateway may renew it, and it cancels all his
+     * orders, whoever entered them.
+     *
      * @param timeout 1 second to 1 hour; zero to stop the timer.
      * @return completes with the answer; its resultId is the log time, in nanoseconds, at which the timer runs out.
      * @throws IllegalArgumentException where the timeout is out of bounds.
@@ -266,6 +271,39 @@ public final class GavelClient implements AutoCloseable
     {
         return submit(message(new SetDeadMansTimerEncoder())
             .timeoutNs(AdminChecks.nanosOrZero(timeout, TIMEOUT_MIN, DURATION_MAX, "timeout")), null);
+    }
+
+    /**
+     * Engages or releases one's own kill switch, which cancels the open orders and refuses new ones.
+     *
+     * @param accountId one's own; 0 for the whole participant.
+     * @return completes with the answer: rejected as {@code ALREADY_SO} where nothing changes, and a trader's release
+     * as {@code NOT_PERMITTED} while an operator or a risk officer has the switch engaged.
+     */
+    public CommandFuture<AdminReport> killSwitch(final long accountId, final boolean isEngaged)
+    {
+        AdminChecks.check(accountId >= 0, "accountId " + accountId + ": expected an account, or 0 for all");
+        final Scope scope = accountId == 0 ? Scope.PARTICIPANT : Scope.ACCOUNT;
+        final long ownerId = accountId == 0 ? participantId() : accountId;
+        return submit(isEngaged ?
+            message(new KillEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED) :
+            message(new ReleaseEncoder()).ownerId(ownerId).scope(scope).why(GavelOperator.UNSPECIFIED), null);
+    }
+
+    /**
+     * Moves what is not held between two of one's own accounts, as {@link LedgerDesk#transfer} does. The venue keeps
+     * the last 1,024 request keys of each trader, apart from everybody else's. The call waits for the venue where this
+     * client does not know the asset yet.
+     */
+    public CommandFuture<AdminReport> transfer(
+        final long fromAccountId,
+        final long toAccountId,
+        final String asset,
+        final BigDecimal amount,
+        final long requestKey)
+    {
+        return submit(
+            new LedgerDesk(operator()).encodeTransfer(fromAccountId, toAccountId, asset, amount, requestKey), null);
     }
 
     /**
@@ -349,6 +387,13 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<InstrumentGroup>> groups()
     {
         return ask(Queries.groups());
+    }
+
+    /** When a group, 0 to 255, trades; empty where it has no calendar. */
+    public CompletableFuture<Optional<TradingHours>> tradingHours(final int groupId)
+    {
+        AdminChecks.group(groupId, 0);
+        return ask(Queries.tradingHours(groupId));
     }
 
     /**

@@ -10,7 +10,11 @@ import io.gavel.schema.Role;
  * @param role            what the participant may do.
  * @param ofParticipantId whose executions a drop copy reader reads; else -1.
  * @param timeNs          log time of the answer, nanoseconds since 1970.
+ * @param eventSeq        of the newest event when the venue answered: whoever has read up to it has seen the effects
+ *                        of every command that was answered before the question.
+ * @param isKilled        whether a kill switch binds the whole participant, whoever engaged it.
  */
-public record Identity(int participantId, String name, Role role, int ofParticipantId, long timeNs)
+public record Identity(
+    int participantId, String name, Role role, int ofParticipantId, long timeNs, long eventSeq, boolean isKilled)
 {
 }

@@ -77,20 +77,24 @@ public final class LedgerDesk
         final BigDecimal amount,
         final long requestKey)
     {
-        checkTransfer(fromAccountId, toAccountId, requestKey);
-        final Asset of = operator.asset(asset);
-        final long amountMinor = AdminChecks.amountMinor(amount, of);
-        return operator.submit(message(new TransferEncoder())
-            .fromAccountId(fromAccountId).toAccountId(toAccountId).amountMinor(amountMinor).requestKey(requestKey)
-            .assetId(of.assetId()).why(operator.why()));
+        return operator.submit(encodeTransfer(fromAccountId, toAccountId, asset, amount, requestKey));
     }
 
-    private static void checkTransfer(final long fromAccountId, final long toAccountId, final long requestKey)
+    TransferEncoder encodeTransfer(
+        final long fromAccountId,
+        final long toAccountId,
+        final String asset,
+        final BigDecimal amount,
+        final long requestKey)
     {
         AdminChecks.account(fromAccountId);
         AdminChecks.account(toAccountId);
         AdminChecks.check(fromAccountId != toAccountId, "account " + fromAccountId + " cannot transfer to itself");
         AdminChecks.requestKey(requestKey);
+        final Asset of = operator.asset(asset);
+        return message(new TransferEncoder()).fromAccountId(fromAccountId).toAccountId(toAccountId)
+            .amountMinor(AdminChecks.amountMinor(amount, of)).requestKey(requestKey).assetId(of.assetId())
+            .why(operator.why());
     }
 
     /** Sets what trades in a class of instruments cost, for everyone or for one participant. */

@@ -32,6 +32,9 @@ public final class NewOrder
     private BigDecimal stopLimitPrice;
     private BigDecimal trail;
     private int trailBps;
+    private BigDecimal takeProfitPrice;
+    private BigDecimal stopLossPrice;
+    private BigDecimal stopLossLimitPrice;
     private SelfTradePrevention selfTradePrevention = SelfTradePrevention.NULL_VAL;
     private SelfTradeScope selfTradeScope = SelfTradeScope.NULL_VAL;
     private PostOnly postOnly = PostOnly.NULL_VAL;
@@ -283,6 +286,23 @@ public final class NewOrder
         return this;
     }
 
+    /**
+     * Makes it the entry of a bracket: once it is filled, the venue places one exit order on the other side, good till
+     * cancelled. The exit's clOrdId is "exitOf:" and the entry's orderId. Each price may be null.
+     *
+     * @param takeProfitPrice    limit of the exit: above the entry's limit and the stop loss for a buy, else below.
+     * @param stopLossPrice      stop price of the exit: below the entry's limit for a buy, else above.
+     * @param stopLossLimitPrice limit of the exit once it is triggered; null for a market order.
+     */
+    public NewOrder bracket(
+        final BigDecimal takeProfitPrice, final BigDecimal stopLossPrice, final BigDecimal stopLossLimitPrice)
+    {
+        this.takeProfitPrice = takeProfitPrice;
+        this.stopLossPrice = stopLossPrice;
+        this.stopLossLimitPrice = stopLossLimitPrice;
+        return this;
+    }
+
     String symbol()
     {
         return symbol;
@@ -295,7 +315,7 @@ public final class NewOrder
         final long quantityLots = amount == null ? OrderChecks.lots(quantity, instrument) : 0;
         final long priceTicks = OrderChecks.ticksOrNone(price, instrument);
         OrderChecks.notional(priceTicks, quantityLots, instrument);
-        return message(new NewOrderSingleEncoder())
+        final NewOrderSingleEncoder order = message(new NewOrderSingleEncoder())
             .accountId(accountId).priceTicks(priceTicks)
             .quantityLots(quantityLots).instrumentId(instrument.instrumentId()).side(side).ordType(ordType)
             .timeInForce(timeInForce).stopPriceTicks(OrderChecks.ticksOrNone(stopPrice, instrument))
@@ -305,8 +325,39 @@ public final class NewOrder
             .stopLimitTicks(OrderChecks.ticksOrNone(stopLimitPrice, instrument))
             .trailTicks(OrderChecks.ticksOrNone(trail, instrument)).trailBps(trailBps)
             .expireTimeNs(OrderChecks.expireTimeNs(expireTime)).selfTradePrevention(selfTradePrevention)
-            .selfTradeScope(selfTradeScope).postOnly(postOnly)
-            .clOrdId(clOrdId.isEmpty() ? clOrdIds.get() : clOrdId);
+            .selfTradeScope(selfTradeScope).postOnly(postOnly);
+        if (takeProfitPrice != null || stopLossPrice != null || stopLossLimitPrice != null)
+        {
+            checkBracket();
+            order.limit(new BracketEncoder().wrap(order.buffer(), order.limit())
+                .takeProfitTicks(OrderChecks.ticksOrNone(takeProfitPrice, instrument))
+                .stopLossTicks(OrderChecks.ticksOrNone(stopLossPrice, instrument))
+                .stopLossLimitTicks(OrderChecks.ticksOrNone(stopLossLimitPrice, instrument)).limit());
+            new MessageHeaderEncoder().wrap(order.buffer(), 0).blockLength(order.encodedLength());
+        }
+        return order.clOrdId(clOrdId.isEmpty() ? clOrdIds.get() : clOrdId);
+    }
+
+    private void checkBracket()
+    {
+        if (ordType == OrdType.ONE_CANCELS_OTHER)
+        {
+            throw new InvalidOrderException("a bracket does not go with " + ordType);
+        }
+        if (stopLossPrice == null && stopLossLimitPrice != null)
+        {
+            throw new InvalidOrderException("stopLossLimitPrice needs a stopLossPrice");
+        }
+        if (!isGain(stopLossPrice, price) || !isGain(price, takeProfitPrice) || !isGain(stopLossPrice, takeProfitPrice))
+        {
+            throw new InvalidOrderException("the bracket of a " + side + " order: expected stopLossPrice" +
+                (side == Side.BUY ? " < price < " : " > price > ") + "takeProfitPrice");
+        }
+    }
+
+    private boolean isGain(final BigDecimal from, final BigDecimal to)
+    {
+        return from == null || to == null || (side == Side.BUY ? to.compareTo(from) : from.compareTo(to)) > 0;
     }
 
     private void check()

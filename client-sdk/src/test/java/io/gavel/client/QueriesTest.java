@@ -65,10 +65,11 @@ class QueriesTest
         {
             new SelfReplyEncoder().wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
                 .correlationId(correlationId).timeNs(99).participantId(7).ofParticipantId(3)
-                .role(Role.DROP_COPY_READER).name("reader");
+                .role(Role.DROP_COPY_READER).name("reader").eventSeq(41).killed((short)1);
             return HEADER + SelfReplyEncoder.BLOCK_LENGTH;
         });
-        assertEquals(new Identity(7, "reader", Role.DROP_COPY_READER, 3, 99), client.now(client.client().self()));
+        assertEquals(new Identity(7, "reader", Role.DROP_COPY_READER, 3, 99, 41, true),
+            client.now(client.client().self()));
     }
 
     @Test

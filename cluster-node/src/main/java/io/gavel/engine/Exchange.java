@@ -256,7 +256,8 @@ public final class Exchange
             trading.massCancels().start();
             return;
         }
-        if (!Permissions.mayTrade(participant.role()) || participant != sender && isOfConnection(frame.templateId()))
+        if (!Permissions.mayTrade(participant.role()) ||
+            participant != sender && SetCancelOnDisconnectDecoder.TEMPLATE_ID == frame.templateId())
         {
             refuse(connection, RejectReason.NOT_PERMITTED);
             return;
@@ -274,14 +275,8 @@ public final class Exchange
             case SetCancelOnDisconnectDecoder.TEMPLATE_ID -> connections.onSetCancelOnDisconnect(
                 frame.decode(cancelOnDisconnect), connection, answer);
             default -> connections.onSetDeadMansTimer(
-                frame.decode(deadMansTimer), connection, answer);
+                frame.decode(deadMansTimer), participant.participantId(), connection, answer);
         }
-    }
-
-    private static boolean isOfConnection(final int templateId)
-    {
-        return SetCancelOnDisconnectDecoder.TEMPLATE_ID == templateId ||
-            SetDeadMansTimerDecoder.TEMPLATE_ID == templateId;
     }
 
     private void refuse(final Connection connection, final RejectReason reason)

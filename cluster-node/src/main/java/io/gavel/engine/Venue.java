@@ -62,6 +62,12 @@ public record Venue(
         return accountExposures.owner(orders.accountExposure(slot));
     }
 
+    /** The request keys of a trader, or those {@link RequestKeys#OF_OPERATORS}. */
+    public RequestKeys requestKeys(final int participantId)
+    {
+        return RequestKeys.OF_OPERATORS == participantId ? requestKeys : participants.get(participantId).requestKeys();
+    }
+
     /** The number of the day, which the day's limits count by: from 1. */
     public int day()
     {

@@ -19,6 +19,7 @@ import io.gavel.schema.InstrumentSetDecoder;
 import io.gavel.schema.KillSwitchSetDecoder;
 import io.gavel.schema.LimitSetDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeBustedDecoder;
@@ -77,8 +78,21 @@ final class MarketEventText
                     e.instrumentId() + " " + e.lastQtyLots() + "@" + e.priceTicks() + " leaves=" +
                     e.buyLeavesQtyLots() + "," + e.sellLeavesQtyLots() + " match=" + e.matchId();
             }
+            case OrderTermsDecoder.TEMPLATE_ID ->
+                terms(new OrderTermsDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> tradeEvent(buffer, offset);
         };
+    }
+
+    private static String terms(final OrderTermsDecoder e)
+    {
+        return (e.eventSeq() + " OrderTerms " + MessageText.order(e.orderId()) +
+            (0 == e.parentOrderId() ? "" : " parent=" + MessageText.order(e.parentOrderId())) +
+            " amount=" + e.amountMinor() + " stop-limit=" + e.stopLimitTicks() + " trail=" + e.trailTicks() +
+            " trail-bps=" + e.trailBps() + " display=" + e.displayQtyLots() + " min=" + e.minQtyLots() +
+            " expire=" + e.expireTimeNs() + " take-profit=" + e.takeProfitTicks() + " stop-loss=" + e.stopLossTicks() +
+            " stop-loss-limit=" + e.stopLossLimitTicks() + " post=" + e.postOnly())
+            .replaceAll(" [a-z-]+=(0|NONE)(?= |$)", "");
     }
 
     private String tradeEvent(final DirectBuffer buffer, final int offset)

@@ -33,7 +33,8 @@ final class MarketReplyText
                 final SelfReplyDecoder self = new SelfReplyDecoder();
                 self.wrapAndApplyHeader(buffer, offset, header);
                 text.append("SelfReply P").append(self.participantId()).append(' ').append(self.role()).append(' ')
-                    .append(self.name()).append(" of ").append(self.ofParticipantId());
+                    .append(self.name()).append(" of ").append(self.ofParticipantId())
+                    .append(" event=").append(self.eventSeq()).append(0 == self.killed() ? "" : " KILLED");
             }
             case TradingStateReplyDecoder.TEMPLATE_ID ->
             {

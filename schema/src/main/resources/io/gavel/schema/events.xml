@@ -340,7 +340,7 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="durationNs" id="3" type="int64" description="0 for never"/>
         <field name="participantId" id="4" type="int32"/>
-        <field name="connectionId" id="5" type="int32"/>
+        <field name="connectionId" id="5" type="int32" description="-1 for the timer that gateways set for a trader"/>
         <field name="deadMan" id="6" type="uint8" description="1 for the dead man&apos;s timer"/>
     </sbe:message>
 
@@ -348,7 +348,7 @@
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="participantId" id="3" type="int32"/>
-        <field name="connectionId" id="4" type="int32"/>
+        <field name="connectionId" id="4" type="int32" description="-1 for all orders of a trader"/>
         <field name="deadMan" id="5" type="uint8" description="1 for the dead man&apos;s timer, 0 for cancel on disconnect"/>
     </sbe:message>
 
@@ -370,5 +370,23 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="participantId" id="3" type="int32" description="whose key it is"/>
         <field name="keyId" id="4" type="Name"/>
+    </sbe:message>
+
+    <sbe:message name="OrderTerms" id="72" description="Private: what an ExecutionReport has no field for, 0 where it is not set. It comes directly before the report NEW or REPLACED of an order that has any">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="orderId" id="3" type="int64"/>
+        <field name="parentOrderId" id="4" type="int64" description="of the exit of a bracket: its entry"/>
+        <field name="amountMinor" id="5" type="int64"/>
+        <field name="stopLimitTicks" id="6" type="int64" description="until the order is triggered"/>
+        <field name="trailTicks" id="7" type="int64" description="until the order is triggered"/>
+        <field name="displayQtyLots" id="8" type="int64"/>
+        <field name="minQtyLots" id="9" type="int64"/>
+        <field name="expireTimeNs" id="10" type="int64"/>
+        <field name="takeProfitTicks" id="11" type="int64"/>
+        <field name="stopLossTicks" id="12" type="int64"/>
+        <field name="stopLossLimitTicks" id="13" type="int64"/>
+        <field name="trailBps" id="14" type="int32" description="until the order is triggered"/>
+        <field name="postOnly" id="15" type="PostOnly"/>
     </sbe:message>
 </sbe:messageSchema>

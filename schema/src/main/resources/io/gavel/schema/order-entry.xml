@@ -77,9 +77,15 @@
         <field name="graceNs" id="2" type="int64" description="after which the orders of a connection without a session are cancelled; 0 for never"/>
     </sbe:message>
 
-    <sbe:message name="SetDeadMansTimer" id="7" description="Sets the connection&apos;s timer, or renews it; answered by a CommandReport, resultId the log time at which it runs out">
+    <sbe:message name="SetDeadMansTimer" id="7" description="Sets or renews the connection&apos;s timer, or that of the trader for whom a gateway sends it; answered by a CommandReport, resultId the log time at which it runs out">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
-        <field name="timeoutNs" id="2" type="int64" description="after which the connection&apos;s orders are cancelled; 0 for never"/>
+        <field name="timeoutNs" id="2" type="int64" description="after which the orders of the connection, or all of the trader, are cancelled; 0 for never"/>
+    </sbe:message>
+
+    <sbe:message name="Bracket" id="8" description="Never sent alone: these fields may follow the fixed ones of a NewOrderSingle, whose blockLength then includes them">
+        <field name="takeProfitTicks" id="1" type="int64" description="limit of the exit; 0 for none"/>
+        <field name="stopLossTicks" id="2" type="int64" description="stop price of the exit; 0 for none"/>
+        <field name="stopLossLimitTicks" id="3" type="int64" description="limit of the exit once it is triggered; 0 for market"/>
     </sbe:message>
 
     <sbe:message name="AccountQuery" id="10" description="Answered by AccountReply">
@@ -145,6 +151,11 @@
     <sbe:message name="ApiKeyQuery" id="21" description="Answered by ApiKeyReply; operators and gateways see all keys, traders their own">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="afterKeyId" id="2" type="Name" description="page cursor; empty first"/>
+    </sbe:message>
+
+    <sbe:message name="CalendarQuery" id="22" description="Answered by CalendarReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="groupId" id="2" type="int32" description="0..255"/>
     </sbe:message>
 
     <sbe:message name="ResumeAck" id="50" description="Answer to Resume; missed reports that are in the window come before it, in order">
@@ -264,6 +275,8 @@
         <field name="ofParticipantId" id="4" type="int32" description="whose executions a drop copy reader reads; else -1"/>
         <field name="role" id="5" type="Role"/>
         <field name="name" id="6" type="Name"/>
+        <field name="killed" id="7" type="uint8" description="1 where a kill switch binds the whole participant"/>
+        <field name="eventSeq" id="8" type="int64" description="of the newest event"/>
     </sbe:message>
 
     <sbe:message name="TradingStateReply" id="61" description="One page of instruments as they trade now">
@@ -331,6 +344,22 @@
             <field name="expireTimeNs" id="8" type="int64" description="log time; 0 for never"/>
             <field name="addresses" id="9" type="Addresses"/>
             <field name="credential" id="10" type="Credential"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="CalendarReply" id="66" description="The trading calendar of a group, with the fields of SetCalendar">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="preOpenSecond" id="2" type="int32"/>
+        <field name="openingAuctionSecond" id="3" type="int32"/>
+        <field name="continuousSecond" id="4" type="int32"/>
+        <field name="closingAuctionSecond" id="5" type="int32"/>
+        <field name="postCloseSecond" id="6" type="int32"/>
+        <field name="closedSecond" id="7" type="int32"/>
+        <field name="weekdays" id="8" type="uint8" description="bit 0 Monday to bit 6 Sunday; 0 where the group has no calendar"/>
+        <field name="zone" id="9" type="Zone"/>
+        <group name="days" id="10" dimensionType="groupSizeEncoding" description="ascending: dates that are no ordinary trading day">
+            <field name="date" id="11" type="int32" description="days since 1970-01-01"/>
+            <field name="closingAuctionSecond" id="12" type="int32" description="of a half day; 0 for a holiday"/>
         </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -260,6 +260,7 @@
         <field name="scope" id="1" type="Scope"/>
         <group name="owners" id="2" dimensionType="groupSizeEncoding">
             <field name="ownerId" id="3" type="int32"/>
+            <field name="engagedBy" id="4" type="uint8" description="1 an operator or a risk officer, 2 the trader, 3 both"/>
         </group>
     </sbe:message>
 
@@ -283,7 +284,8 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="SnapshotRequestKeys" id="27" description="Movements of money and shares that were asked for, oldest first">
+    <sbe:message name="SnapshotRequestKeys" id="27" description="Movements of money and shares that were asked for, by ascending participant, oldest first">
+        <field name="participantId" id="5" type="int32" description="a trader; -1 for the keys that operators share"/>
         <group name="keys" id="1" dimensionType="groupSizeEncoding">
             <field name="key" id="2" type="int64"/>
             <field name="digest" id="3" type="int64"/>
@@ -322,6 +324,22 @@
         <field name="expireTimeNs" id="5" type="int64" description="log time; 0 for never"/>
         <field name="addresses" id="6" type="Addresses"/>
         <field name="credential" id="7" type="Credential"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotTraderTimer" id="30" description="By ascending participant: the dead man&apos;s timers that gateways set for traders">
+        <field name="deadManNs" id="1" type="int64"/>
+        <field name="deadManEndNs" id="2" type="int64" description="0 where it does not run"/>
+        <field name="participantId" id="3" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotBrackets" id="31" description="Entries and exits of brackets, in the order of SnapshotOrders">
+        <group name="orders" id="1" dimensionType="groupSizeEncoding">
+            <field name="orderId" id="2" type="int64"/>
+            <field name="parentOrderId" id="3" type="int64" description="of an exit, whose prices here are 0"/>
+            <field name="takeProfitTicks" id="4" type="int64"/>
+            <field name="stopLossTicks" id="5" type="int64"/>
+            <field name="stopLossLimitTicks" id="6" type="int64"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="SnapshotEventPosition" id="90" description="Where the event stream stood; written by the node, not by the engine">

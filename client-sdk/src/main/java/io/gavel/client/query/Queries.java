@@ -10,14 +10,25 @@ import io.gavel.client.InstrumentGroup;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.Participant;
 import io.gavel.client.RiskLimit;
+import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What can be asked of the venue. */
 public final class Queries
@@ -238,10 +249,52 @@ public final class Queries
             (reply, instruments, rows) ->
             {
                 rows.add(new Identity(reply.participantId(), reply.name(), WireEnum.ROLE.get(reply.roleRaw()),
-                    reply.ofParticipantId(), reply.timeNs()));
+                    reply.ofParticipantId(), reply.timeNs(), reply.eventSeq(), reply.killed() == 1));
                 return 0;
             },
             (rows) -> rows.get(0));
+    }
+
+    /** The calendar of a group. */
+    public static Query<?, ?, Optional<TradingHours>> tradingHours(final int groupId)
+    {
+        return new Query<CalendarReplyDecoder, TradingHours, Optional<TradingHours>>(
+            "the query for the calendar of group " + groupId, 0,
+            (id, after) -> message(new CalendarQueryEncoder()).correlationId(id).groupId(groupId),
+            new CalendarReplyDecoder(),
+            (reply, instruments, rows) ->
+            {
+                if (reply.weekdays() != 0)
+                {
+                    rows.add(tradingHours(reply));
+                }
+                return 0;
+            },
+            (rows) -> rows.stream().findFirst());
+    }
+
+    private static TradingHours tradingHours(final CalendarReplyDecoder reply)
+    {
+        final Set<DayOfWeek> weekdays = EnumSet.allOf(DayOfWeek.class);
+        weekdays.removeIf((day) -> (reply.weekdays() & 1 << day.ordinal()) == 0);
+        final SortedSet<LocalDate> holidays = new TreeSet<>();
+        final SortedMap<LocalDate, LocalTime> halfDays = new TreeMap<>();
+        for (final CalendarReplyDecoder.DaysDecoder day : reply.days())
+        {
+            if (day.closingAuctionSecond() == 0)
+            {
+                holidays.add(LocalDate.ofEpochDay(day.date()));
+            }
+            else
+            {
+                halfDays.put(LocalDate.ofEpochDay(day.date()), LocalTime.ofSecondOfDay(day.closingAuctionSecond()));
+            }
+        }
+        final TradingHours.Times times = new TradingHours.Times(
+            LocalTime.ofSecondOfDay(reply.preOpenSecond()), LocalTime.ofSecondOfDay(reply.openingAuctionSecond()),
+            LocalTime.ofSecondOfDay(reply.continuousSecond()), LocalTime.ofSecondOfDay(reply.closingAuctionSecond()),
+            LocalTime.ofSecondOfDay(reply.postCloseSecond()), LocalTime.ofSecondOfDay(reply.closedSecond()));
+        return new TradingHours(ZoneId.of(reply.zone()), times, weekdays, holidays, halfDays);
     }
 
     /** How every instrument trades. */

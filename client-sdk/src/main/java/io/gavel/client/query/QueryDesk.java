@@ -6,6 +6,7 @@ import io.gavel.client.transport.Transport;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import java.nio.ByteOrder;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -128,6 +129,12 @@ public final class QueryDesk
             {
                 ask(query);
             }
+            return true;
+        }
+        catch (final DateTimeException | IllegalArgumentException e)
+        {
+            // Such as a time zone that this JDK does not know.
+            query.fail(new GavelException(query + " has an answer that can't be read: " + e.getMessage(), e));
             return true;
         }
         catch (final NoSuchElementException e)

@@ -6,28 +6,45 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The last {@link #KEYS_MAX} idempotency keys of commands that move balances, each with a digest of its command and
+ * The newest idempotency keys of commands that move balances, each with a digest of its command and
  * with what it was answered. When it is full, the key that was added first is forgotten.
  */
 public final class RequestKeys
 {
-    /** Keys that are kept. */
+    /** Keys that are kept of all operators together, and of each trader. */
     public static final int KEYS_MAX = 65_536;
+    public static final int TRADER_KEYS_MAX = 1_024;
+    /** In place of a trader's id. */
+    public static final int OF_OPERATORS = -1;
 
-    // Keys come from operators.
-    private static final long SALT = 0x14057B7EF767814FL;
+    private static final long OPERATORS_SALT = 0x14057B7EF767814FL;
     private static final int FIELDS = 3;
     private static final long NIL = -1;
 
     private final Long2LongHashMap placeByKey = new Long2LongHashMap(NIL);
+    private final int capacity;
+    private final long salt;
     // A ring of key, digest and result.
-    private long[] rows = new long[64 * FIELDS];
+    private long[] rows = new long[FIELDS];
     private long added;
+
+    /** The keys that operators share. */
+    public RequestKeys()
+    {
+        this(KEYS_MAX, OPERATORS_SALT);
+    }
+
+    /** So many keys, of somebody who does not know the salt. */
+    public RequestKeys(final int capacity, final long salt)
+    {
+        this.capacity = capacity;
+        this.salt = salt;
+    }
 
     /** Whether a key was used, as far as is remembered. */
     public boolean contains(final long key)
     {
-        return NIL != placeByKey.get(SaltedHash.mix(key, SALT));
+        return NIL != placeByKey.get(SaltedHash.mix(key, salt));
     }
 
     /** The digest of the command that used a key, which must be remembered. */
@@ -49,26 +66,25 @@ public final class RequestKeys
         {
             throw new InvariantViolation("request keys: expected a new key > 0, actual " + key);
         }
-        final int at = (int)(added % KEYS_MAX) * FIELDS;
+        final int at = (int)(added % capacity) * FIELDS;
         if (at == rows.length)
         {
             rows = Arrays.copyOf(rows, rows.length * 2);
         }
-        if (added >= KEYS_MAX)
+        if (added >= capacity)
         {
-            placeByKey.remove(SaltedHash.mix(rows[at], SALT));
+            placeByKey.remove(SaltedHash.mix(rows[at], salt));
         }
         rows[at] = key;
         rows[at + 1] = digest;
         rows[at + 2] = resultId;
-        placeByKey.put(SaltedHash.mix(key, SALT), at);
+        placeByKey.put(SaltedHash.mix(key, salt), at);
         added++;
     }
 
-    /** How many keys there are, at most {@link #KEYS_MAX}. */
     public int count()
     {
-        return (int)Math.min(added, KEYS_MAX);
+        return (int)Math.min(added, capacity);
     }
 
     /** A key, in the order in which they were added: 0 for the oldest. */
@@ -78,7 +94,7 @@ public final class RequestKeys
         {
             throw new InvariantViolation("request keys: expected a position below " + count() + ", actual " + position);
         }
-        return rows[(int)((added - count() + position) % KEYS_MAX) * FIELDS];
+        return rows[(int)((added - count() + position) % capacity) * FIELDS];
     }
 
     private int require(final long key)
@@ -87,6 +103,6 @@ public final class RequestKeys
         {
             throw new InvariantViolation("request keys: expected a key that is remembered, actual " + key);
         }
-        return (int)placeByKey.get(SaltedHash.mix(key, SALT));
+        return (int)placeByKey.get(SaltedHash.mix(key, salt));
     }
 }

@@ -28,6 +28,7 @@ import io.gavel.engine.order.Trading;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.InboundMessage;
@@ -111,6 +112,17 @@ public final class AdminAdapter
             why = buffer;
             execute();
         }
+    }
+
+    /** Whether the command is a trader's, who may touch only what is his own. */
+    boolean isOfTrader()
+    {
+        return Role.TRADER == venue.participants().get(participantId).role();
+    }
+
+    boolean ownsAccount(final long accountId)
+    {
+        return venue.accounts().exists(accountId) && participantId == venue.accounts().participantId((int)accountId);
     }
 
     // Every admin command ends with it.
@@ -533,22 +545,39 @@ public final class AdminAdapter
     private void setKillSwitch(final Scope scope, final long ownerId, final boolean isEngaged)
     {
         final int id = Scope.MARKET == scope ? 0 : (int)ownerId;
-        final boolean isKilled = venue.killSwitches().isKilled(scope, id);
-        final RejectReason owner = checkOwner(scope, ownerId);
-        final RejectReason reason = NONE == owner && isKilled == isEngaged ? ALREADY_SO : owner;
+        final KillSwitches switches = venue.killSwitches();
+        final int before = switches.engagedBy(scope, id);
+        // The venue releases its own hold first, and the trader's by a second release.
+        final int by = isOfTrader() || !isEngaged && KillSwitches.BY_TRADER == before ?
+            KillSwitches.BY_TRADER : KillSwitches.BY_VENUE;
+        final int after = isEngaged ? before | by : before & ~by;
+        final RejectReason owner =
+            isOfTrader() ? checkOwnSwitch(scope, ownerId, isEngaged) : checkOwner(scope, ownerId);
+        final RejectReason reason = NONE == owner && before == after ? ALREADY_SO : owner;
         if (!answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
         {
             return;
         }
-        venue.killSwitches().set(scope, id, isEngaged);
-        events.begin(new KillSwitchSetEncoder()).ownerId(ownerId).scope(scope).engaged((short)(isEngaged ? 1 : 0));
-        if (isEngaged)
+        switches.set(scope, id, after);
+        if (0 == before || 0 == after)
         {
-            massCancels.begin(new MassCancel()
+            events.begin(new KillSwitchSetEncoder()).ownerId(ownerId).scope(scope).engaged((short)(isEngaged ? 1 : 0));
+        }
+        if (0 == before)
+        {
+            massCancels.beginOrExtend(new MassCancel()
                 .account(Scope.ACCOUNT == scope ? id : MassCancel.ANY)
                 .participant(Scope.PARTICIPANT == scope ? id : MassCancel.ANY)
                 .because(ExecType.CANCELED, CancelReason.KILL_SWITCH));
         }
+    }
+
+    private RejectReason checkOwnSwitch(final Scope scope, final long ownerId, final boolean isEngaged)
+    {
+        final boolean isOwn = Scope.ACCOUNT == scope ? ownsAccount(ownerId) :
+            Scope.PARTICIPANT == scope && participantId == ownerId;
+        return !isOwn && Scope.ACCOUNT == scope ? ACCOUNT_NOT_OWNED :
+            !isOwn || !isEngaged && venue.killSwitches().isKilledByVenue(scope, (int)ownerId) ? NOT_PERMITTED : NONE;
     }
 
     /** Emits AdminReport, and the reports and OrderDeleted of the orders that it cancels. */

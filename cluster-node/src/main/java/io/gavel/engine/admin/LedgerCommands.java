@@ -6,6 +6,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Exposures;
@@ -24,6 +25,7 @@ final class LedgerCommands
     private final Venue venue;
     private final Ledger ledger;
     // The deposit, withdrawal or transfer that is being checked.
+    private RequestKeys requestKeys;
     private long requestKey;
     private long digest;
     // The trade that is being taken back, wholly or in part: the buyer's row of the money, the seller's, and that of
@@ -109,7 +111,17 @@ final class LedgerCommands
     {
         return !venue.assets().exists(assetId) ? UNKNOWN_ASSET :
             !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
+            admin.isOfTrader() ? checkOwn((int)accountId) :
             isClosed((int)accountId) ? ACCOUNT_CLOSED : NONE;
+    }
+
+    // A trader can't move funds around what the venue has stopped.
+    private RejectReason checkOwn(final int accountId)
+    {
+        return !admin.ownsAccount(accountId) ? ACCOUNT_NOT_OWNED :
+            venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, admin.participantId) ? PARTICIPANT_KILLED :
+            venue.killSwitches().isKilledByVenue(Scope.ACCOUNT, accountId) ? ACCOUNT_KILLED :
+            venue.accounts().isVerified(accountId) ? NONE : ACCOUNT_NOT_VERIFIED;
     }
 
     private boolean isClosed(final int accountId)
@@ -125,12 +137,13 @@ final class LedgerCommands
         requestKey = Long.MIN_VALUE == key ? 0 : key;
         digest = SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(
             amount, SaltedHash.mix(account, templateId))));
-        if (requestKey <= 0 || !venue.requestKeys().contains(requestKey))
+        requestKeys = venue.requestKeys(admin.isOfTrader() ? admin.participantId : RequestKeys.OF_OPERATORS);
+        if (requestKey <= 0 || !requestKeys.contains(requestKey))
         {
             return false;
         }
-        admin.answer(venue.requestKeys().resultId(requestKey),
-            digest == venue.requestKeys().digest(requestKey) ? NONE : REQUEST_KEY_REUSED);
+        admin.answer(requestKeys.resultId(requestKey),
+            digest == requestKeys.digest(requestKey) ? NONE : REQUEST_KEY_REUSED);
         return true;
     }
 
@@ -138,7 +151,7 @@ final class LedgerCommands
     {
         if (requestKey > 0)
         {
-            venue.requestKeys().add(requestKey, digest, resultId);
+            requestKeys.add(requestKey, digest, resultId);
         }
     }
 

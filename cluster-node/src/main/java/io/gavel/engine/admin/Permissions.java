@@ -12,17 +12,18 @@ public final class Permissions
 
     /**
      * Operators may send every admin command, risk officers those that bound or stop trading, traders those on API
-     * keys.
+     * keys, kill switches and transfers, each for what is their own.
      */
     public static boolean mayCommand(final Role role, final int templateId)
     {
         return switch (templateId)
         {
-            case SetLimitDecoder.TEMPLATE_ID, KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID,
-                SetAccountStatusDecoder.TEMPLATE_ID, HaltDecoder.TEMPLATE_ID, ResumeTradingDecoder.TEMPLATE_ID,
-                CancelOrdersDecoder.TEMPLATE_ID, HashStateDecoder.TEMPLATE_ID ->
+            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID ->
+                Role.OPERATOR == role || Role.RISK_OFFICER == role || Role.TRADER == role;
+            case SetLimitDecoder.TEMPLATE_ID, SetAccountStatusDecoder.TEMPLATE_ID, HaltDecoder.TEMPLATE_ID,
+                ResumeTradingDecoder.TEMPLATE_ID, CancelOrdersDecoder.TEMPLATE_ID, HashStateDecoder.TEMPLATE_ID ->
                 Role.OPERATOR == role || Role.RISK_OFFICER == role;
-            case AddApiKeyDecoder.TEMPLATE_ID, RevokeApiKeyDecoder.TEMPLATE_ID ->
+            case AddApiKeyDecoder.TEMPLATE_ID, RevokeApiKeyDecoder.TEMPLATE_ID, TransferDecoder.TEMPLATE_ID ->
                 Role.OPERATOR == role || Role.TRADER == role;
             default -> Role.OPERATOR == role;
         };

@@ -90,6 +90,18 @@ public final class TradingCalendar
         command.sbeRewind();
     }
 
+    /** Writes what anybody may know of it. */
+    public void encode(final CalendarReplyEncoder reply)
+    {
+        final CalendarReplyEncoder.DaysEncoder rows = reply.preOpenSecond(seconds[0]).openingAuctionSecond(seconds[1])
+            .continuousSecond(seconds[2]).closingAuctionSecond(seconds[3]).postCloseSecond(seconds[4])
+            .closedSecond(seconds[5]).weekdays((short)weekdays).zone(zone).daysCount(dates.length);
+        for (int i = 0; i < dates.length; i++)
+        {
+            rows.next().date(dates[i]).closingAuctionSecond(closings[i]);
+        }
+    }
+
     private static int[] seconds(final SetCalendarDecoder command)
     {
         return new int[]{

@@ -24,6 +24,7 @@ public final class ReportEncoder
     private final ClOrdId clOrdId = new ClOrdId();
     private final AdminReportEncoder adminReport = new AdminReportEncoder();
     private final CommandReportEncoder commandReport = new CommandReportEncoder();
+    private final OrderTermsEncoder orderTerms = new OrderTermsEncoder();
     // Of the ExecutionReport that is being encoded: offsets of its body, and behind its last byte.
     private int body;
     private int end;
@@ -47,6 +48,21 @@ public final class ReportEncoder
             .putLong(ExecutionReportEncoder.leavesQtyLotsEncodingOffset(), leavesLots)
             .instrumentId(orders.instrumentId(slot)).side(orders.side(slot)).ordType(orders.ordType(slot))
             .timeInForce(orders.timeInForce(slot)).stopPriceTicks(orders.isStop(slot) ? orders.stopTicks(slot) : 0);
+    }
+
+    /** Emits OrderTerms, for readers of the event stream: the connection that sent the terms is not told them. */
+    public void terms(final int slot, final long amountMinor)
+    {
+        final Orders orders = venue.orders();
+        // A snapshot keeps these two only while the order is watched.
+        final long trail = orders.isWatched(slot) ? orders.trail(slot) : 0;
+        final long stopLimitTicks = orders.isWatched(slot) ? orders.stopLimitTicks(slot) : 0;
+        events.begin(orderTerms).orderId(venue.pool().orderId(slot)).parentOrderId(orders.parentOrderId(slot))
+            .amountMinor(amountMinor).stopLimitTicks(stopLimitTicks).trailTicks(Math.max(0, trail))
+            .trailBps((int)Math.max(0, -trail)).displayQtyLots(orders.displayQty(slot)).minQtyLots(orders.minQty(slot))
+            .expireTimeNs(orders.expireTimeNs(slot)).takeProfitTicks(orders.takeProfitTicks(slot))
+            .stopLossTicks(orders.stopLossTicks(slot)).stopLossLimitTicks(orders.stopLossLimitTicks(slot))
+            .postOnly(orders.postOnly(slot));
     }
 
     /** Begins the rejection of a participant's command that names no order of his; the caller adds what it said. */

@@ -77,6 +77,13 @@ public final class MassCancel
         return CancelReason.DAY_ENDED == reason;
     }
 
+    boolean isLike(final MassCancel other)
+    {
+        return participantId == other.participantId && connection == other.connection &&
+            accountId == other.accountId && instrumentId == other.instrumentId && side == other.side &&
+            reason == other.reason;
+    }
+
     boolean matches(final int slot, final Venue venue)
     {
         final Orders orders = venue.orders();

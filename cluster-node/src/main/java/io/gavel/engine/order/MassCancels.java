@@ -47,18 +47,18 @@ public final class MassCancels
         return isFirst && asked < ASKED_MAX;
     }
 
-    /** Extends a queued mass cancel of a connection's orders to newer orders; false where none waits. */
-    public boolean extend(final int connection)
+    /** As {@link #begin}, but extends a queued mass cancel of the same orders to newer ones: repeats don't pile up. */
+    public void beginOrExtend(final MassCancel massCancel)
     {
         for (int i = 1; i < queue.size(); i++)
         {
-            if (connection == queue.get(i).connection)
+            if (massCancel.isLike(queue.get(i)))
             {
                 queue.get(i).from(venue.eventSeq(), 0);
-                return true;
+                return;
             }
         }
-        return false;
+        begin(massCancel);
     }
 
     /** Whether what would be begun now may need more than its first slice. */

@@ -77,7 +77,6 @@ public final class OrderEntry
         // After this point the order must be accepted.
         final Orders orders = venue.orders();
         final int slot = venue.pool().allocate();
-        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
         orders.begin(slot, clOrdId, participant.participantId(), connection.handle(), instrument.instrumentId(),
             Orders.flags(form), venue.eventSeq() + 1);
         orders.instruct(slot, venue.timeNs(), form.stopTicks, form.trail(), form.stopLimitTicks, form.expireTimeNs,
@@ -87,6 +86,11 @@ public final class OrderEntry
         orders.settleWith(slot, rows, feeRate);
         openOrders.hold(slot, instrument);
         participant.clOrdIds().add(clOrdId.hash());
+        if (0 != form.amountMinor || orders.hasMoreTerms(slot))
+        {
+            reports.terms(slot, form.amountMinor);
+        }
+        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
         reports.order(connection, command.clientSeq(), slot, ExecType.NEW, OrdStatus.NEW, (int)form.lots);
         reports.end(connection);
         matcher.enter(slot, instrument);
@@ -295,7 +299,6 @@ public final class OrderEntry
             return;
         }
         // After this point the order must be replaced.
-        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
         final int shownBefore = openOrders.shownLots(slot);
         orders.clOrdId(slot, origClOrdId);
         openOrders.release(slot, instrument);
@@ -314,6 +317,11 @@ public final class OrderEntry
         orders.stopTicks(slot, form.stopTicks);
         orders.displayQty(slot, (int)form.displayLots);
         openOrders.expireAt(slot, form.expireTimeNs);
+        if (orders.hasMoreTerms(slot))
+        {
+            reports.terms(slot, 0);
+        }
+        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
         reports.order(connection, command.clientSeq(), slot, ExecType.REPLACED, orders.status(slot),
             orders.leavesQty(slot)).origClOrdId(origClOrdId);
         reports.end(connection);

@@ -82,6 +82,14 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int LISTED = 1 << 18;
     private static final int WATCHED = 1 << 19;
     private static final int PEAK_GONE = 1 << 20;
+    private static final int OF_BRACKET = 1 << 21;
+
+    // Fields of a bracket, in longs.
+    private static final int PARENT = 0;
+    private static final int TAKE_PROFIT = 1;
+    private static final int STOP_LOSS = 2;
+    private static final int STOP_LOSS_LIMIT = 3;
+    private static final int BRACKET_FIELDS = 4;
 
     private static final int CHUNK_BITS = 12;
     private static final int CHUNK_MASK = (1 << CHUNK_BITS) - 1;
@@ -90,6 +98,8 @@ public final class Orders implements ExpiryQueue.Terms
     private int[][] chunks = new int[1][];
     // The other words of the ids, by chunk: null where none of its orders had a second one.
     private long[][] longIds = new long[1][];
+    // By chunk: null where none of its orders was part of a bracket.
+    private long[][] brackets = new long[1][];
     private int[] buckets = new int[1 << 10];
     private int openCount;
     private int openDayCount;
@@ -115,6 +125,7 @@ public final class Orders implements ExpiryQueue.Terms
         {
             chunks = Arrays.copyOf(chunks, Math.max(chunk + 1, chunks.length * 2));
             longIds = Arrays.copyOf(longIds, chunks.length);
+            brackets = Arrays.copyOf(brackets, chunks.length);
         }
         if (null == chunks[chunk])
         {
@@ -140,6 +151,21 @@ public final class Orders implements ExpiryQueue.Terms
         putLong(slot, EXPIRE_TIME, expireTimeNs);
         put(slot, DISPLAY_QTY, displayQty);
         put(slot, MIN_QTY, minQty);
+    }
+
+    /** Makes it part of a bracket: the exit, which has a parent, or the entry, which has the prices. */
+    public void bracket(
+        final int slot, final long parentOrderId, final long takeProfitTicks, final long stopLossTicks,
+        final long stopLossLimitTicks)
+    {
+        final int chunk = slot >> CHUNK_BITS;
+        final int at = (slot & CHUNK_MASK) * BRACKET_FIELDS;
+        brackets[chunk] = null == brackets[chunk] ? new long[BRACKET_FIELDS << CHUNK_BITS] : brackets[chunk];
+        brackets[chunk][at + PARENT] = parentOrderId;
+        brackets[chunk][at + TAKE_PROFIT] = takeProfitTicks;
+        brackets[chunk][at + STOP_LOSS] = stopLossTicks;
+        brackets[chunk][at + STOP_LOSS_LIMIT] = stopLossLimitTicks;
+        put(slot, FLAGS, flags(slot) | OF_BRACKET);
     }
 
     /** Sets its limit and what is ordered, filled part included. */
@@ -606,7 +632,7 @@ public final class Orders implements ExpiryQueue.Terms
             baseRow(aggressor) == baseRow(resting);
     }
 
-    PostOnly postOnly(final int slot)
+    public PostOnly postOnly(final int slot)
     {
         return POST_ONLY[flags(slot) >> POST_ONLY_SHIFT & 3];
     }
@@ -641,6 +667,45 @@ public final class Orders implements ExpiryQueue.Terms
     public boolean isListed(final int slot)
     {
         return 0 != (flags(slot) & LISTED);
+    }
+
+    /** Whether it is the entry or the exit of a bracket. */
+    public boolean isOfBracket(final int slot)
+    {
+        return 0 != (flags(slot) & OF_BRACKET);
+    }
+
+    /** The entry whose exit it is. */
+    public long parentOrderId(final int slot)
+    {
+        return ofBracket(slot, PARENT);
+    }
+
+    public long takeProfitTicks(final int slot)
+    {
+        return ofBracket(slot, TAKE_PROFIT);
+    }
+
+    public long stopLossTicks(final int slot)
+    {
+        return ofBracket(slot, STOP_LOSS);
+    }
+
+    public long stopLossLimitTicks(final int slot)
+    {
+        return ofBracket(slot, STOP_LOSS_LIMIT);
+    }
+
+    private long ofBracket(final int slot, final int field)
+    {
+        return isOfBracket(slot) ? brackets[slot >> CHUNK_BITS][(slot & CHUNK_MASK) * BRACKET_FIELDS + field] : 0;
+    }
+
+    /** Whether it has terms for which an ExecutionReport has no field. */
+    boolean hasMoreTerms(final int slot)
+    {
+        return 0 != (flags(slot) & (ICEBERG | OF_BRACKET | 3 << POST_ONLY_SHIFT) | minQty(slot) | expireTimeNs(slot)) ||
+            isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot));
     }
 
     private int get(final int slot, final int field)

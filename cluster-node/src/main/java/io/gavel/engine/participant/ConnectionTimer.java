@@ -1,6 +1,6 @@
 package io.gavel.engine.participant;
 
-/** A time after which the orders of a connection are cancelled. */
+/** A time after which the orders of a connection, or of a trader, are cancelled. */
 public final class ConnectionTimer
 {
     /** How long it runs: 0 where it is not used. */

@@ -2,6 +2,7 @@ package io.gavel.engine.participant;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.schema.Role;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.MutableInteger;
@@ -11,10 +12,13 @@ import org.agrona.collections.MutableInteger;
  *
  * @param ofParticipantId whose executions it reads: {@link #NOBODY} but for a drop copy reader.
  * @param hashSalt        of the tables that hash what it chooses: the same for as long as it is there, on every node.
+ * @param requestKeys     of a trader's own transfers.
+ * @param deadMansTimer   that gateways set for a trader; when it is over, all his orders are cancelled.
  */
 public record Participant(
     ParticipantCredential credential, Role role, int ofParticipantId, long hashSalt, Connection[] connections,
-    ClOrdIdHistory clOrdIds, IntArrayList accountIds, MutableInteger openOrderCount)
+    ClOrdIdHistory clOrdIds, IntArrayList accountIds, MutableInteger openOrderCount, RequestKeys requestKeys,
+    ConnectionTimer deadMansTimer)
 {
     /** Of one that reads nobody's executions. */
     public static final int NOBODY = -1;
@@ -22,7 +26,8 @@ public record Participant(
     Participant(final ParticipantCredential credential, final Role role, final int ofParticipantId, final long hashSalt)
     {
         this(credential, role, ofParticipantId, hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
-            new ClOrdIdHistory(), new IntArrayList(), new MutableInteger());
+            new ClOrdIdHistory(), new IntArrayList(), new MutableInteger(),
+            new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt), new ConnectionTimer());
     }
 
     public int participantId()

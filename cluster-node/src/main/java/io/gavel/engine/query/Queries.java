@@ -94,6 +94,7 @@ public final class Queries
             case TradingStateQueryDecoder.TEMPLATE_ID ->
                 onTradingStateQuery(message.decode(new TradingStateQueryDecoder()));
             case GroupQueryDecoder.TEMPLATE_ID -> onGroupQuery(message.decode(new GroupQueryDecoder()));
+            case CalendarQueryDecoder.TEMPLATE_ID -> onCalendarQuery(message.decode(new CalendarQueryDecoder()));
             case ApiKeyQueryDecoder.TEMPLATE_ID -> onApiKeyQuery(message.decode(new ApiKeyQueryDecoder()));
             default -> onQueryOfAccounts(message.templateId());
         }
@@ -148,7 +149,9 @@ public final class Queries
     private void onSelfQuery()
     {
         send(begin(new SelfReplyEncoder()).timeNs(venue.timeNs()).participantId(asker.participantId())
-            .ofParticipantId(asker.ofParticipantId()).role(asker.role()).name(asker.credential().name()));
+            .ofParticipantId(asker.ofParticipantId()).role(asker.role()).name(asker.credential().name())
+            .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, asker.participantId())))
+            .eventSeq(venue.eventSeq()));
     }
 
     private void onInstrumentQuery(final InstrumentQueryDecoder query)
@@ -288,6 +291,27 @@ public final class Queries
         }
         rows.resetCountToIndex();
         send(reply.nextGroupId(id == Markets.GROUPS ? -1 : id - 1));
+    }
+
+    private void onCalendarQuery(final CalendarQueryDecoder query)
+    {
+        if (!Markets.isGroup(query.groupId()))
+        {
+            reject(RejectReason.INVALID_GROUP);
+            return;
+        }
+        final TradingCalendar calendar = venue.markets().group(query.groupId()).calendar();
+        buffer.setMemory(BODY, CalendarReplyEncoder.BLOCK_LENGTH, (byte)0);
+        final CalendarReplyEncoder reply = begin(new CalendarReplyEncoder());
+        if (null == calendar)
+        {
+            reply.daysCount(0);
+        }
+        else
+        {
+            calendar.encode(reply);
+        }
+        send(reply);
     }
 
     /** A page of an account's balances that are not zero. */

@@ -21,6 +21,7 @@ import io.gavel.schema.*;
  * <p>Cancel on disconnect and the dead man's timer: a connection whose session is gone for longer than its grace, or
  * that did not renew its timer in time, has the orders that it entered cancelled. A new leadership term gives each that
  * runs its full time again, so that neither a failover nor a restart of all nodes cancels the market.
+ * A trader has one more dead man's timer, for all his orders, which gateways set for him.
  */
 public final class Connections implements ExpiryQueue.Terms
 {
@@ -36,6 +37,9 @@ public final class Connections implements ExpiryQueue.Terms
     /** Timers that one slice handles. */
     public static final int TIMEOUTS_PER_SLICE = 16;
 
+    private static final int FIRST_TRADER_TIMER = 2 * Limits.PARTICIPANTS_MAX * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
+    private static final int EVERY_CONNECTION = -1;
+
     private final Venue venue;
     private final EngineOutput output;
     private final SessionReplies replies;
@@ -43,7 +47,7 @@ public final class Connections implements ExpiryQueue.Terms
     private final EventEncoder events;
     private final MassCancels massCancels;
     private final ResumeDecoder resume = new ResumeDecoder();
-    // Connection handle by two, one more for the dead man's timer.
+    // Connection handle by two, one more for the dead man's timer; those of traders follow, by participant.
     private final ExpiryQueue running = new ExpiryQueue(this);
 
     public Connections(
@@ -128,8 +132,8 @@ public final class Connections implements ExpiryQueue.Terms
         final SetCancelOnDisconnectDecoder command, final Connection connection, final Answer answer)
     {
         final long graceNs = command.graceNs();
-        if (answer(connection, command.clientSeq(), SetCancelOnDisconnectDecoder.TEMPLATE_ID, 0,
-            check(graceNs, GRACE_MIN_NS), answer))
+        if (answer(connection, connection.participantId(), command.clientSeq(),
+            SetCancelOnDisconnectDecoder.TEMPLATE_ID, 0, check(graceNs, GRACE_MIN_NS), answer))
         {
             // The session that asks is there: nothing runs.
             connection.disconnectTimer().durationNs = graceNs;
@@ -139,19 +143,23 @@ public final class Connections implements ExpiryQueue.Terms
 
     /** Sets or renews the dead man's timer. Emits CommandReport, and ConnectionTimerSet where it is another one. */
     public void onSetDeadMansTimer(
-        final SetDeadMansTimerDecoder command, final Connection connection, final Answer answer)
+        final SetDeadMansTimerDecoder command, final int participantId, final Connection connection,
+        final Answer answer)
     {
         final long timeoutNs = command.timeoutNs();
         final long deadlineNs = 0 == timeoutNs ? 0 : venue.timeNs() + timeoutNs;
-        if (answer(connection, command.clientSeq(), SetDeadMansTimerDecoder.TEMPLATE_ID, deadlineNs,
+        if (answer(connection, participantId, command.clientSeq(), SetDeadMansTimerDecoder.TEMPLATE_ID, deadlineNs,
             check(timeoutNs, TIMEOUT_MIN_NS), answer))
         {
-            final boolean isOther = timeoutNs != connection.deadMansTimer().durationNs;
-            connection.deadMansTimer().durationNs = timeoutNs;
-            run(id(connection, true), deadlineNs);
+            final boolean isOfTrader = participantId != connection.participantId();
+            final int id = isOfTrader ? FIRST_TRADER_TIMER + participantId : id(connection, true);
+            final boolean isOther = timeoutNs != timer(id).durationNs;
+            timer(id).durationNs = timeoutNs;
+            run(id, deadlineNs);
             if (isOther)
             {
-                events.connectionTimerSet(connection.participantId(), connection.connectionId(), timeoutNs, true);
+                events.connectionTimerSet(
+                    participantId, isOfTrader ? EVERY_CONNECTION : connection.connectionId(), timeoutNs, true);
             }
         }
     }
@@ -163,12 +171,12 @@ public final class Connections implements ExpiryQueue.Terms
     }
 
     private boolean answer(
-        final Connection connection, final long clientSeq, final int templateId, final long resultId,
-        final RejectReason reason, final Answer answer)
+        final Connection connection, final int participantId, final long clientSeq, final int templateId,
+        final long resultId, final RejectReason reason, final Answer answer)
     {
         final boolean isDone = RejectReason.NONE == reason;
         answer.set(isDone ? resultId : 0, venue.eventSeq() + 1, reason);
-        reports.command(connection, connection.participantId(), clientSeq, templateId, answer.resultId, reason);
+        reports.command(connection, participantId, clientSeq, templateId, answer.resultId, reason);
         return isDone;
     }
 
@@ -178,10 +186,22 @@ public final class Connections implements ExpiryQueue.Terms
         final int count = venue.participants().count() * Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
         for (int id = 0; id < count * 2 && running.size() > 0; id++)
         {
-            if (null != venue.participants().connection(id / 2) && 0 != timer(id).deadlineNs)
+            if (null != venue.participants().connection(id / 2))
             {
-                run(id, venue.timeNs() + timer(id).durationNs);
+                restart(id);
             }
+        }
+        for (int participantId = 0; participantId < venue.participants().count(); participantId++)
+        {
+            restart(FIRST_TRADER_TIMER + participantId);
+        }
+    }
+
+    private void restart(final int id)
+    {
+        if (0 != timer(id).deadlineNs)
+        {
+            run(id, venue.timeNs() + timer(id).durationNs);
         }
     }
 
@@ -191,17 +211,19 @@ public final class Connections implements ExpiryQueue.Terms
         for (int left = TIMEOUTS_PER_SLICE; left > 0 && running.firstExpireTimeNs() <= venue.timeNs(); left--)
         {
             final int id = running.first();
-            final Connection connection = venue.participants().connection(id / 2);
-            final boolean isDeadMan = 0 != (id & 1);
+            final boolean isOfTrader = id >= FIRST_TRADER_TIMER;
+            final boolean isDeadMan = isOfTrader || 0 != (id & 1);
+            final int participantId = isOfTrader ? id - FIRST_TRADER_TIMER : Connection.participantId(id / 2);
             // The dead man's timer runs again once it is renewed.
             run(id, 0);
-            events.begin(new ConnectionTimedOutEncoder()).participantId(connection.participantId())
-                .connectionId(connection.connectionId()).deadMan((short)(isDeadMan ? 1 : 0));
-            if (venue.participants().get(connection.participantId()).mayHaveEntered() &&
-                !massCancels.extend(connection.handle()))
+            events.begin(new ConnectionTimedOutEncoder()).participantId(participantId)
+                .connectionId(isOfTrader ? EVERY_CONNECTION : Connection.connectionId(id / 2))
+                .deadMan((short)(isDeadMan ? 1 : 0));
+            if (venue.participants().get(participantId).mayHaveEntered())
             {
-                massCancels.begin(new MassCancel()
-                    .connection(connection.handle())
+                massCancels.beginOrExtend(new MassCancel()
+                    .participant(isOfTrader ? participantId : MassCancel.ANY)
+                    .connection(isOfTrader ? MassCancel.ANY : id / 2)
                     .because(ExecType.CANCELED, isDeadMan ? CancelReason.DEAD_MAN : CancelReason.DISCONNECTED));
             }
         }
@@ -212,6 +234,18 @@ public final class Connections implements ExpiryQueue.Terms
     public void restore(final Connection connection, final boolean isDeadMan)
     {
         running.add(id(connection, isDeadMan));
+    }
+
+    /** Puts the dead man's timer of a trader back as a snapshot has it. */
+    public void restore(final SnapshotTraderTimerDecoder from)
+    {
+        final ConnectionTimer timer = venue.participants().get(from.participantId()).deadMansTimer();
+        timer.durationNs = from.deadManNs();
+        timer.deadlineNs = from.deadManEndNs();
+        if (0 != timer.deadlineNs)
+        {
+            running.add(FIRST_TRADER_TIMER + from.participantId());
+        }
     }
 
     private void run(final int id, final long deadlineNs)
@@ -243,6 +277,10 @@ public final class Connections implements ExpiryQueue.Terms
 
     private ConnectionTimer timer(final int id)
     {
+        if (id >= FIRST_TRADER_TIMER)
+        {
+            return venue.participants().get(id - FIRST_TRADER_TIMER).deadMansTimer();
+        }
         final Connection connection = venue.participants().connection(id / 2);
         return 0 == (id & 1) ? connection.disconnectTimer() : connection.deadMansTimer();
     }

@@ -39,7 +39,7 @@ public final class InboundMessage
             new AccountQueryDecoder(), new AccountListQueryDecoder(), new OpenOrdersQueryDecoder(),
             new InstrumentQueryDecoder(), new ParticipantQueryDecoder(), new AssetQueryDecoder(),
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
-            new ApiKeyQueryDecoder());
+            new ApiKeyQueryDecoder(), new CalendarQueryDecoder());
         add(ADMIN, Kind.ADMIN, 0,
             new AddInstrumentDecoder(), new AddParticipantDecoder(), new AddAssetDecoder(), new AddAccountDecoder(),
             new AdjustBalanceDecoder(), new TransferDecoder(), new HashStateDecoder(), new CloseDayDecoder(),

@@ -28,7 +28,8 @@ public final class BusinessHash implements SnapshotOutput
             case SnapshotHeaderDecoder.TEMPLATE_ID,
                 SnapshotVenueDecoder.TEMPLATE_ID, SnapshotConnectionDecoder.TEMPLATE_ID,
                 SnapshotOutcomesDecoder.TEMPLATE_ID, SnapshotReportsDecoder.TEMPLATE_ID,
-                SnapshotSessionDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
+                SnapshotSessionDecoder.TEMPLATE_ID, SnapshotTraderTimerDecoder.TEMPLATE_ID,
+                SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }
             default -> value = StateHash.hash(buffer, offset, length, value);

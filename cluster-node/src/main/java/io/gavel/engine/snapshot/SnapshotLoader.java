@@ -8,6 +8,7 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.UnknownBehaviour;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
@@ -26,6 +27,7 @@ import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
@@ -171,10 +173,13 @@ public final class SnapshotLoader
             case SnapshotKilledDecoder.TEMPLATE_ID -> loadKilled();
             case SnapshotFeesDecoder.TEMPLATE_ID -> loadFees();
             case SnapshotDayTradedDecoder.TEMPLATE_ID -> loadTraded();
-            case SnapshotRequestKeysDecoder.TEMPLATE_ID -> read(new SnapshotRequestKeysDecoder()).keys().forEach(
-                (row) -> venue.requestKeys().add(row.key(), row.digest(), row.resultId()));
+            case SnapshotRequestKeysDecoder.TEMPLATE_ID -> loadRequestKeys();
             case SnapshotTradesDecoder.TEMPLATE_ID -> loadTrades();
             case SnapshotApiKeyDecoder.TEMPLATE_ID -> loadApiKey();
+            case SnapshotTraderTimerDecoder.TEMPLATE_ID -> timers.restore(read(new SnapshotTraderTimerDecoder()));
+            case SnapshotBracketsDecoder.TEMPLATE_ID -> read(new SnapshotBracketsDecoder()).orders().forEach(
+                (row) -> venue.orders().bracket(venue.pool().find(row.orderId()), row.parentOrderId(),
+                row.takeProfitTicks(), row.stopLossTicks(), row.stopLossLimitTicks()));
             default -> require(false, "a known section", section);
         }
     }
@@ -354,7 +359,7 @@ public final class SnapshotLoader
         venue.timers().restoreSequence(from.timerSequence());
         venue.fees().accountId(from.feeAccountId());
         venue.markets().halted(0 != from.halted());
-        venue.killSwitches().set(Scope.MARKET, 0, 0 != from.killed());
+        venue.killSwitches().set(Scope.MARKET, 0, 0 != from.killed() ? KillSwitches.BY_VENUE : 0);
         if (SnapshotWriter.NOTHING_RESUMED != from.resumedInstrumentId())
         {
             venue.markets().resume(new Markets.Step(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, false,
@@ -441,7 +446,7 @@ public final class SnapshotLoader
     {
         final SnapshotKilledDecoder from = read(new SnapshotKilledDecoder());
         final Scope scope = from.scope();
-        from.owners().forEach((row) -> venue.killSwitches().set(scope, row.ownerId(), true));
+        from.owners().forEach((row) -> venue.killSwitches().set(scope, row.ownerId(), row.engagedBy()));
     }
 
     private void loadFees()
@@ -466,6 +471,13 @@ public final class SnapshotLoader
             exposures.restoreDay(
                 exposures.obtain(row.ownerId(), row.instrumentId()), row.lots(), row.notionalMinor());
         }
+    }
+
+    private void loadRequestKeys()
+    {
+        final SnapshotRequestKeysDecoder from = read(new SnapshotRequestKeysDecoder());
+        final RequestKeys keys = venue.requestKeys(from.participantId());
+        from.keys().forEach((row) -> keys.add(row.key(), row.digest(), row.resultId()));
     }
 
     private void loadApiKey()

@@ -24,6 +24,7 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.ObjIntConsumer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -74,6 +76,8 @@ public final class SnapshotWriter
     private final PriorityWalk walk = new PriorityWalk();
     private final int[] slots = new int[ROWS_MAX];
     private final ClOrdId clOrdId = new ClOrdId();
+    // Noted while the orders are written, which saves a second walk over all of them.
+    private final IntArrayList bracketSlots = new IntArrayList();
     private SnapshotOutput output;
     private long records;
     private long hash;
@@ -120,9 +124,14 @@ public final class SnapshotWriter
         writeFees();
         writeTraded(Scope.ACCOUNT, venue.accountExposures());
         writeTraded(Scope.PARTICIPANT, venue.participantExposures());
-        writeRequestKeys();
+        for (int id = RequestKeys.OF_OPERATORS; id < venue.participants().count(); id++)
+        {
+            writeRequestKeys(id);
+        }
         writeTrades();
         writeApiKeys();
+        writeTraderTimers();
+        writeBrackets();
         final long hashOfAll = hash;
         send(begin(new SnapshotEndEncoder()).records(records).hash(hash));
         return hashOfAll;
@@ -372,6 +381,7 @@ public final class SnapshotWriter
 
     private void writeOrders()
     {
+        bracketSlots.clear();
         for (int id = 1; id <= venue.instruments().count(); id++)
         {
             final Instrument instrument = venue.instruments().get(id);
@@ -441,6 +451,10 @@ public final class SnapshotWriter
             .feeRate(of.feeRate(slot)).flags(of.flags(slot)).trail(isWatched ? of.trail(slot) : 0)
             .stopLimitTicks(isWatched ? of.stopLimitTicks(slot) : 0);
         orders.limit(of.clOrdId(slot, clOrdId).write(buffer, orders.limit()));
+        if (of.isOfBracket(slot))
+        {
+            bracketSlots.addInt(slot);
+        }
     }
 
     private void writeSlots()
@@ -573,7 +587,8 @@ public final class SnapshotWriter
         {
             if (venue.killSwitches().isKilled(scope, id))
             {
-                begin(record).scope(scope).ownersCount(1).next().ownerId(id);
+                begin(record).scope(scope).ownersCount(1).next().ownerId(id)
+                    .engagedBy((short)venue.killSwitches().engagedBy(scope, id));
                 send(record);
             }
         }
@@ -610,10 +625,11 @@ public final class SnapshotWriter
         rows.end();
     }
 
-    private void writeRequestKeys()
+    private void writeRequestKeys(final int participantId)
     {
-        final RequestKeys keys = venue.requestKeys();
-        writeRows(new SnapshotRequestKeysEncoder(), SnapshotRequestKeysEncoder::keysCount, keys.count(), (rows, i) ->
+        final RequestKeys keys = venue.requestKeys(participantId);
+        writeRows(new SnapshotRequestKeysEncoder(),
+            (record, count) -> record.participantId(participantId).keysCount(count), keys.count(), (rows, i) ->
             rows.next().key(keys.keyAt(i)).digest(keys.digest(keys.keyAt(i))).resultId(keys.resultId(keys.keyAt(i))));
     }
 
@@ -647,6 +663,31 @@ public final class SnapshotWriter
             buffer.putBytes(BODY + SnapshotApiKeyEncoder.kindEncodingOffset(), keys.at(i).terms());
             send(record);
         }
+    }
+
+    private void writeTraderTimers()
+    {
+        final SnapshotTraderTimerEncoder record = new SnapshotTraderTimerEncoder();
+        for (int id = 0; id < venue.participants().count(); id++)
+        {
+            final ConnectionTimer timer = venue.participants().get(id).deadMansTimer();
+            if (0 != timer.durationNs)
+            {
+                send(begin(record).deadManNs(timer.durationNs).deadManEndNs(timer.deadlineNs).participantId(id));
+            }
+        }
+    }
+
+    private void writeBrackets()
+    {
+        final Orders of = venue.orders();
+        writeRows(new SnapshotBracketsEncoder(), SnapshotBracketsEncoder::ordersCount, bracketSlots.size(), (rows, i) ->
+        {
+            final int slot = bracketSlots.getInt(i);
+            rows.next().orderId(venue.pool().orderId(slot)).parentOrderId(of.parentOrderId(slot))
+                .takeProfitTicks(of.takeProfitTicks(slot)).stopLossTicks(of.stopLossTicks(slot))
+                .stopLossLimitTicks(of.stopLossLimitTicks(slot));
+        });
     }
 
     private static short flag(final boolean isSet)
