@@ -1,7 +1,10 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.schema.OrdStatus;
+import io.gavel.venue.Listing;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /**
  * An order, open or closed. Its quantities, and what it was worth and cost, are those of its trades as they were made:
@@ -13,8 +16,37 @@ import java.math.BigDecimal;
  * @param value    price times quantity of its trades, ticks times lots.
  * @param feeMinor that its trades cost, in the quote asset's minor unit.
  */
-public record OrderRecord(long orderId, long placedNs, ExecutionReport last, long value, long feeMinor)
+public record OrderRecord(long orderId, long placedNs, ExecutionReport last, long value, long feeMinor, Terms terms)
 {
+    private static final int AVERAGE_TICK_DECIMALS = 6;
+
+    /** Whether it may still trade. */
+    public boolean isOpen()
+    {
+        return isOpen(last);
+    }
+
+    static boolean isOpen(final ExecutionReport report)
+    {
+        return OrdStatus.NEW == report.ordStatus() || OrdStatus.PARTIALLY_FILLED == report.ordStatus();
+    }
+
+    /** The average price of its trades, to a millionth of a tick; null before the first. */
+    public BigDecimal averagePrice()
+    {
+        return 0 == value ? null : averagePrice(last.instrument(), BigDecimal.valueOf(value)
+            .divide(BigDecimal.valueOf(last.cumQtyLots()), AVERAGE_TICK_DECIMALS, RoundingMode.HALF_EVEN));
+    }
+
+    /** Has the decimals of a tick, and more only where it needs them. */
+    static BigDecimal averagePrice(final Listing instrument, final BigDecimal ticks)
+    {
+        final BigDecimal tick = instrument.tick();
+        final BigDecimal price =
+            ticks.setScale(AVERAGE_TICK_DECIMALS, RoundingMode.HALF_EVEN).multiply(tick).stripTrailingZeros();
+        return price.setScale(Math.max(price.scale(), tick.scale()), RoundingMode.UNNECESSARY);
+    }
+
     /** What was paid or got for its trades, in the quote asset, fees left out. */
     public BigDecimal cost()
     {

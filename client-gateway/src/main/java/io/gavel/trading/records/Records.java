@@ -4,17 +4,21 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.PostgresDatabase;
-import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -29,21 +33,24 @@ public final class Records extends Projection<RecordsReader>
     /** The file's name in the data directory. */
     public static final String FILE_NAME = "records.db";
 
-    static final Progress REACHED = new Progress("records_reached");
-
     private static final long COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int QUESTIONS_OF_ONE_MAX = 256;
 
     private final Database database;
     private final int retentionDays;
     private final IntFunction<Listing> instruments;
+    private final IntFunction<Asset> assets;
+    // The questions of each participant who has one under way, which is the first. Guarded by itself.
+    private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
 
     private Records(final Database database, final int retentionDays, final IntFunction<Listing> instruments,
-        final BiFunction<Checkpoint, EventListener, Stream> streams)
+        final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        super("records", database, REACHED, COMMIT_INTERVAL_NS, streams);
+        super("records", database, Tables.REACHED, COMMIT_INTERVAL_NS, streams);
         this.database = database;
         this.retentionDays = retentionDays;
         this.instruments = instruments;
+        this.assets = assets;
         start();
     }
 
@@ -52,24 +59,25 @@ public final class Records extends Projection<RecordsReader>
      *
      * @param retentionDays that an order is kept for after its end; 0 for ever.
      * @param instruments   by their ids; null where one is not known.
+     * @param assets        likewise.
      * @param streams       begins behind a place in the events.
      * @throws IOException where the file cannot be used.
      */
     public static Records launch(final Path directory, final int retentionDays,
-        final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
-        throws IOException
+        final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
+        final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
     {
         final Database database = new SqliteDatabase(directory.resolve(FILE_NAME));
         try (Connection connection = database.connect())
         {
-            RecordsWriter.claim(database, connection);
+            Tables.claim(database, connection);
         }
         catch (final SQLException e)
         {
             throw new IOException(database + " cannot be opened as records (" + e.getMessage() +
                 "): move it away, and it is written anew from the venue's events", e);
         }
-        return launch(database, retentionDays, instruments, streams);
+        return launch(database, retentionDays, instruments, assets, streams);
     }
 
     /**
@@ -78,15 +86,15 @@ public final class Records extends Projection<RecordsReader>
      * @param url of JDBC, without a password.
      */
     public static Records launch(final String url, final int retentionDays, final IntFunction<Listing> instruments,
-        final BiFunction<Checkpoint, EventListener, Stream> streams)
+        final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        return launch(new PostgresDatabase(url), retentionDays, instruments, streams);
+        return launch(new PostgresDatabase(url), retentionDays, instruments, assets, streams);
     }
 
     static Records launch(final Database database, final int retentionDays, final IntFunction<Listing> instruments,
-        final BiFunction<Checkpoint, EventListener, Stream> streams)
+        final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        return new Records(database, retentionDays, instruments, streams);
+        return new Records(database, retentionDays, instruments, assets, streams);
     }
 
     /**
@@ -101,31 +109,87 @@ public final class Records extends Projection<RecordsReader>
         final long wantedSeq, final long maxWaitNs, final Function<RecordsReader, T> question)
     {
         return ask(wantedSeq, maxWaitNs, reader ->
-            eventSeq() < wantedSeq ? null : Optional.ofNullable(question.apply(reader))).thenApply(answer ->
+        {
+            final long reachedSeq = reader.extent().reachedSeq();
+            if (reachedSeq < wantedSeq)
             {
-                if (null == answer)
-                {
-                    throw new RecordsBehindException(wantedSeq, eventSeq());
-                }
-                return answer.orElse(null);
-            });
+                throw new RecordsBehindException(wantedSeq, reachedSeq);
+            }
+            return question.apply(reader);
+        });
+    }
+
+    /**
+     * The same for a participant. His questions are answered one after the other, so that he takes only one of the
+     * reading threads, whatever he asks. Where 256 of them wait, the next fails with a RejectedExecutionException.
+     */
+    public <T> CompletableFuture<T> askBehind(
+        final int participantId, final long wantedSeq, final long maxWaitNs, final Function<RecordsReader, T> question)
+    {
+        final long untilNs = System.nanoTime() + maxWaitNs;
+        return takeTurn(participantId).thenCompose(turn -> askBehind(wantedSeq, untilNs - System.nanoTime(), question)
+            .whenComplete((answer, failure) -> endTurn(participantId)));
+    }
+
+    private CompletableFuture<Void> takeTurn(final int participantId)
+    {
+        synchronized (turns)
+        {
+            final Queue<CompletableFuture<Void>> own = turns.computeIfAbsent(participantId, id -> new ArrayDeque<>());
+            if (own.size() >= QUESTIONS_OF_ONE_MAX)
+            {
+                return CompletableFuture.failedFuture(new RejectedExecutionException(
+                    own.size() + " of your questions to the records are waiting: ask again when they are answered"));
+            }
+            final CompletableFuture<Void> turn =
+                own.isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+            own.add(turn);
+            return turn;
+        }
+    }
+
+    private void endTurn(final int participantId)
+    {
+        final CompletableFuture<Void> next;
+        synchronized (turns)
+        {
+            final Queue<CompletableFuture<Void>> own = turns.get(participantId);
+            own.remove();
+            next = own.peek();
+            if (null == next)
+            {
+                turns.remove(participantId);
+                return;
+            }
+        }
+        next.complete(null);
     }
 
     @Override
     protected boolean claim(final Connection connection) throws SQLException
     {
-        return RecordsWriter.claim(database, connection);
+        return Tables.claim(database, connection);
     }
 
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        return new RecordsWriter(database, connection, retentionDays);
+        return new RecordsWriter(database, connection, catalog(connection), retentionDays);
     }
 
     @Override
     protected RecordsReader reader(final Connection connection)
     {
-        return new RecordsReader(connection, instruments);
+        return new RecordsReader(catalog(connection));
+    }
+
+    private Catalog catalog(final Connection connection)
+    {
+        return new Catalog(new Statements(connection), instruments, assets);
+    }
+
+    Connection connect() throws SQLException
+    {
+        return database.connect();
     }
 }

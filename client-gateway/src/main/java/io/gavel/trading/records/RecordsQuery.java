@@ -1,6 +1,8 @@
 package io.gavel.trading.records;
 
-/** Which orders or trades of an account to list. Newest first, and 100 at most, unless told otherwise. */
+import io.gavel.schema.Side;
+
+/** Which orders, trades or movements to list. Newest first, and 100 at most, unless told otherwise. */
 public final class RecordsQuery
 {
     /** The most rows of a page. */
@@ -10,6 +12,8 @@ public final class RecordsQuery
     final long accountId;
     int instrumentId;
     long orderId;
+    long fromMatchId;
+    Side side;
     Boolean isOpen;
     boolean isOldestFirst;
     Cursor after;
@@ -21,10 +25,16 @@ public final class RecordsQuery
      * The row that a page ends with.
      *
      * @param timeNs of the order's acceptance, or of the execution.
-     * @param id     the order's, or the eventSeq of the execution.
+     * @param id     of the row.
      */
     public record Cursor(long timeNs, long id)
     {
+        /** The place of an execution in a list of trades. That of an order is the place of its first execution. */
+        public static Cursor of(final Execution execution)
+        {
+            return new Cursor(execution.report().timeNs(), Tables.id(execution.eventSeq()));
+        }
+
         /** What {@link #toString()} gave; an IllegalArgumentException says where it is something else. */
         public static Cursor of(final String text)
         {
@@ -48,7 +58,7 @@ public final class RecordsQuery
         }
     }
 
-    /** Everything of an account; nothing where the account is not the participant's. */
+    /** Everything of a participant's account, or of all his accounts where it is 0. */
     public RecordsQuery(final int participantId, final long accountId)
     {
         this.participantId = participantId;
@@ -66,6 +76,20 @@ public final class RecordsQuery
     public RecordsQuery order(final long id)
     {
         orderId = id;
+        return this;
+    }
+
+    /** Of one side only; null for both. */
+    public RecordsQuery side(final Side wanted)
+    {
+        side = wanted;
+        return this;
+    }
+
+    /** Only trades from this one on. */
+    public RecordsQuery fromMatchId(final long id)
+    {
+        fromMatchId = id;
         return this;
     }
 

@@ -1,22 +1,18 @@
 package io.gavel.trading.records;
 
-import io.gavel.client.ExecutionReport;
-import io.gavel.client.session.MessageAdapter;
-import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.schema.ExecutionReportDecoder;
-import io.gavel.schema.MessageHeaderDecoder;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gavel.schema.OrdStatus;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Listing;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.IntFunction;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Looks orders and executions up, all of one question as of the same commit. Each is found for the participant whose it
@@ -24,14 +20,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class RecordsReader
 {
-    private static final String ORDERS = "SELECT (SELECT report FROM executions WHERE event_seq = last_seq), " +
-        "order_id, placed_ns, value, fee_minor FROM orders WHERE ";
-    private static final String EXECUTIONS = "SELECT report FROM executions WHERE ";
+    private static final String ROWS = "SELECT id, participant_id, order_id, body FROM updates WHERE ";
 
-    private final Connection connection;
-    private final IntFunction<Listing> instruments;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final ExecutionReportDecoder report = new ExecutionReportDecoder();
+    private final Statements sql;
+    private final Catalog catalog;
 
     /**
      * Some of many.
@@ -42,26 +34,47 @@ public final class RecordsReader
     {
     }
 
-    /** Makes something of a row. */
-    private interface Row<T>
+    /**
+     * Which events the records have.
+     *
+     * @param rewrites     how often they were begun anew.
+     * @param forgottenSeq they have all events behind this one, up to reachedSeq.
+     */
+    record Extent(long rewrites, long forgottenSeq, long reachedSeq)
     {
-        T read(ResultSet row) throws SQLException;
     }
 
-    RecordsReader(final Connection connection, final IntFunction<Listing> instruments)
+    /** A row that is not decoded yet. */
+    record Row(long eventSeq, int participantId, long orderId, byte[] body)
     {
-        this.connection = connection;
-        this.instruments = instruments;
+        static Row of(final ResultSet row) throws SQLException
+        {
+            return new Row(Tables.eventSeq(row.getLong(1)), row.getInt(2), row.getLong(3), row.getBytes(4));
+        }
+
+        boolean isKeyChange()
+        {
+            return 0 == body.length;
+        }
+    }
+
+    RecordsReader(final Catalog catalog)
+    {
+        this.catalog = catalog;
+        sql = catalog.sql();
     }
 
     /** An order by the venue's id. */
     public Optional<OrderRecord> order(final int participantId, final long orderId)
     {
-        return query(this::order, ORDERS + "order_id = ? AND participant_id = ?", orderId, participantId)
-            .stream().findFirst();
+        return 0 == orderId ? Optional.empty() : sql.first(this::execution, Tables.NEWEST_BODY, orderId)
+            .map(Execution::order)
+            // Of an order that is forgotten there may still be the bust of a trade, which does not tell its status.
+            .filter(order -> participantId == order.last().participantId() &&
+                OrdStatus.NULL_VAL != order.last().ordStatus());
     }
 
-    /** The newest order that the client gave an id to; a rejected one only where no other has had it. */
+    /** The newest order that ever had a client's id; a rejected one only where no other has had it. */
     public Optional<OrderRecord> order(final int participantId, final String clOrdId)
     {
         return order(participantId, clOrdId, 0, Long.MAX_VALUE);
@@ -71,25 +84,36 @@ public final class RecordsReader
     public Optional<OrderRecord> order(
         final int participantId, final String clOrdId, final long fromNs, final long toNs)
     {
-        return query(row -> row.getLong(1), "SELECT order_id FROM executions WHERE participant_id = ? AND " +
-            "cl_ord_id = ? AND time_ns >= ? AND time_ns < ? ORDER BY CASE WHEN order_id > 0 THEN 0 ELSE 1 END, " +
-            "event_seq DESC LIMIT 1", participantId, clOrdId, fromNs, toNs)
-            .stream().findFirst().flatMap(orderId -> order(participantId, orderId));
+        return order(participantId, sql.number("SELECT order_id FROM updates WHERE participant_id = ? AND " +
+            "cl_ord_id = ? AND +time_ns >= ? AND +time_ns < ? ORDER BY CASE WHEN order_id > 0 THEN 0 ELSE 1 END, " +
+            "id DESC LIMIT 1", participantId, clOrdId.getBytes(UTF_8), fromNs, toNs));
     }
 
-    /** Lists orders of an account by the time at which they were placed. */
+    /** The exit of a bracket, once the venue has placed it. */
+    public Optional<OrderRecord> exitOf(final int participantId, final long parentOrderId)
+    {
+        return order(participantId,
+            sql.number("SELECT order_id FROM updates WHERE parent_id > 0 AND parent_id = ?", parentOrderId));
+    }
+
+    /** Lists orders in the order in which they were placed. */
     public Page<OrderRecord> orders(final RecordsQuery wanted)
     {
-        final String state = null == wanted.isOpen ? "" : wanted.isOpen ? "is_open = 1 AND " : "is_open = 0 AND ";
-        return page(this::order, ORDERS + state, wanted, "placed_ns", "order_id",
-            order -> new Cursor(order.placedNs(), order.orderId()));
+        return page(row -> execution(row).order(), "(" + Tables.NEWEST_BODY.replace("?", "listed.order_id") + ")",
+            null == wanted.isOpen ? Tables.IS_ORDER : wanted.isOpen ? Tables.IS_OPEN : "is_open = 0", wanted);
     }
 
-    /** Lists trades of an account, and what was said of them later: each TRADE, TRADE_CANCEL and TRADE_CORRECT. */
-    public Page<ExecutionReport> trades(final RecordsQuery wanted)
+    /** Lists trades, and what was said of them later: each TRADE, TRADE_CANCEL and TRADE_CORRECT. */
+    public Page<Execution> trades(final RecordsQuery wanted)
     {
-        return page(this::execution, EXECUTIONS + "match_id > 0 AND ", wanted, "time_ns", "event_seq",
-            trade -> new Cursor(trade.timeNs(), trade.eventSeq()));
+        return page(this::execution, "body", Tables.IS_TRADE, wanted);
+    }
+
+    /** Lists deposits, withdrawals and transfers. */
+    public Page<Movement> movements(final RecordsQuery wanted)
+    {
+        return page(row -> MovementBody.of(row.getBytes(1)).movement(
+            Tables.eventSeq(row.getLong(3)), wanted.participantId, catalog), "body", Tables.IS_MOVEMENT, wanted);
     }
 
     /**
@@ -98,80 +122,97 @@ public final class RecordsReader
      * @param afterSeq eventSeq of the last one that is known; 0 for none.
      * @param limit    at most so many.
      */
-    public List<ExecutionReport> executions(
-        final int participantId, final long orderId, final long afterSeq, final int limit)
+    public List<Execution> executions(final int participantId, final long orderId, final long afterSeq, final int limit)
     {
-        return query(this::execution, EXECUTIONS + "order_id = ? AND +participant_id = ? AND " +
-            "event_seq > ? ORDER BY event_seq LIMIT ?", orderId, participantId, afterSeq, limit);
+        return 0 == orderId ? List.of() : sql.list(this::execution, "SELECT body FROM updates WHERE order_id = ? AND " +
+            "+participant_id = ? AND id > ? ORDER BY id LIMIT ?",
+            orderId, participantId, Tables.lastId(afterSeq), limit);
     }
 
-    private <T> Page<T> page(final Row<T> row, final String select, final RecordsQuery wanted, final String time,
-        final String id, final Function<T, Cursor> cursor)
+    /** The open positions of an account, or of each account where it is 0. */
+    public List<Position> positions(final int participantId, final long accountId)
     {
-        // An order has few rows: the plus keeps the database from looking at all of the account.
-        final String of = 0 == wanted.orderId ? "" : "+";
-        final StringBuilder sql = new StringBuilder(select)
-            .append(of).append("participant_id = ? AND ").append(of).append("account_id = ?");
-        final List<Object> values = new ArrayList<>(List.of(wanted.participantId, wanted.accountId));
-        if (0 != wanted.orderId)
+        return sql.list(this::position, "SELECT instrument_id, lots, average_ticks FROM positions WHERE " +
+            "participant_id = ? AND ? IN (0, account_id) AND lots > 0 ORDER BY account_id, instrument_id",
+            participantId, accountId);
+    }
+
+    Extent extent()
+    {
+        return sql.first(row -> new Extent(row.getLong(1), row.getLong(2), row.getLong(3)), "SELECT rewrites, " +
+            "forgotten_seq, (SELECT event_seq FROM " + Tables.REACHED.table() + ") FROM updates_state").orElseThrow();
+    }
+
+    /** Everybody's rows behind an event, oldest first. */
+    List<Row> rows(final long afterSeq, final int limit)
+    {
+        return sql.list(Row::of, ROWS + "id > ? ORDER BY id LIMIT ?", Tables.lastId(afterSeq), limit);
+    }
+
+    /** A participant's rows behind an event, oldest first. */
+    List<Row> rows(final int participantId, final long afterSeq, final int limit)
+    {
+        final long id = Tables.lastId(afterSeq);
+        return sql.list(Row::of, ROWS + "participant_id = ? AND +id > ? AND " +
+            "time_ns >= (SELECT time_ns FROM updates WHERE id > ? ORDER BY id LIMIT 1) ORDER BY time_ns, id LIMIT ?",
+            participantId, id, id, limit);
+    }
+
+    /** The participants whose keys changed behind an event. */
+    List<Integer> keyChanges(final long afterSeq)
+    {
+        return sql.list(row -> row.getInt(1), "SELECT DISTINCT +participant_id FROM updates WHERE " +
+            Tables.IS_KEY_CHANGE + " AND id > ?", Tables.lastId(afterSeq));
+    }
+
+    Update update(final Row row)
+    {
+        return 0 != row.orderId() ? ExecutionBody.of(row.body()).execution(catalog) :
+            MovementBody.of(row.body()).movement(row.eventSeq(), row.participantId(), catalog);
+    }
+
+    private <T> Page<T> page(
+        final Statements.Mapper<T> mapper, final String body, final String kind, final RecordsQuery wanted)
+    {
+        final StringBuilder query = new StringBuilder("SELECT " + body + ", time_ns, id FROM updates AS listed WHERE " +
+            // An order has few rows: the plus keeps the database from looking at all of the participant.
+            kind + (0 == wanted.orderId ? " AND " : " AND +") + "participant_id = ? AND time_ns >= ? AND time_ns < ?");
+        final List<Object> values = new ArrayList<>(List.of(wanted.participantId, wanted.beginNs(), wanted.endNs()));
+        final ObjLongConsumer<String> whereSet = (condition, value) ->
         {
-            sql.append(" AND order_id = ?");
-            values.add(wanted.orderId);
-        }
-        if (0 != wanted.instrumentId)
+            if (0 != value)
+            {
+                query.append(" AND ").append(condition);
+                values.add(value);
+            }
+        };
+        whereSet.accept("account_id = ?", wanted.accountId);
+        whereSet.accept("order_id = ?", wanted.orderId);
+        whereSet.accept("instrument_id = ?", wanted.instrumentId);
+        whereSet.accept("match_id >= ?", wanted.fromMatchId);
+        whereSet.accept(wanted.isOldestFirst ? "+id > ?" : "+id < ?", null == wanted.after ? 0 : wanted.after.id());
+        if (null != wanted.side)
         {
-            sql.append(" AND ").append(of).append("instrument_id = ?");
-            values.add(wanted.instrumentId);
+            query.append(" AND side = ").append(wanted.side.value());
         }
-        sql.append(" AND ").append(time).append(" >= ? AND ").append(time).append(" < ?");
-        values.addAll(List.of(wanted.beginNs(), wanted.endNs()));
-        if (null != wanted.after)
-        {
-            sql.append(" AND (").append(time).append(", ").append(id).append(") ")
-                .append(wanted.isOldestFirst ? '>' : '<').append(" (?, ?)");
-            values.addAll(List.of(wanted.after.timeNs(), wanted.after.id()));
-        }
-        final String direction = wanted.isOldestFirst ? "" : " DESC";
-        sql.append(" ORDER BY ").append(time).append(direction).append(", ").append(id).append(direction)
-            .append(" LIMIT ?");
+        query.append(wanted.isOldestFirst ? " ORDER BY time_ns, id" : " ORDER BY time_ns DESC, id DESC");
         values.add(wanted.limit + 1);
-        final List<T> rows = query(row, sql.toString(), values.toArray());
-        return rows.size() <= wanted.limit ? new Page<>(rows, null) :
-            new Page<>(rows.subList(0, wanted.limit), cursor.apply(rows.get(wanted.limit - 1)));
+        final List<Map.Entry<T, Cursor>> rows = sql.list(
+            row -> Map.entry(mapper.read(row), new Cursor(row.getLong(2), row.getLong(3))),
+            query + " LIMIT ?", values.toArray());
+        return new Page<>(rows.stream().limit(wanted.limit).map(Map.Entry::getKey).toList(),
+            rows.size() <= wanted.limit ? null : rows.get(wanted.limit - 1).getValue());
     }
 
-    private OrderRecord order(final ResultSet row) throws SQLException
+    private Execution execution(final ResultSet row) throws SQLException
     {
-        return new OrderRecord(row.getLong(2), row.getLong(3), execution(row), row.getLong(4), row.getLong(5));
+        return ExecutionBody.of(row.getBytes(1)).execution(catalog);
     }
 
-    private ExecutionReport execution(final ResultSet row) throws SQLException
+    private Position position(final ResultSet row) throws SQLException
     {
-        report.wrapAndApplyHeader(new UnsafeBuffer(row.getBytes(1)), 0, header);
-        return MessageAdapter.report(report, instruments.apply(report.instrumentId()));
-    }
-
-    private <T> List<T> query(final Row<T> row, final String sql, final Object... values)
-    {
-        try (PreparedStatement query = connection.prepareStatement(sql))
-        {
-            for (int i = 0; i < values.length; i++)
-            {
-                query.setObject(i + 1, values[i]);
-            }
-            final List<T> result = new ArrayList<>();
-            try (ResultSet rows = query.executeQuery())
-            {
-                while (rows.next())
-                {
-                    result.add(row.read(rows));
-                }
-            }
-            return result;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the records", e);
-        }
+        final Listing instrument = catalog.traded(row.getInt(1));
+        return new Position(instrument, instrument.quantity(row.getLong(2)),
+            OrderRecord.averagePrice(instrument, new BigDecimal(row.getString(3))));
     }
 }

@@ -1,122 +1,180 @@
 package io.gavel.trading.records;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
-import io.gavel.gateway.projection.Sql;
+import io.gavel.schema.AccountAddedDecoder;
+import io.gavel.schema.ApiKeyAddedDecoder;
+import io.gavel.schema.ApiKeyRevokedDecoder;
+import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.FeeAccountSetDecoder;
+import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
-import io.gavel.schema.OrdStatus;
+import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.schema.TradeBustedDecoder;
+import io.gavel.schema.TradeCorrectedDecoder;
+import io.gavel.schema.TradeReversedDecoder;
+import io.gavel.schema.TransferredDecoder;
+import io.gavel.venue.Listing;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/**
- * Writes each execution as it was reported, and for each order where it stands. The venue gives a rejected order no id:
- * here it has the negative eventSeq of its report. For one thread.
- */
+/** Turns events into the rows of {@link Tables}, and writes those of a commit as one batch. For one thread. */
 final class RecordsWriter implements ProjectionWriter
 {
     private static final int FORGOTTEN_MIN = 1_000;
+    private static final int CACHED_ORDERS_MAX = 50_000;
 
     private final Database database;
     private final Connection connection;
+    private final Statements sql;
+    private final Catalog catalog;
     private final long retentionNs;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
-    private final PreparedStatement insertExecution;
-    private final PreparedStatement putOrder;
-    // What this transaction changes.
-    private final Map<Long, Order> orders = new LinkedHashMap<>();
-    private long executions;
+    // Invariant: has the newest update of each order that this transaction changes. Other open orders are a cache.
+    private final Map<Long, ExecutionBody> orders = new HashMap<>();
+    // Of this transaction: its rows, the orders that it ends, and the first rows of those.
+    private final List<Row> rows = new ArrayList<>();
+    private final List<Long> endedOrderIds = new ArrayList<>();
+    private final Set<Long> endedFirstIds = new HashSet<>();
+    private Holdings holdings;
+    private Holdings.Reversal reversal;
+    // The terms of the report that comes next. A batch may end between the two, so a commit keeps them.
+    private byte[] nextTerms;
+    private byte[] committedTerms;
+    private long eventSeq;
     private long newestNs;
-    // Executions up to this one were looked at, whether they are too old. The next one is of that time.
-    private long lookedAtSeq;
+    // Rows up to this one were looked at, whether they are too old. The next one is of that time.
+    private long lookedAtId;
     private long nextNs;
 
-    /** What comes to a row of orders. */
-    private static final class Order
+    /** A row of updates. */
+    private static final class Row
     {
-        private final int participantId;
-        private final long accountId;
-        private final int instrumentId;
-        private final long placedNs;
-        private boolean isOpen;
-        private long lastSeq;
-        private long value;
-        private long feeMinor;
-
-        private Order(final int participantId, final int instrumentId, final ExecutionReport first)
-        {
-            this.participantId = participantId;
-            this.instrumentId = instrumentId;
-            accountId = first.accountId();
-            placedNs = first.timeNs();
-        }
+        private long id;
+        private int participantId;
+        private long accountId;
+        private long timeNs;
+        private long orderId;
+        private int instrumentId;
+        private int side;
+        private long matchId;
+        private long parentId;
+        private boolean isFirst;
+        private byte[] clOrdId;
+        private byte[] body;
     }
 
     /**
      * Goes on with what is there.
      *
-     * @param connection    that has the right to write.
+     * @param connection    that has the right to write, and that the catalog uses.
      * @param retentionDays that an order is kept for after its end; 0 for ever.
      */
-    RecordsWriter(final Database database, final Connection connection, final int retentionDays) throws SQLException
+    RecordsWriter(final Database database, final Connection connection, final Catalog catalog, final int retentionDays)
+        throws SQLException
     {
         this.database = database;
         this.connection = connection;
+        this.catalog = catalog;
+        sql = catalog.sql();
         retentionNs = TimeUnit.DAYS.toNanos(retentionDays);
-        insertExecution = connection.prepareStatement("INSERT INTO executions VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
-        putOrder = connection.prepareStatement("INSERT INTO orders VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) " +
-            "ON CONFLICT (order_id) DO UPDATE SET is_open = excluded.is_open, last_seq = excluded.last_seq, " +
-            "value = orders.value + excluded.value, fee_minor = orders.fee_minor + excluded.fee_minor");
+        load();
     }
 
-    /** Makes the tables where they are missing, and takes the right to write; false where another process has it. */
-    static boolean claim(final Database database, final Connection connection) throws SQLException
+    private void load() throws SQLException
     {
-        final String key = database.keyType() + " PRIMARY KEY";
-        return database.claim(connection, "executions", Records.REACHED.definition(),
-            // Each has the whole report as it was recorded; the other columns find it.
-            "CREATE TABLE IF NOT EXISTS executions (event_seq " + key + ", order_id BIGINT NOT NULL, " +
-                "participant_id INTEGER NOT NULL, account_id BIGINT NOT NULL, instrument_id INTEGER NOT NULL, " +
-                "time_ns BIGINT NOT NULL, match_id BIGINT NOT NULL, cl_ord_id TEXT, report BYTEA NOT NULL)",
-            "CREATE INDEX IF NOT EXISTS executions_of_order ON executions (order_id)",
-            "CREATE INDEX IF NOT EXISTS executions_of_client ON executions (participant_id, cl_ord_id) " +
-                "WHERE cl_ord_id IS NOT NULL",
-            "CREATE INDEX IF NOT EXISTS trades_of_account ON executions (participant_id, account_id, time_ns) " +
-                "WHERE match_id > 0",
-            "CREATE INDEX IF NOT EXISTS trades_of_instrument ON executions " +
-                "(participant_id, account_id, instrument_id, time_ns) WHERE match_id > 0",
-            "CREATE TABLE IF NOT EXISTS orders (order_id " + key + ", participant_id INTEGER NOT NULL, " +
-                "account_id BIGINT NOT NULL, instrument_id INTEGER NOT NULL, placed_ns BIGINT NOT NULL, " +
-                "is_open INTEGER NOT NULL, last_seq BIGINT NOT NULL, value BIGINT NOT NULL, " +
-                "fee_minor BIGINT NOT NULL)",
-            "CREATE INDEX IF NOT EXISTS orders_of_account ON orders (participant_id, account_id, placed_ns)",
-            "CREATE INDEX IF NOT EXISTS orders_of_instrument ON orders " +
-                "(participant_id, account_id, instrument_id, placed_ns)",
-            "CREATE INDEX IF NOT EXISTS open_orders ON orders (participant_id, account_id, placed_ns) " +
-                "WHERE is_open = 1");
+        holdings = new Holdings(sql);
+        eventSeq = Tables.REACHED.read(connection).eventSeq();
+        newestNs = sql.number("SELECT time_ns FROM updates ORDER BY id DESC LIMIT 1");
+        nextTerms = sql.first(row -> row.getBytes(1),
+            "SELECT next_terms FROM updates_state WHERE LENGTH(next_terms) > 0").orElse(ExecutionBody.EMPTY);
+        committedTerms = nextTerms;
+        lookedAtId = 0;
+        nextNs = 0;
+        connection.commit();
     }
 
     @Override
     public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (ExecutionReportDecoder.TEMPLATE_ID != templateId)
+        // Every event begins as a report does, with eventSeq and time.
+        decoder.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, 0, 0);
+        skipTo(decoder.eventSeq() - 1);
+        eventSeq++;
+        newestNs = Math.max(newestNs, decoder.timeNs());
+        switch (templateId)
         {
-            return;
+            case ExecutionReportDecoder.TEMPLATE_ID -> onReport(
+                MessageAdapter.report(decoder.wrapAndApplyHeader(buffer, offset, header), null),
+                decoder.instrumentId(), copy(buffer, offset, length));
+            case OrderTermsDecoder.TEMPLATE_ID -> nextTerms = copy(buffer, offset, length);
+            case AssetAddedDecoder.TEMPLATE_ID ->
+                catalog.add(new AssetAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstrumentAddedDecoder.TEMPLATE_ID ->
+                catalog.add(new InstrumentAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case AccountAddedDecoder.TEMPLATE_ID ->
+                onAccount(new AccountAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case FeeAccountSetDecoder.TEMPLATE_ID -> holdings.onFeeAccount(
+                new FeeAccountSetDecoder().wrapAndApplyHeader(buffer, offset, header).accountId());
+            case BalanceAdjustedDecoder.TEMPLATE_ID ->
+                onAdjusted(new BalanceAdjustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TransferredDecoder.TEMPLATE_ID ->
+                onTransferred(new TransferredDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TradeBustedDecoder.TEMPLATE_ID ->
+                onBusted(new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TradeCorrectedDecoder.TEMPLATE_ID ->
+                onCorrected(new TradeCorrectedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TradeReversedDecoder.TEMPLATE_ID ->
+                onReversed(new TradeReversedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ApiKeyAddedDecoder.TEMPLATE_ID ->
+                onKeyChange(new ApiKeyAddedDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
+            case ApiKeyRevokedDecoder.TEMPLATE_ID ->
+                onKeyChange(new ApiKeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
+            default ->
+            {
+            }
         }
-        final ExecutionReport report =
-            MessageAdapter.report(decoder.wrapAndApplyHeader(buffer, offset, header), null);
+    }
+
+    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+
+    /** Notes where the stream has left out events, which the venue has purged. */
+    private void skipTo(final long reachedSeq)
+    {
+        if (reachedSeq > eventSeq)
+        {
+            eventSeq = reachedSeq;
+            nextTerms = ExecutionBody.EMPTY;
+            holdings.onGap();
+            onForgotten(reachedSeq);
+        }
+    }
+
+    private void onReport(final ExecutionReport report, final int instrumentId, final byte[] event)
+    {
         final ExecType execType = report.execType();
         if (ExecType.ORDER_STATUS == execType || ExecType.CANCEL_REJECTED == execType ||
             ExecType.REPLACE_REJECTED == execType)
@@ -124,115 +182,213 @@ final class RecordsWriter implements ProjectionWriter
             // Nothing was executed, and the ids are what the sender said.
             return;
         }
-        final long orderId = ExecType.REJECTED == execType ? -report.eventSeq() : report.orderId();
-        if (ExecType.TRADE_CANCEL != execType && ExecType.TRADE_CORRECT != execType)
+        if (ExecType.REJECTED != execType)
         {
-            final Order order = orders.computeIfAbsent(
-                orderId, id -> new Order(decoder.participantId(), decoder.instrumentId(), report));
-            order.isOpen = OrdStatus.NEW == report.ordStatus() || OrdStatus.PARTIALLY_FILLED == report.ordStatus();
-            order.lastSeq = report.eventSeq();
-            order.value += report.lastPxTicks() * report.lastQtyLots();
-            order.feeMinor += report.feeMinor();
+            holdings.onOwner(report.accountId(), report.participantId(), false);
         }
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        insertExecution(orderId, report, bytes);
-        executions++;
-        newestNs = report.timeNs();
+        final Listing traded = 0 == report.matchId() ? null : catalog.traded(instrumentId);
+        if (ExecType.TRADE == execType)
+        {
+            holdings.onTrade(report, traded);
+        }
+        final long orderId = ExecutionBody.orderId(report);
+        final ExecutionBody body = next(before(orderId, report, event), report, event, traded);
+        nextTerms = ExecutionBody.EMPTY;
+        orders.put(orderId, body);
+
+        final Row row = addRow(Tables.id(eventSeq), report.participantId(), report.accountId(), body.bytes());
+        row.orderId = orderId;
+        row.instrumentId = instrumentId;
+        row.side = report.side().value();
+        row.matchId = report.matchId();
+        if (!isReversal(execType))
+        {
+            row.isFirst = row.id == body.firstId();
+            if (row.isFirst && 0 != body.terms().length)
+            {
+                row.parentId = ExecutionBody.decodeTerms(body.terms()).parentOrderId();
+            }
+            if (!report.clOrdId().isEmpty() &&
+                (row.isFirst || ExecType.REPLACED == execType && !report.clOrdId().equals(report.origClOrdId())))
+            {
+                row.clOrdId = report.clOrdId().getBytes(UTF_8);
+            }
+            if (!OrderRecord.isOpen(report))
+            {
+                endedOrderIds.add(orderId);
+                endedFirstIds.add(body.firstId());
+            }
+        }
     }
 
-    private void insertExecution(final long orderId, final ExecutionReport report, final byte[] bytes)
+    private static boolean isReversal(final ExecType execType)
     {
-        try
-        {
-            Sql.bind(insertExecution, report.eventSeq(), orderId, decoder.participantId(), report.accountId(),
-                decoder.instrumentId(), report.timeNs(), report.matchId());
-            insertExecution.setString(8, newClOrdId(report));
-            insertExecution.setBytes(9, bytes);
-            insertExecution.addBatch();
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot write execution " + report.eventSeq(), e);
-        }
+        return ExecType.TRADE_CANCEL == execType || ExecType.TRADE_CORRECT == execType;
     }
 
-    /** The client's id where the order has it from here on, else null. */
-    private static String newClOrdId(final ExecutionReport report)
+    /** An order's newest update; a blank one where this report is the first that is seen of it. */
+    private ExecutionBody before(final long orderId, final ExecutionReport report, final byte[] event)
     {
-        final boolean isNew = ExecType.NEW == report.execType() || ExecType.REJECTED == report.execType() ||
-            ExecType.REPLACED == report.execType() && !report.clOrdId().equals(report.origClOrdId());
-        return isNew && !report.clOrdId().isEmpty() ? report.clOrdId() : null;
+        ExecutionBody known = orders.get(orderId);
+        if (null == known && ExecType.NEW != report.execType() && ExecType.REJECTED != report.execType())
+        {
+            known = sql.first(row -> ExecutionBody.of(row.getBytes(1)), Tables.NEWEST_BODY, orderId).orElse(null);
+        }
+        return null != known ? known : new ExecutionBody(
+            Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0, ExecutionBody.EMPTY, ExecutionBody.EMPTY, event);
+    }
+
+    private ExecutionBody next(
+        final ExecutionBody before, final ExecutionReport report, final byte[] event, final Listing traded)
+    {
+        final ExecType execType = report.execType();
+        final boolean isTrade = ExecType.TRADE == execType;
+        final byte[] orderReport = 0 == before.orderReport().length ? before.report() : before.orderReport();
+        return new ExecutionBody(before.firstId(), before.placedNs(),
+            before.value() + (isTrade ? report.lastPxTicks() * report.lastQtyLots() : 0),
+            before.feeMinor() + (isTrade ? report.feeMinor() : 0),
+            null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.base()),
+            null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.quote()),
+            ExecType.NEW == execType || ExecType.REPLACED == execType ? nextTerms : before.terms(),
+            isReversal(execType) ? orderReport : ExecutionBody.EMPTY, event);
+    }
+
+    private void onAccount(final AccountAddedDecoder event)
+    {
+        holdings.onOwner(event.accountId(), event.participantId(), true);
+    }
+
+    private void onAdjusted(final BalanceAdjustedDecoder event)
+    {
+        move(Tables.id(eventSeq), new MovementBody(
+            event.timeNs(), event.accountId(), event.assetId(), event.deltaMinor(), event.balanceMinor(), 0));
+    }
+
+    private void onTransferred(final TransferredDecoder event)
+    {
+        move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.fromAccountId(), event.assetId(),
+            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId()));
+        move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.toAccountId(), event.assetId(),
+            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId()));
+    }
+
+    private void move(final long id, final MovementBody movement)
+    {
+        holdings.onBalance(movement.accountId(), movement.assetId(), movement.balanceMinor());
+        addRow(id, holdings.participantId(movement.accountId()), movement.accountId(), movement.bytes());
+    }
+
+    private void onBusted(final TradeBustedDecoder event)
+    {
+        reversal = new Holdings.Reversal(event.quantityLots(), event.priceTicks() * event.quantityLots());
+    }
+
+    private void onCorrected(final TradeCorrectedDecoder event)
+    {
+        reversal = new Holdings.Reversal(event.oldQuantityLots(),
+            event.oldPriceTicks() * event.oldQuantityLots() - event.priceTicks() * event.quantityLots());
+    }
+
+    private void onReversed(final TradeReversedDecoder event)
+    {
+        holdings.onReversed(event, reversal, catalog.traded(event.instrumentId()));
+    }
+
+    private void onKeyChange(final int participantId)
+    {
+        addRow(Tables.id(eventSeq), participantId, 0, ExecutionBody.EMPTY);
+    }
+
+    private Row addRow(final long id, final int participantId, final long accountId, final byte[] body)
+    {
+        final Row row = new Row();
+        row.id = id;
+        row.participantId = participantId;
+        row.accountId = accountId;
+        row.timeNs = newestNs;
+        row.body = body;
+        rows.add(row);
+        return row;
     }
 
     @Override
     public void commit(final Checkpoint reached)
     {
+        skipTo(reached.eventSeq());
+        // An order that begins and ends in one transaction is never written as open.
+        sql.updateEach("INSERT INTO updates VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", rows, row -> new Object[]{
+            row.id, row.participantId, row.accountId, row.timeNs, row.orderId, row.instrumentId, row.side, row.matchId,
+            row.parentId, !row.isFirst ? null : endedFirstIds.remove(row.id) ? 0 : 1, row.clOrdId, row.body});
+        sql.updateEach("UPDATE updates SET is_open = 0 WHERE id = ?", endedFirstIds, id -> new Object[]{id});
+        holdings.flush();
+        if (nextTerms != committedTerms)
+        {
+            sql.update("UPDATE updates_state SET next_terms = ?", (Object)nextTerms);
+            committedTerms = nextTerms;
+        }
+        if (0 != retentionNs && newestNs - retentionNs > nextNs)
+        {
+            // About twice as much as came, so that no commit takes long.
+            forget(newestNs - retentionNs, FORGOTTEN_MIN + 2L * rows.size());
+        }
         try
         {
-            insertExecution.executeBatch();
-            for (final Map.Entry<Long, Order> entry : orders.entrySet())
-            {
-                final Order order = entry.getValue();
-                Sql.bind(putOrder, entry.getKey(), order.participantId, order.accountId, order.instrumentId,
-                    order.placedNs, order.isOpen ? 1 : 0, order.lastSeq, order.value, order.feeMinor).addBatch();
-            }
-            putOrder.executeBatch();
-            if (0 != retentionNs && newestNs - retentionNs > nextNs)
-            {
-                // About twice as much as came, so that no commit takes long.
-                forget(newestNs - retentionNs, FORGOTTEN_MIN + 2 * executions);
-            }
-            Records.REACHED.commit(connection, reached);
-            orders.clear();
-            executions = 0;
+            Tables.REACHED.commit(connection, reached);
         }
         catch (final SQLException e)
         {
             throw new DatabaseException("cannot commit", e);
         }
+        endTransaction();
     }
 
-    /** Looks at the next executions of before a time. An order goes as a whole, with the last of its own. */
-    private void forget(final long oldestNs, final long rows) throws SQLException
+    private void endTransaction()
     {
-        final long endSeq = number("SELECT MAX(event_seq) FROM (SELECT event_seq, time_ns FROM executions " +
-            "WHERE event_seq > ? ORDER BY event_seq LIMIT ?) AS next WHERE time_ns < ?", lookedAtSeq, rows, oldestNs);
-        if (0 != endSeq)
+        endedOrderIds.forEach(orders::remove);
+        if (orders.size() > CACHED_ORDERS_MAX)
         {
-            final List<Long> ended = Sql.numbers(connection, "SELECT executions.order_id FROM executions " +
-                "LEFT JOIN orders ON orders.order_id = executions.order_id WHERE event_seq > ? AND event_seq <= ? " +
-                "AND (orders.order_id IS NULL OR is_open = 0 AND last_seq = event_seq)", lookedAtSeq, endSeq);
-            for (final long orderId : ended)
-            {
-                Sql.update(connection, "DELETE FROM executions WHERE order_id = ?", orderId);
-                Sql.update(connection, "DELETE FROM orders WHERE order_id = ?", orderId);
-            }
-            lookedAtSeq = endSeq;
+            orders.clear();
         }
-        nextNs = number(
-            "SELECT time_ns FROM executions WHERE event_seq > ? ORDER BY event_seq LIMIT 1", lookedAtSeq);
+        rows.clear();
+        endedOrderIds.clear();
+        endedFirstIds.clear();
     }
 
-    private long number(final String sql, final long... values) throws SQLException
+    /** Looks at the next rows of before a time. An order goes as a whole, with the last of its own. */
+    private void forget(final long oldestNs, final long count)
     {
-        return Sql.numbers(connection, sql, values).stream().findFirst().orElse(0L);
+        final long endId = sql.number("SELECT MAX(id) FROM (SELECT id, time_ns FROM updates " +
+            "WHERE id > ? ORDER BY id LIMIT ?) AS next WHERE time_ns < ?", lookedAtId, count, oldestNs);
+        if (0 != endId)
+        {
+            final List<Long> ended = sql.list(row -> row.getLong(1), "SELECT order_id FROM updates AS seen " +
+                "WHERE id > ? AND id <= ? AND order_id <> 0 AND " +
+                "id = (SELECT MAX(id) FROM updates WHERE order_id = seen.order_id) AND " +
+                "0 = (SELECT COALESCE(is_open, 0) FROM updates WHERE order_id = seen.order_id ORDER BY id LIMIT 1)",
+                lookedAtId, endId);
+            sql.updateEach("DELETE FROM updates WHERE order_id = ?", ended, orderId -> new Object[]{orderId});
+            sql.update("DELETE FROM updates WHERE order_id = 0 AND id <= ?", endId);
+            onForgotten(Tables.eventSeq(endId));
+            lookedAtId = endId;
+        }
+        nextNs = sql.number("SELECT time_ns FROM updates WHERE id > ? ORDER BY id LIMIT 1", lookedAtId);
+    }
+
+    private void onForgotten(final long lastSeq)
+    {
+        sql.update("UPDATE updates_state SET forgotten_seq = ? WHERE forgotten_seq < ?", lastSeq, lastSeq);
     }
 
     @Override
     public void clear()
     {
+        endTransaction();
+        orders.clear();
         try
         {
-            insertExecution.clearBatch();
-            orders.clear();
-            executions = 0;
-            newestNs = 0;
-            lookedAtSeq = 0;
-            nextNs = 0;
             connection.rollback();
-            database.clear(connection, Records.REACHED.table(), "executions", "orders");
-            connection.commit();
+            Tables.clear(database, connection);
+            load();
         }
         catch (final SQLException e)
         {

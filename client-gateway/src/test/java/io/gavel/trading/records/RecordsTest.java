@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.client.ExecutionReport;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
@@ -24,7 +23,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
@@ -82,7 +80,7 @@ class RecordsTest
         final Database database, final int retentionDays,
         final BiFunction<Checkpoint, EventListener, Projection.Stream> streams)
     {
-        return Records.launch(database, retentionDays, id -> 1 == id ? SHARE : null, streams);
+        return Records.launch(database, retentionDays, id -> SHARE, id -> SHARE.quote(), streams);
     }
 
     /** Reads behind all that has happened. */
@@ -128,10 +126,11 @@ class RecordsTest
     {
         try (Connection connection = database.connect())
         {
-            assertTrue(RecordsWriter.claim(database, connection));
-            final RecordsWriter writer = new RecordsWriter(database, connection, 0);
+            assertTrue(Tables.claim(database, connection));
+            final RecordsWriter writer = new RecordsWriter(
+                database, connection, new Catalog(new Statements(connection), id -> SHARE, id -> SHARE.quote()), 0);
             final ReplayedBatches stream =
-                new ReplayedBatches(batches, Records.REACHED.read(connection), new EventListener()
+                new ReplayedBatches(batches, Tables.REACHED.read(connection), new EventListener()
                 {
                     @Override
                     public void onEvent(final int templateId, final DirectBuffer buffer, final int offset,
@@ -188,7 +187,7 @@ class RecordsTest
     {
         final long middleNs = orders.all.get(orders.all.size() / 2).placedNs;
         final Predicate<ReportedOrders.Order> isOf =
-            order -> order.participantId == participantId && order.accountId == accountId;
+            order -> order.participantId == participantId && (0 == accountId || order.accountId == accountId);
         checkOrders(reader, seed, () -> new RecordsQuery(participantId, accountId), isOf);
         checkOrders(reader, seed, () -> new RecordsQuery(participantId, accountId).open(true),
             isOf.and(ReportedOrders.Order::isOpen));
@@ -201,7 +200,7 @@ class RecordsTest
             orders.trades.stream().filter(trade -> isOf.test(trade.order())).toList();
         assertEquals(trades.stream().map(ReportedOrders.Trade::eventSeq).toList(),
             all(reader::trades, () -> new RecordsQuery(participantId, accountId).oldestFirst()).stream()
-                .map(ExecutionReport::eventSeq).toList(), seed);
+                .map(Execution::eventSeq).toList(), seed);
         if (!trades.isEmpty())
         {
             final ReportedOrders.Order order = trades.get(0).order();
@@ -220,11 +219,8 @@ class RecordsTest
     private void checkOrders(final RecordsReader reader, final String seed, final Wanted wanted,
         final Predicate<ReportedOrders.Order> isWanted)
     {
-        final Comparator<ReportedOrders.Order> byTime =
-            Comparator.<ReportedOrders.Order>comparingLong(order -> order.placedNs)
-                .thenComparingLong(order -> order.orderId);
         final List<Long> expected =
-            orders.all.stream().filter(isWanted).sorted(byTime).map(order -> order.orderId).toList();
+            orders.all.stream().filter(isWanted).map(order -> order.orderId).toList();
         assertEquals(expected, all(reader::orders, () -> wanted.query().oldestFirst()).stream()
             .map(OrderRecord::orderId).toList(), seed);
         final List<Long> newestFirst =

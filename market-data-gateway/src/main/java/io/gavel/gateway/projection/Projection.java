@@ -40,8 +40,9 @@ public abstract class Projection<R> implements AutoCloseable
 {
     private static final Logger LOGGER = System.getLogger(Projection.class.getName());
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long AWAITED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int CLOSE_TIMEOUT_MS = 5_000;
-    private static final int READERS = 2;
+    private static final int READERS = 4;
     private static final int QUESTIONS_MAX = 1_024;
 
     private final String name;
@@ -52,7 +53,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final Follower follower = new Follower();
     private final AgentRunner runner;
     private final Queue<Question<?, R>> questions = new ConcurrentLinkedQueue<>();
-    private final Queue<Connection> connections = new ConcurrentLinkedQueue<>();
+    private final Queue<Reading<R>> readings = new ConcurrentLinkedQueue<>();
     private final ExecutorService readers;
     private final Set<String> toldFailures = ConcurrentHashMap.newKeySet();
     private volatile long eventSeq;
@@ -103,6 +104,11 @@ public abstract class Projection<R> implements AutoCloseable
     {
     }
 
+    /** A connection that is kept between questions, with its reader. */
+    private record Reading<R>(Connection connection, R reader)
+    {
+    }
+
     /**
      * Follows nothing before {@link #start()}.
      *
@@ -136,7 +142,7 @@ public abstract class Projection<R> implements AutoCloseable
     /** Goes on with what is there, over a connection that has the right to write. */
     protected abstract ProjectionWriter writer(Connection connection) throws SQLException;
 
-    /** Reads over a connection, for the time of one question. */
+    /** Reads over a connection, for one question after the other. */
     protected abstract R reader(Connection connection);
 
     /** Begins to follow the venue. */
@@ -200,9 +206,13 @@ public abstract class Projection<R> implements AutoCloseable
                 {
                     question.answer().complete(read(question.question()));
                 }
-                catch (final SQLException | RuntimeException e)
+                catch (final SQLException | DatabaseException e)
                 {
                     tell(e);
+                    question.answer().completeExceptionally(e);
+                }
+                catch (final RuntimeException e)
+                {
                     question.answer().completeExceptionally(e);
                 }
                 catch (final Error e)
@@ -220,21 +230,42 @@ public abstract class Projection<R> implements AutoCloseable
 
     private <T> T read(final Function<R, T> question) throws SQLException
     {
-        Connection connection = connections.poll();
-        if (null == connection)
+        Reading<R> reading = readings.poll();
+        if (null == reading)
         {
-            connection = database.connect();
+            final Connection connection = database.connect();
+            reading = new Reading<>(connection, reader(connection));
         }
+        final T answer;
         try
         {
-            final T answer = question.apply(reader(connection));
-            connection.rollback();
-            connections.add(connection);
-            return answer;
+            answer = question.apply(reading.reader());
         }
-        catch (final SQLException | RuntimeException | Error e)
+        catch (final DatabaseException | Error e)
         {
-            CloseHelper.quietClose(connection);
+            CloseHelper.quietClose(reading.connection());
+            throw e;
+        }
+        catch (final RuntimeException e)
+        {
+            // The question refuses, and nothing is wrong with the database.
+            keep(reading);
+            throw e;
+        }
+        keep(reading);
+        return answer;
+    }
+
+    private void keep(final Reading<R> reading) throws SQLException
+    {
+        try
+        {
+            reading.connection().rollback();
+            readings.add(reading);
+        }
+        catch (final SQLException e)
+        {
+            CloseHelper.quietClose(reading.connection());
             throw e;
         }
     }
@@ -283,8 +314,7 @@ public abstract class Projection<R> implements AutoCloseable
                 {
                     throw failure;
                 }
-                commitWhereDue();
-                return work;
+                return work + commitWhereDue(0 == work);
             }
             catch (final SQLException | RuntimeException e)
             {
@@ -317,9 +347,10 @@ public abstract class Projection<R> implements AutoCloseable
         /** Begins to write; where another process does, looks how far that is. */
         private int open() throws SQLException
         {
-            // Where somebody waits for what another one writes, it looks as often as that one commits.
-            final boolean isAwaited = null != connection && !questions.isEmpty();
-            if (System.nanoTime() - triedNs < (isAwaited ? Math.min(commitIntervalNs, RETRY_NS) : RETRY_NS))
+            // It looks as often as another one commits, and more often where somebody waits for that.
+            final long intervalNs = null == connection ? RETRY_NS :
+                questions.isEmpty() ? Math.min(commitIntervalNs, RETRY_NS) : AWAITED_INTERVAL_NS;
+            if (System.nanoTime() - triedNs < intervalNs)
             {
                 return 0;
             }
@@ -346,19 +377,22 @@ public abstract class Projection<R> implements AutoCloseable
             return 1;
         }
 
-        private void commitWhereDue()
+        /** Where somebody waits, it first takes the events that are there already: a commit costs more than they. */
+        private int commitWhereDue(final boolean isDrained)
         {
             final long nowNs = System.nanoTime();
             final long reachedSeq = stream.reached().eventSeq();
             // A batch that broke off is not committed: the stream's position is that of whole ones.
-            if (reachedSeq == deliveredSeq && reachedSeq > eventSeq &&
-                (nowNs - committedNs > commitIntervalNs || isAwaited(reachedSeq)))
+            if (reachedSeq == deliveredSeq && reachedSeq > eventSeq && (nowNs - committedNs > commitIntervalNs ||
+                (isDrained || nowNs - committedNs > AWAITED_INTERVAL_NS) && isAwaited(reachedSeq)))
             {
                 writer.commit(stream.reached());
                 eventSeq = reachedSeq;
                 committedNs = nowNs;
                 toldFailures.clear();
+                return 1;
             }
+            return 0;
         }
 
         private void answer()
@@ -478,6 +512,6 @@ public abstract class Projection<R> implements AutoCloseable
         // A server that does not answer is not waited for.
         runner.close(CLOSE_TIMEOUT_MS, thread -> CloseHelper.quietClose(follower::abort));
         readers.shutdownNow();
-        CloseHelper.quietCloseAll(connections);
+        CloseHelper.quietCloseAll(readings.stream().map(Reading::connection).toList());
     }
 }

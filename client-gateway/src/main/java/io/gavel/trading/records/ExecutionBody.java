@@ -1,0 +1,78 @@
+package io.gavel.trading.records;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.session.MessageAdapter;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.venue.Listing;
+import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * An {@link Execution} as a row keeps it: in the venue's units, and with its events as they were recorded.
+ *
+ * @param firstId     of the order's first row.
+ * @param baseMinor   the balance afterwards, or {@link Holdings#UNKNOWN}.
+ * @param terms       the order's OrderTerms; empty where it has none.
+ * @param orderReport the last report that changed the order; empty where that is this one.
+ */
+record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, long baseMinor, long quoteMinor,
+    byte[] terms, byte[] orderReport, byte[] report)
+{
+    static final byte[] EMPTY = {};
+
+    static ExecutionBody of(final byte[] bytes)
+    {
+        final ByteBuffer from = ByteBuffer.wrap(bytes);
+        return new ExecutionBody(from.getLong(), from.getLong(), from.getLong(), from.getLong(), from.getLong(),
+            from.getLong(), event(from), event(from), event(from));
+    }
+
+    private static byte[] event(final ByteBuffer from)
+    {
+        final byte[] event = new byte[from.getShort()];
+        from.get(event);
+        return event;
+    }
+
+    byte[] bytes()
+    {
+        return ByteBuffer.allocate(6 * Long.BYTES + 3 * Short.BYTES + terms.length + orderReport.length + report.length)
+            .putLong(firstId).putLong(placedNs).putLong(value).putLong(feeMinor).putLong(baseMinor).putLong(quoteMinor)
+            .putShort((short)terms.length).put(terms)
+            .putShort((short)orderReport.length).put(orderReport)
+            .putShort((short)report.length).put(report).array();
+    }
+
+    /** The venue gives a rejected order no id: here it has the negative eventSeq of its report. */
+    static long orderId(final ExecutionReport report)
+    {
+        return ExecType.REJECTED == report.execType() ? -report.eventSeq() : report.orderId();
+    }
+
+    static OrderTermsDecoder decodeTerms(final byte[] event)
+    {
+        return new OrderTermsDecoder().wrapAndApplyHeader(new UnsafeBuffer(event), 0, new MessageHeaderDecoder());
+    }
+
+    Execution execution(final Catalog catalog)
+    {
+        final ExecutionReport told = decodeReport(report, catalog);
+        final Listing instrument = told.instrument();
+        final OrderRecord order = new OrderRecord(orderId(told), placedNs,
+            0 == orderReport.length ? told : decodeReport(orderReport, catalog), value, feeMinor,
+            0 == terms.length ? Terms.NONE : Terms.of(decodeTerms(terms), instrument));
+        return new Execution(told, order,
+            Holdings.UNKNOWN == baseMinor ? null : instrument.base().toDecimal(baseMinor),
+            Holdings.UNKNOWN == quoteMinor ? null : instrument.quote().toDecimal(quoteMinor));
+    }
+
+    private static ExecutionReport decodeReport(final byte[] event, final Catalog catalog)
+    {
+        final ExecutionReportDecoder decoder =
+            new ExecutionReportDecoder().wrapAndApplyHeader(new UnsafeBuffer(event), 0, new MessageHeaderDecoder());
+        return MessageAdapter.report(decoder, catalog.instrument(decoder.instrumentId()));
+    }
+}

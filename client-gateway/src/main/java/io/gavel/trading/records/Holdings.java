@@ -1,0 +1,202 @@
+package io.gavel.trading.records;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.schema.Side;
+import io.gavel.schema.TradeReversedDecoder;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Whose the accounts are, and their balances and positions, as the events add up. Changes stay in memory until
+ * {@link #flush()}. For the writer's thread.
+ */
+final class Holdings
+{
+    /** Stands for a balance or a fee account that only purged events could tell. */
+    static final long UNKNOWN = Long.MIN_VALUE;
+
+    private static final int NOBODY = -1;
+    private static final int CACHED_MAX = 200_000;
+
+    private final Statements sql;
+    private final Map<Long, Owner> owners = new HashMap<>();
+    private final Map<Key, Long> balances = new HashMap<>();
+    private final Map<Key, Bought> positions = new HashMap<>();
+    private final Set<Key> changedBalances = new HashSet<>();
+    private final Set<Key> changedPositions = new HashSet<>();
+    private long feeAccountId;
+
+    /** An account is complete where all its events were seen: then a balance that has no row is 0. */
+    private record Owner(int participantId, boolean isComplete)
+    {
+    }
+
+    /** An asset or an instrument of an account. */
+    private record Key(long accountId, int id)
+    {
+    }
+
+    /** A position. Lots are below 0 where more was sold than bought, so that a bust of that sale opens none. */
+    private record Bought(long lots, BigDecimal averageTicks)
+    {
+        Bought plus(final long moreLots)
+        {
+            return new Bought(lots + moreLots, averageTicks);
+        }
+
+        /** Adds a purchase that is worth some ticks times lots, or takes one back where they are below 0. */
+        Bought plus(final long moreLots, final long moreValue)
+        {
+            final long heldLots = Math.max(0, lots);
+            final long newLots = heldLots + moreLots;
+            final BigDecimal value =
+                averageTicks.multiply(BigDecimal.valueOf(heldLots)).add(BigDecimal.valueOf(moreValue));
+            return new Bought(newLots, newLots <= 0 || value.signum() <= 0 ? averageTicks :
+                value.divide(BigDecimal.valueOf(newLots), MathContext.DECIMAL64));
+        }
+    }
+
+    /** A trade's lots before it was busted or corrected, and by how many ticks times lots its worth fell. */
+    record Reversal(long oldLots, long value)
+    {
+    }
+
+    Holdings(final Statements sql)
+    {
+        this.sql = sql;
+        feeAccountId = sql.number("SELECT fee_account_id FROM updates_state");
+    }
+
+    /** An event names an account's owner; it is complete where this event made it. */
+    void onOwner(final long accountId, final int participantId, final boolean isComplete)
+    {
+        if (NOBODY == participantId(accountId))
+        {
+            owners.put(accountId, new Owner(participantId, isComplete));
+            sql.update("INSERT INTO accounts VALUES (?, ?, ?)", accountId, participantId, isComplete ? 1 : 0);
+        }
+    }
+
+    /** Below 0 where the event that made the account was purged, and no order has named it since. */
+    int participantId(final long accountId)
+    {
+        return owner(accountId).participantId();
+    }
+
+    private Owner owner(final long accountId)
+    {
+        return owners.computeIfAbsent(accountId, id -> sql.first(row -> new Owner(row.getInt(1), 1 == row.getInt(2)),
+            "SELECT participant_id, is_complete FROM accounts WHERE id = ?", id).orElse(new Owner(NOBODY, false)));
+    }
+
+    void onFeeAccount(final long accountId)
+    {
+        feeAccountId = accountId;
+        sql.update("UPDATE updates_state SET fee_account_id = ?", accountId);
+    }
+
+    /** An event tells a balance. It cannot be followed from there where the account may get fees unnoticed. */
+    void onBalance(final long accountId, final int assetId, final long minor)
+    {
+        if (UNKNOWN != feeAccountId || owner(accountId).isComplete())
+        {
+            final Key key = new Key(accountId, assetId);
+            balances.put(key, minor);
+            changedBalances.add(key);
+        }
+    }
+
+    long balanceMinor(final long accountId, final Asset asset)
+    {
+        return balances.computeIfAbsent(new Key(accountId, asset.assetId()), key -> sql.first(row -> row.getLong(1),
+            "SELECT minor FROM balances WHERE account_id = ? AND asset_id = ?", accountId, key.id())
+            .orElse(owner(accountId).isComplete() ? 0L : UNKNOWN));
+    }
+
+    /** Settles one side of a trade. */
+    void onTrade(final ExecutionReport report, final Listing instrument)
+    {
+        final long accountId = report.accountId();
+        final long lots = Side.BUY == report.side() ? report.lastQtyLots() : -report.lastQtyLots();
+        add(accountId, instrument.base(), lots * instrument.lotSize());
+        add(feeAccountId, instrument.quote(), report.feeMinor());
+        add(accountId, instrument.quote(), -instrument.notionalMinor(report.lastPxTicks(), lots) - report.feeMinor());
+        change(accountId, instrument,
+            held -> lots > 0 ? held.plus(lots, lots * report.lastPxTicks()) : held.plus(lots));
+    }
+
+    /** Settles a bust or a correction. A buyer who holds less than the trade by now keeps his average price. */
+    void onReversed(final TradeReversedDecoder event, final Reversal reversal, final Listing instrument)
+    {
+        final long lots = event.quantityLots();
+        add(event.buyAccountId(), instrument.quote(), event.buyerMinor());
+        add(event.sellAccountId(), instrument.quote(), event.sellerMinor());
+        add(feeAccountId, instrument.quote(), -event.buyerMinor() - event.sellerMinor());
+        add(event.sellAccountId(), instrument.base(), lots * instrument.lotSize());
+        add(event.buyAccountId(), instrument.base(), -lots * instrument.lotSize());
+        change(event.sellAccountId(), instrument, held -> held.plus(lots));
+        change(event.buyAccountId(), instrument,
+            held -> held.lots() < reversal.oldLots() ? held.plus(-lots) : held.plus(-lots, -reversal.value()));
+    }
+
+    private void add(final long accountId, final Asset asset, final long minor)
+    {
+        final long before = balanceMinor(accountId, asset);
+        if (UNKNOWN != before && 0 != minor)
+        {
+            onBalance(accountId, asset.assetId(), before + minor);
+        }
+    }
+
+    private void change(final long accountId, final Listing instrument, final UnaryOperator<Bought> change)
+    {
+        final Key key = new Key(accountId, instrument.instrumentId());
+        positions.compute(key, (same, held) -> change.apply(null != held ? held : sql.first(
+            row -> new Bought(row.getLong(1), new BigDecimal(row.getString(2))), "SELECT lots, average_ticks " +
+            "FROM positions WHERE participant_id = ? AND account_id = ? AND instrument_id = ?",
+            participantId(accountId), accountId, key.id()).orElse(new Bought(0, BigDecimal.ZERO))));
+        changedPositions.add(key);
+    }
+
+    /** Events are missing, so only the owners are still known. */
+    void onGap()
+    {
+        flush();
+        evict();
+        sql.update("DELETE FROM balances");
+        sql.update("DELETE FROM positions");
+        sql.update("UPDATE accounts SET is_complete = 0");
+        onFeeAccount(UNKNOWN);
+    }
+
+    void flush()
+    {
+        sql.updateEach("INSERT INTO balances VALUES (?, ?, ?) ON CONFLICT (account_id, asset_id) " +
+            "DO UPDATE SET minor = excluded.minor",
+            changedBalances, key -> new Object[]{key.accountId(), key.id(), balances.get(key)});
+        sql.updateEach("INSERT INTO positions VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, " +
+            "instrument_id) DO UPDATE SET lots = excluded.lots, average_ticks = excluded.average_ticks",
+            changedPositions, key -> new Object[]{participantId(key.accountId()), key.accountId(), key.id(),
+                positions.get(key).lots(), positions.get(key).averageTicks().toString()});
+        changedBalances.clear();
+        changedPositions.clear();
+        if (owners.size() + balances.size() + positions.size() > CACHED_MAX)
+        {
+            evict();
+        }
+    }
+
+    private void evict()
+    {
+        owners.clear();
+        balances.clear();
+        positions.clear();
+    }
+}

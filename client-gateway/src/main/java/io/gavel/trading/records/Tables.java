@@ -1,0 +1,94 @@
+package io.gavel.trading.records;
+
+import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.Progress;
+import io.gavel.gateway.projection.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * The layout of the records. All that happens to participants is in one table, {@code updates}, in the order of the
+ * events. A row's body tells the whole update, and the other columns only find it. An order has no row of its own: its
+ * first update lists it, and its newest one says where it stands.
+ *
+ * <p>An index that begins with the participant costs a written page for nearly every row, as neighbouring rows belong
+ * to different participants. So only one such index has all rows.
+ */
+final class Tables
+{
+    static final Progress REACHED = new Progress("updates_reached");
+
+    // Kinds of rows. A query has to repeat the condition of a partial index to use it.
+    static final String IS_ORDER = "is_open IS NOT NULL";
+    static final String IS_OPEN = "is_open = 1";
+    static final String IS_TRADE = "match_id > 0";
+    static final String IS_MOVEMENT = "order_id = 0 AND account_id > 0";
+    static final String IS_KEY_CHANGE = "order_id = 0 AND account_id = 0";
+
+    /** Finds the newest update of an order. */
+    static final String NEWEST_BODY = "SELECT body FROM updates WHERE order_id = ? ORDER BY id DESC LIMIT 1";
+
+    private Tables()
+    {
+    }
+
+    /** The id of an event's row. The second half of a transfer has the next one. */
+    static long id(final long eventSeq)
+    {
+        return 2 * Math.min(eventSeq, Long.MAX_VALUE / 2);
+    }
+
+    /** The highest id that a row of an event can have. */
+    static long lastId(final long eventSeq)
+    {
+        return id(eventSeq) + 1;
+    }
+
+    static long eventSeq(final long id)
+    {
+        return id / 2;
+    }
+
+    /** Makes the tables where they are missing, and takes the right to write; false where another process has it. */
+    static boolean claim(final Database database, final Connection connection) throws SQLException
+    {
+        final String table = "CREATE TABLE IF NOT EXISTS ";
+        final String index = "CREATE INDEX IF NOT EXISTS ";
+        final String id = " (id " + database.keyType() + " PRIMARY KEY, ";
+        final String byTime = " ON updates (participant_id, time_ns, id";
+        return database.claim(connection, "updates", REACHED.definition(),
+            // time_ns never falls as id rises. A client's id is bytes, as PostgreSQL's text cannot hold all of them.
+            table + "updates" + id + "participant_id INTEGER NOT NULL, account_id BIGINT NOT NULL, " +
+                "time_ns BIGINT NOT NULL, order_id BIGINT NOT NULL, instrument_id INTEGER NOT NULL, " +
+                "side INTEGER NOT NULL, match_id BIGINT NOT NULL, parent_id BIGINT NOT NULL, is_open INTEGER, " +
+                "cl_ord_id BYTEA, body BYTEA NOT NULL)",
+            index + "updates_by_time" + byTime + ", instrument_id)",
+            index + "updates_open" + byTime + ") WHERE " + IS_OPEN,
+            index + "updates_traded" + byTime + ", instrument_id, match_id) WHERE " + IS_TRADE,
+            index + "updates_moved" + byTime + ") WHERE " + IS_MOVEMENT,
+            index + "updates_by_order ON updates (order_id, id)",
+            index + "updates_by_client ON updates (cl_ord_id, participant_id) WHERE cl_ord_id IS NOT NULL",
+            index + "updates_by_parent ON updates (parent_id) WHERE parent_id > 0",
+            table + "updates_state" + id + "rewrites BIGINT NOT NULL, forgotten_seq BIGINT NOT NULL, " +
+                "fee_account_id BIGINT NOT NULL, next_terms BYTEA)",
+            "INSERT INTO updates_state SELECT 1, 0, 0, 0, NULL WHERE NOT EXISTS (SELECT 1 FROM updates_state)",
+            table + "assets" + id + "symbol TEXT NOT NULL, decimals INTEGER NOT NULL)",
+            table + "listings" + id + "symbol TEXT NOT NULL, base_id INTEGER NOT NULL, quote_id INTEGER NOT NULL, " +
+                "tick_size BIGINT NOT NULL, lot_size BIGINT NOT NULL)",
+            table + "accounts" + id + "participant_id INTEGER NOT NULL, is_complete INTEGER NOT NULL)",
+            table + "balances (account_id BIGINT, asset_id INTEGER, minor BIGINT NOT NULL, " +
+                "PRIMARY KEY (account_id, asset_id))",
+            table + "positions (participant_id INTEGER, account_id BIGINT, instrument_id INTEGER, " +
+                "lots BIGINT NOT NULL, average_ticks TEXT NOT NULL, " +
+                "PRIMARY KEY (participant_id, account_id, instrument_id))");
+    }
+
+    /** Deletes everything, and counts that it did. */
+    static void clear(final Database database, final Connection connection) throws SQLException
+    {
+        database.clear(
+            connection, REACHED.table(), "updates", "assets", "listings", "accounts", "balances", "positions");
+        Sql.update(connection, "UPDATE updates_state SET " +
+            "rewrites = rewrites + 1, forgotten_seq = 0, fee_account_id = 0, next_terms = NULL");
+    }
+}

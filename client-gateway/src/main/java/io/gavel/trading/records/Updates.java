@@ -1,0 +1,379 @@
+package io.gavel.trading.records;
+
+import io.gavel.trading.records.RecordsReader.Extent;
+import io.gavel.trading.records.RecordsReader.Row;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * The source of all private streams. One thread reads each committed row of the records once, and hands it to its
+ * participant's subscriptions, so a subscription without news costs nothing. Nothing is queued for one that resumes or
+ * is slow: it gets its rows from the database, a page at a time and in turn with others, until it has caught up.
+ */
+public final class Updates implements AutoCloseable
+{
+    private static final Logger LOGGER = System.getLogger(Updates.class.getName());
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long IDLE_MS = 2;
+    private static final int CLOSE_TIMEOUT_MS = 5_000;
+    private static final int TAIL_ROWS = 2_000;
+    private static final int PAGE_ROWS = 100;
+    private static final int TURNS_PER_CYCLE = 32;
+
+    private final Records records;
+    private final IntConsumer onKeysChanged;
+    private final AgentRunner runner;
+    // Subscriptions that were opened or closed. The fields below it are the thread's own.
+    private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
+    private final Int2ObjectHashMap<Set<Subscriber>> subscribers = new Int2ObjectHashMap<>();
+    private final Queue<Subscriber> behind = new ArrayDeque<>();
+    private volatile Connection connection;
+    private RecordsReader reader;
+    private Extent extent;
+    // Invariant: a subscriber that is not behind has got all its updates up to this event.
+    private long tailSeq;
+
+    /** Is called by the one thread of all subscriptions, and must not block. */
+    public interface Listener
+    {
+        /** The next updates, about 100 at most. Those of one event come in one call. */
+        void onUpdates(List<Update> updates);
+
+        /** False while it can take no more. It is asked again, and misses nothing. */
+        boolean isReady();
+
+        /** The subscription has ended; with an IllegalArgumentException where its next updates are not kept. */
+        void onFailure(Throwable failure);
+    }
+
+    /** A listener's place in the updates. */
+    public interface Subscription extends AutoCloseable
+    {
+        /** Any thread: ends it. A call of the listener that is under way still completes. */
+        @Override
+        void close();
+    }
+
+    /**
+     * Starts the thread.
+     *
+     * @param onKeysChanged gets a participant's id after one of his keys was added or revoked; must not block.
+     */
+    public Updates(final Records records, final IntConsumer onKeysChanged)
+    {
+        this.records = records;
+        this.onKeysChanged = onKeysChanged;
+        tailSeq = records.eventSeq();
+        runner = new AgentRunner(new SleepingMillisIdleStrategy(IDLE_MS),
+            error -> LOGGER.log(Level.ERROR, "updates", error), null, new TailAgent());
+        AgentRunner.startOnThread(runner);
+    }
+
+    /**
+     * Any thread: delivers all updates of a participant behind an event, once and in order.
+     *
+     * @param afterSeq may be ahead of the records.
+     */
+    public Subscription subscribe(final int participantId, final long afterSeq, final Listener listener)
+    {
+        final Subscriber subscriber = new Subscriber(participantId, afterSeq, listener);
+        changed.add(subscriber);
+        if (runner.isClosed())
+        {
+            subscriber.fail(closed());
+        }
+        return subscriber;
+    }
+
+    private static RuntimeException closed()
+    {
+        return new RejectedExecutionException("the gateway is stopping");
+    }
+
+    private void admit()
+    {
+        for (Subscriber next = changed.poll(); null != next; next = changed.poll())
+        {
+            final Set<Subscriber> own = subscribers.computeIfAbsent(next.participantId, id -> new HashSet<>(2));
+            if (next.isClosed.get())
+            {
+                own.remove(next);
+            }
+            else if (own.add(next) && next.afterSeq < tailSeq)
+            {
+                next.fallBehind();
+            }
+        }
+    }
+
+    private void forAll(final Consumer<Subscriber> action)
+    {
+        subscribers.values().forEach(own -> own.forEach(action));
+    }
+
+    /** Begins to read a commit, and notices where the rows do not go on from those that were read. */
+    private void look() throws SQLException
+    {
+        if (null == connection)
+        {
+            connection = records.connect();
+            reader = records.reader(connection);
+        }
+        final Extent now = reader.extent();
+        if (null != extent && now.rewrites() != extent.rewrites())
+        {
+            forAll(each -> each.fail(new IllegalArgumentException(
+                "the venue was restored, and has other events now: read orders and balances anew")));
+            tailSeq = 0;
+        }
+        if (null == extent || tailSeq < now.forgottenSeq())
+        {
+            reader.keyChanges(tailSeq).forEach(onKeysChanged::accept);
+            forAll(Subscriber::fallBehind);
+            tailSeq = now.reachedSeq();
+        }
+        extent = now;
+    }
+
+    private int tail() throws SQLException
+    {
+        if (records.eventSeq() == tailSeq)
+        {
+            return 0;
+        }
+        look();
+        final List<Row> rows = reader.rows(tailSeq, TAIL_ROWS);
+        final long endSeq = cutToWholeEvents(rows, TAIL_ROWS);
+        final Map<Integer, List<Update>> news = new LinkedHashMap<>();
+        for (final Row row : rows)
+        {
+            if (row.isKeyChange())
+            {
+                onKeysChanged.accept(row.participantId());
+            }
+            else if (!subscribers.getOrDefault(row.participantId(), Set.of()).isEmpty())
+            {
+                news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(reader.update(row));
+            }
+        }
+        connection.rollback();
+        news.forEach((participantId, updates) -> subscribers.get(participantId).forEach(each -> each.onNews(updates)));
+        tailSeq = endSeq;
+        return rows.size();
+    }
+
+    /** Drops the last event of a full page, which may lack a row. Returns the event up to which nothing is missing. */
+    private long cutToWholeEvents(final List<Row> rows, final int limit)
+    {
+        if (rows.size() < limit)
+        {
+            return extent.reachedSeq();
+        }
+        final long lastSeq = rows.get(limit - 1).eventSeq();
+        rows.removeIf(row -> lastSeq == row.eventSeq());
+        return lastSeq - 1;
+    }
+
+    private int catchUp() throws SQLException
+    {
+        int pages = 0;
+        for (int turns = Math.min(behind.size(), TURNS_PER_CYCLE); turns > 0; turns--)
+        {
+            // It stays in the queue while the database may fail.
+            final Subscriber next = behind.element();
+            if (next.isReady())
+            {
+                look();
+                next.readPage();
+                connection.rollback();
+                pages++;
+            }
+            behind.remove().isBehind = false;
+            if (!next.isClosed.get() && next.afterSeq < tailSeq)
+            {
+                next.fallBehind();
+            }
+        }
+        return pages;
+    }
+
+    private final class Subscriber implements Subscription
+    {
+        private final int participantId;
+        private final Listener listener;
+        private final AtomicBoolean isClosed = new AtomicBoolean();
+        private long afterSeq;
+        private boolean isBehind;
+
+        private Subscriber(final int participantId, final long afterSeq, final Listener listener)
+        {
+            this.participantId = participantId;
+            this.afterSeq = afterSeq;
+            this.listener = listener;
+        }
+
+        private void onNews(final List<Update> updates)
+        {
+            if (isBehind)
+            {
+                return;
+            }
+            afterSeq = Math.max(afterSeq, tailSeq);
+            if (updates.size() > PAGE_ROWS || updates.get(0).eventSeq() <= afterSeq || !isReady())
+            {
+                fallBehind();
+            }
+            else
+            {
+                deliver(Collections.unmodifiableList(updates), updates.get(updates.size() - 1).eventSeq());
+            }
+        }
+
+        private void fallBehind()
+        {
+            if (!isBehind)
+            {
+                isBehind = true;
+                behind.add(this);
+            }
+        }
+
+        private void readPage()
+        {
+            if (afterSeq < extent.forgottenSeq())
+            {
+                fail(new IllegalArgumentException("afterSeq " + afterSeq + ": updates are kept after " +
+                    extent.forgottenSeq() + " only; read orders and balances anew, and go on from now"));
+                return;
+            }
+            final List<Row> rows = reader.rows(participantId, afterSeq, PAGE_ROWS);
+            // It stops at the tail, so that the revocation of a key is known before anything that came after it.
+            final long endSeq = Math.min(tailSeq, cutToWholeEvents(rows, PAGE_ROWS));
+            deliver(rows.stream().filter(row -> !row.isKeyChange() && row.eventSeq() <= endSeq).map(reader::update)
+                .toList(), endSeq);
+        }
+
+        private boolean isReady()
+        {
+            try
+            {
+                return !isClosed.get() && listener.isReady();
+            }
+            catch (final RuntimeException e)
+            {
+                fail(e);
+                return false;
+            }
+        }
+
+        private void deliver(final List<Update> updates, final long endSeq)
+        {
+            afterSeq = Math.max(afterSeq, endSeq);
+            try
+            {
+                if (!updates.isEmpty() && !isClosed.get())
+                {
+                    listener.onUpdates(updates);
+                }
+            }
+            catch (final RuntimeException e)
+            {
+                fail(e);
+            }
+        }
+
+        private void fail(final RuntimeException failure)
+        {
+            if (!isClosed.getAndSet(true))
+            {
+                changed.add(this);
+                listener.onFailure(failure);
+            }
+        }
+
+        @Override
+        public void close()
+        {
+            isClosed.set(true);
+            changed.add(this);
+        }
+    }
+
+    private final class TailAgent implements Agent
+    {
+        private long retryNs = System.nanoTime();
+        private boolean isFailing;
+
+        @Override
+        public int doWork()
+        {
+            admit();
+            if (System.nanoTime() - retryNs < 0)
+            {
+                return 0;
+            }
+            try
+            {
+                final int work = tail() + catchUp();
+                isFailing = false;
+                return work;
+            }
+            catch (final SQLException | RuntimeException e)
+            {
+                if (!isFailing)
+                {
+                    LOGGER.log(Level.ERROR, "private streams wait behind event " + tailSeq + ": " + e);
+                }
+                isFailing = true;
+                retryNs = System.nanoTime() + RETRY_NS;
+                CloseHelper.quietClose(connection);
+                connection = null;
+                return 0;
+            }
+        }
+
+        @Override
+        public void onClose()
+        {
+            CloseHelper.quietClose(connection);
+            admit();
+            forAll(each -> each.fail(closed()));
+        }
+
+        @Override
+        public String roleName()
+        {
+            return "updates";
+        }
+    }
+
+    /** Ends all subscriptions with a failure. */
+    @Override
+    public void close()
+    {
+        // A server that does not answer is not waited for.
+        runner.close(CLOSE_TIMEOUT_MS, thread -> CloseHelper.quietClose(() -> connection.abort(Runnable::run)));
+    }
+}
