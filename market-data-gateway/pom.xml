@@ -19,7 +19,6 @@
       <groupId>io.aeron</groupId>
       <artifactId>aeron-archive</artifactId>
     </dependency>
-    <!-- The drop copy asks the cluster who logs on. -->
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>

@@ -2,12 +2,12 @@ package io.gavel.ops.dropcopy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.dropcopy.DropCopyClient;
-import io.gavel.dropcopy.DropCopyServer;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.trading.dropcopy.DropCopyClient;
+import io.gavel.trading.dropcopy.DropCopyServer;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.gavel.ops.dropcopy;
 
-import io.gavel.dropcopy.DropCopyContext;
-import io.gavel.dropcopy.DropCopyServer;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.trading.dropcopy.DropCopyContext;
+import io.gavel.trading.dropcopy.DropCopyServer;
 import io.gavel.venue.Members;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 /** The newest executions of all participants, up to a fixed number. For one thread. */
 final class RecentExecutions

@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 /** A reader is not let in; the message says why, for the reader to see. */
 public final class LogonRefusedException extends RuntimeException

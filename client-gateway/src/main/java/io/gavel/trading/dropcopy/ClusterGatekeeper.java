@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;

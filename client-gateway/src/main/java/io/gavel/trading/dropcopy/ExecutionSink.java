@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 /** A reader's connection, as the desk sees it. */
 interface ExecutionSink

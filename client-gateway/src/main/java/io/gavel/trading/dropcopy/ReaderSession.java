@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.republish.Json;

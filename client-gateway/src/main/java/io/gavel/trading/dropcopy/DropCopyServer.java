@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
@@ -26,8 +26,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

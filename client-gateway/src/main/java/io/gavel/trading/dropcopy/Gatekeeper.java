@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 /** Port: who says whether a reader is who it says it is (SCRAM-SHA-256, RFC 5802). */
 @FunctionalInterface

@@ -1,7 +1,7 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;

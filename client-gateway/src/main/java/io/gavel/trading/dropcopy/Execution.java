@@ -1,4 +1,4 @@
-package io.gavel.dropcopy;
+package io.gavel.trading.dropcopy;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.gavel.gateway.republish.Json;
