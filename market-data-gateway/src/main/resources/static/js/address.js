@@ -1,11 +1,15 @@
-/** What the page's address says behind the #, which no browser sends: the symbol, or a user's key. */
+/** What the page's address says behind the #, which no browser sends: the symbol, or a user's keys. */
 
-const KEY = 'key=';
+const KEYS = /^(key|apiKey|secret)=/;
 
 /** The symbol that the address asks for; empty where it asks for none. */
 export function asked()
 {
-    const text = location.hash.slice(1);
+    return decoded(location.hash.slice(1));
+}
+
+function decoded(text)
+{
     try
     {
         return decodeURIComponent(text);
@@ -18,19 +22,20 @@ export function asked()
 }
 
 /**
- * The key of an address like #key=SECRET, which is gone from the address then, and from the browser's history.
+ * The keys of an address like #key=TOKEN&apiKey=KEY&secret=SECRET, which are gone from the address then, and from the
+ * tab's history.
  *
- * @return {?string} null where it has none.
+ * @return {{key: ?string, apiKey: ?string, secret: ?string}} those that it has: the first is for alerts.
  */
-export function takeKey()
+export function takeKeys()
 {
-    const text = asked();
-    if (!text.startsWith(KEY))
+    const text = location.hash.slice(1);
+    if (!KEYS.test(text))
     {
-        return null;
+        return {};
     }
     put('');
-    return text.slice(KEY.length);
+    return Object.fromEntries(text.split('&').map(pair => pair.split(/=(.*)/, 2).map(decoded)));
 }
 
 /** Puts a symbol into the address, without an entry in the browser's history. */

@@ -15,6 +15,7 @@ let running = 0;
 // Path to its answer that is under way.
 let underWay = new Map();
 const cutOff = new Set();
+let trading = false;
 
 /** What the gateway answered instead of data: its error code and its sentence. */
 export class GatewayError extends Error
@@ -52,7 +53,8 @@ async function admit()
     running++;
 }
 
-async function fetchJson(path, timeoutMs, options = {})
+/** Asks once. Fails with a GatewayError or a LineError. */
+export async function fetchJson(path, timeoutMs, options = {})
 {
     let response;
     let body;
@@ -64,6 +66,7 @@ async function fetchJson(path, timeoutMs, options = {})
             signal: AbortSignal.timeout(timeoutMs),
             ...options
         });
+        trading ||= response.headers.has('Gavel-Trading');
         body = 204 === response.status ? null : await response.json();
     }
     catch (error)
@@ -76,6 +79,11 @@ async function fetchJson(path, timeoutMs, options = {})
     if (429 === response.status)
     {
         throw new LineError('too many requests: ' + path);
+    }
+    // A proxy says so where the gateway behind it is away.
+    if (502 === response.status)
+    {
+        throw new LineError('no gateway for ' + path);
     }
     if (!response.ok)
     {
@@ -130,6 +138,12 @@ function get(path)
 export function outdate()
 {
     underWay = new Map();
+}
+
+/** Whether answers have come through a client gateway, which takes orders at the same address. */
+export function offersTrading()
+{
+    return trading;
 }
 
 /** Whether answers were cut off, and are asked for again. */

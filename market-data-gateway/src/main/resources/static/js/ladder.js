@@ -27,6 +27,7 @@ export class Ladder
     {
         this.root = root;
         this.depth = depth;
+        this.own = {bids: new Map(), asks: new Map()};
         this.previous = {symbol: null, bids: new Map(), asks: new Map()};
         const head = element('div', 'ladder-columns', 'row');
         for (const column of COLUMNS)
@@ -59,6 +60,26 @@ export class Ladder
         return {group, rows};
     }
 
+    /** Tells of the price of a level that is clicked: that of the press, since rows move until the release. */
+    onPrice(listener)
+    {
+        let price;
+        this.root.addEventListener('pointerdown', ({target}) => price = target.closest('.level')?.dataset.price);
+        this.root.addEventListener('click', () => price && listener(Number(price)));
+    }
+
+    /** Marks the levels that these orders rest in. */
+    mark(market, orders)
+    {
+        this.own = {bids: new Map(), asks: new Map()};
+        for (const {side, price, leavesQty} of orders)
+        {
+            const sizes = this.own['BUY' === side ? 'bids' : 'asks'];
+            sizes.set(Number(price), (sizes.get(Number(price)) ?? 0) + Number(leavesQty));
+        }
+        this.draw(market);
+    }
+
     /**
      * Draws a book, and marks the levels that changed since the last time.
      *
@@ -89,6 +110,10 @@ export class Ladder
         rows.forEach(({row, cells}, i) =>
         {
             const level = levels[i];
+            const own = this.own['--bid' === colour ? 'bids' : 'asks'].get(level?.price);
+            row.dataset.price = level?.price ?? '';
+            row.title = own ? 'Yours: ' + formatNumber(own, sizeDecimals) : '';
+            row.classList.toggle('own', Boolean(own));
             row.classList.toggle('vacant', !level);
             row.setAttribute('aria-hidden', String(!level));
             if (!level)

@@ -8,6 +8,7 @@ import * as gateway from './gateway.js';
 import {Market} from './market.js';
 import {panelsOf} from './panels.js';
 import {Toasts} from './toasts.js';
+import {Desk} from './trading/desk.js';
 import {Views} from './views.js';
 
 const BOOK = 'book.l2';
@@ -36,6 +37,9 @@ class MarketPage
         this.polling = false;
         this.drawing = false;
         this.reviewing = false;
+        this.desk = null;
+        // An API key from the address, until there is a desk to take it.
+        this.apiKey = null;
         this.toasts = new Toasts(byId('toasts'));
         this.views = new Views(step => this.go(this.panels.symbols.neighbour(step)));
         this.panels = panelsOf({
@@ -70,10 +74,28 @@ class MarketPage
 
     takeKey()
     {
-        const key = address.takeKey();
-        if (null !== key)
+        const {key, apiKey, secret} = address.takeKeys();
+        if (key)
         {
             this.panels.alerts.signIn(key);
+        }
+        if (apiKey && secret)
+        {
+            this.apiKey = {apiKey, secret};
+            this.openDesk();
+        }
+    }
+
+    openDesk()
+    {
+        if (gateway.offersTrading())
+        {
+            this.desk ??= new Desk(this);
+            if (null !== this.apiKey)
+            {
+                this.desk.useKey(this.apiKey);
+                this.apiKey = null;
+            }
         }
     }
 
@@ -103,6 +125,7 @@ class MarketPage
             gateway.outdate();
             this.loadInstruments();
             this.panels.alerts.follow();
+            this.desk?.onReconnected();
         }
     }
 
@@ -272,6 +295,7 @@ class MarketPage
         {
             return;
         }
+        this.openDesk();
         const before = this.markets.size;
         for (const instrument of instruments)
         {
@@ -391,6 +415,7 @@ class MarketPage
             this.subscribe(symbol);
             this.panels.candles.show(market);
             this.panels.alerts.show(market);
+            this.desk?.show(market);
             this.touch(market);
         }
     }
@@ -449,6 +474,7 @@ class MarketPage
             this.panels.strip.draw(market);
             this.panels.ladder.draw(market);
             this.panels.depth.draw(market);
+            this.desk?.show(market);
             byId('book-seq').textContent = market.book.isLive() ? 'event ' + formatNumber(market.book.eventSeq) : '';
             this.panels.tape.draw();
         }

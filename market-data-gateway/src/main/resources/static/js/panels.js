@@ -1,11 +1,11 @@
 /** The panels of the page, each on its elements. */
 
-import {AlertLines} from './alertlines.js';
 import {Alerts} from './alerts.js';
 import {Candles} from './candles.js';
 import {Depth} from './depth.js';
 import {InstrumentStrip} from './instrument.js';
 import {Ladder} from './ladder.js';
+import {PriceLines} from './pricelines.js';
 import {Status} from './status.js';
 import {SymbolList} from './symbols.js';
 import {Tape} from './trades.js';
@@ -32,7 +32,7 @@ export function panelsOf(listener)
     const alerts = new Alerts(
         parts('alerts', 'panel', 'toggle', 'hint', 'key', 'form', 'price', 'list'),
         {...listener, onChange: () => lines.draw()});
-    const lines = new AlertLines(candles, document.getElementById('candles-chart'), alerts);
+    const lines = new PriceLines(candles, document.getElementById('candles-chart'), alerts);
     return {
         status: new Status({
             root: document.getElementById('connection'),
@@ -48,6 +48,7 @@ export function panelsOf(listener)
         depth: new Depth(document.getElementById('depth-chart'), document.getElementById('depth-legend')),
         tape: new Tape(tape.rows, tape.empty),
         candles,
+        lines,
         alerts
     };
 }

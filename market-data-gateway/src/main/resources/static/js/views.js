@@ -22,10 +22,8 @@ export class Views
         });
         byId('symbols-list').addEventListener('click', event => event.target.closest('a') && this.show('chart'));
         byId('depth-toggle').addEventListener('click', () => this.switchDepth());
-        for (const button of document.querySelectorAll('[data-show]'))
-        {
-            button.addEventListener('click', () => this.show(button.dataset.show));
-        }
+        document.querySelector('.tabs')
+            .addEventListener('click', ({target}) => target.dataset.show && this.show(target.dataset.show));
     }
 
     /** Shows a panel where there is room for one alone. */
@@ -85,7 +83,7 @@ export class Views
 
     onKey(event)
     {
-        if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey)
+        if (event.target.closest('input, select, dialog') || event.ctrlKey || event.metaKey || event.altKey)
         {
             return;
         }

@@ -1,11 +1,11 @@
-/** Alerts as lines on the chart: a click makes one, a drag moves it. */
+/** Alerts and orders as lines on the chart: a click makes an alert, a drag moves a line. */
 
 import {LineStyle} from '../vendor/lightweight-charts/lightweight-charts.standalone.production.mjs';
 
 const REACH = 8;
 
-/** Draws the alerts of the market shown, and hears the pointer. */
-export class AlertLines
+/** Draws the lines of the market shown, and hears the pointer. */
+export class PriceLines
 {
     /**
      * @param {Candles} candles to draw on.
@@ -17,6 +17,7 @@ export class AlertLines
         this.candles = candles;
         this.root = root;
         this.alerts = alerts;
+        this.marks = [];
         this.lines = [];
         this.dragged = null;
         // Before the chart hears of it, which would scroll.
@@ -24,6 +25,7 @@ export class AlertLines
         root.addEventListener('pointermove', event => this.drag(event));
         root.addEventListener('pointerup', event => this.drop(event));
         root.addEventListener('pointercancel', () => this.release());
+        matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.draw());
         candles.chart.subscribeClick(({point}) =>
         {
             if (point && alerts.isMaking() && !this.near(point.y))
@@ -33,15 +35,32 @@ export class AlertLines
         });
     }
 
+    /**
+     * Shows these lines beside those of the alerts.
+     *
+     * @param {{id: string, price: number, title: string, colour: string, move: function(number)}[]} marks
+     */
+    mark(marks)
+    {
+        if (JSON.stringify(marks) !== JSON.stringify(this.marks))
+        {
+            this.marks = marks;
+            this.draw();
+        }
+    }
+
     /** Draws the lines anew. */
     draw()
     {
         this.lines.forEach(({line}) => this.candles.prices.removePriceLine(line));
-        const color = getComputedStyle(document.documentElement).getPropertyValue('--accent').trim();
-        this.lines = this.alerts.here().map(alert => ({
-            alert,
+        const style = getComputedStyle(document.documentElement);
+        const alerts = this.alerts.here().map(alert =>
+            ({price: Number(alert.price), title: 'Alert', colour: '--accent', move: to => this.alerts.move(alert, to)}));
+        this.lines = [...alerts, ...this.marks].map(({price, title, colour, move}) => ({
+            price,
+            move,
             line: this.candles.prices.createPriceLine(
-                {price: Number(alert.price), color, lineWidth: 1, lineStyle: LineStyle.Dashed, title: 'Alert'})
+                {price, title, color: style.getPropertyValue(colour).trim(), lineWidth: 1, lineStyle: LineStyle.Dashed})
         }));
     }
 
@@ -74,11 +93,11 @@ export class AlertLines
 
     drop()
     {
-        const {alert, line} = this.dragged ?? {};
+        const {price, move, line} = this.dragged ?? {};
         this.release();
-        if (alert && line.options().price !== Number(alert.price))
+        if (line && line.options().price !== price)
         {
-            this.alerts.move(alert, line.options().price);
+            move(line.options().price);
         }
     }
 
