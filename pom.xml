@@ -43,6 +43,8 @@
     <slf4j.version>2.0.17</slf4j.version>
     <jackson.version>2.18.3</jackson.version>
     <javalin.version>7.3.0</javalin.version>
+    <!-- The one that Javalin brings. -->
+    <jetty.version>12.1.15</jetty.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <picocli.version>4.7.7</picocli.version>
@@ -212,6 +214,16 @@
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-proxy</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty.websocket</groupId>
+        <artifactId>jetty-websocket-core-client</artifactId>
+        <version>${jetty.version}</version>
       </dependency>
       <!-- Javalin's own parts ask for two versions of these. -->
       <dependency>

@@ -1,0 +1,150 @@
+package io.gavel.gateway.page;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.logging.Level;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.logging.LogType;
+
+/** One browser for the tests of a class, and ways to look at its page. */
+public abstract class BrowserFixture
+{
+    // The browser goes on writing for a moment after it was told to quit.
+    @TempDir(cleanup = CleanupMode.NEVER)
+    private static Path profile;
+    private static ChromeDriver browser;
+
+    @BeforeAll
+    protected static void startBrowser()
+    {
+        if (!Browser.isInstalled())
+        {
+            System.out.println(BrowserFixture.class.getSimpleName() + " skipped: " + Browser.MISSING);
+        }
+        assumeTrue(Browser.isInstalled(), Browser.MISSING);
+        browser = Browser.start(profile, 1440, 900);
+    }
+
+    @AfterAll
+    protected static void quitBrowser()
+    {
+        if (null != browser)
+        {
+            browser.quit();
+        }
+    }
+
+    protected static void leavePage()
+    {
+        // The page of the next test is another one, whose log begins empty.
+        browser.get("about:blank");
+        browser.manage().logs().get(LogType.BROWSER);
+    }
+
+    protected static ChromeDriver browser()
+    {
+        return browser;
+    }
+
+    protected static void assertNothingFromElsewhereAndNoError()
+    {
+        final String origin = (String)browser.executeScript("return location.origin");
+        final List<?> addresses = (List<?>)browser.executeScript(
+            "return performance.getEntriesByType('resource').map(entry => entry.name)");
+        assertTrue(addresses.size() > 10, addresses.toString());
+        assertEquals(
+            List.of(), addresses.stream().filter(name -> !name.toString().startsWith(origin + "/")).toList());
+        assertEquals(List.of(), browser.manage().logs().get(LogType.BROWSER).getAll().stream()
+            .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
+            .map(Object::toString).collect(Collectors.toList()));
+    }
+
+    /** Keeps pictures of the page as it is, in target/page: on a phone, a tablet and a desktop, light and dark. */
+    protected static void picture(final String name) throws IOException
+    {
+        final Path folder = Files.createDirectories(Path.of("target", "page"));
+        for (final String scheme : List.of("light", "dark"))
+        {
+            browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of(
+                "features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+            for (final int width : new int[]{390, 1024, 1440})
+            {
+                browser.executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of(
+                    "width", width, "height", 844, "deviceScaleFactor", 1, "mobile", false));
+                // The chart follows the page's size with the next frames.
+                browser.executeAsyncScript("const done = arguments[0];" +
+                    "requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done)))");
+                Files.write(folder.resolve(name + "-" + scheme + "-" + width + ".png"),
+                    browser.getScreenshotAs(OutputType.BYTES));
+            }
+        }
+        browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+        browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of()));
+    }
+
+    protected static boolean isPaintedOnTheChart(final String colour)
+    {
+        return (Boolean)browser.executeScript(
+            "const hex = getComputedStyle(document.documentElement).getPropertyValue(arguments[0]).trim();" +
+            "const rgb = [1, 3, 5].map(i => parseInt(hex.slice(i, i + 2), 16));" +
+            "return [...document.querySelectorAll('#candles-chart canvas')].some(canvas => {" +
+            "  if (canvas.width === 0 || canvas.height === 0) return false;" +
+            // Of a copy: the browser warns of a canvas that is drawn to and read again and again.
+            "  const copy = new OffscreenCanvas(canvas.width, canvas.height)" +
+            "    .getContext('2d', {willReadFrequently: true});" +
+            "  copy.drawImage(canvas, 0, 0);" +
+            "  const data = copy.getImageData(0, 0, canvas.width, canvas.height).data;" +
+            "  for (let i = 0; i < data.length; i += 4)" +
+            "    if (data[i] === rgb[0] && data[i + 1] === rgb[1] && data[i + 2] === rgb[2]) return true;" +
+            "  return false;" +
+            "});",
+            colour);
+    }
+
+    protected static <T> void until(final T expected, final Callable<T> actual)
+    {
+        await().atMost(30, SECONDS).ignoreException(StaleElementReferenceException.class)
+            .untilAsserted(() -> assertEquals(expected, actual.call()));
+    }
+
+    protected static String text(final String selector)
+    {
+        return texts(selector).stream().findFirst().orElse("nothing matches " + selector);
+    }
+
+    protected static List<String> texts(final String selector)
+    {
+        return browser.findElements(By.cssSelector(selector)).stream()
+            .map(element -> element.getDomProperty("textContent").trim()).toList();
+    }
+
+    protected static String attribute(final String selector, final String name)
+    {
+        return String.valueOf(browser.findElement(By.cssSelector(selector)).getDomAttribute(name));
+    }
+
+    protected static int displayed(final String selector)
+    {
+        return (int)browser.findElements(By.cssSelector(selector)).stream().filter(WebElement::isDisplayed).count();
+    }
+}
