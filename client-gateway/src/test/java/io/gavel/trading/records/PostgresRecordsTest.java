@@ -8,7 +8,9 @@ import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -50,8 +52,10 @@ class PostgresRecordsTest extends RecordsTest
     @Test
     void shouldKnowAnOrderOnEachGatewayOnce() throws SQLException
     {
-        try (Records one = launch(database); Records other = launch(new PostgresDatabase(url)))
+        try (Records one = launch(database); Records other = launch(new PostgresDatabase(url));
+            Updates ofOne = new Updates(one, keyChanges::add); Updates ofOther = new Updates(other, keyChanges::add))
         {
+            final List<Heard> heard = List.of(listen(ofOne, 0, 0), listen(ofOther, 0, 0));
             for (int i = 0; i < 5; i++)
             {
                 for (int order = 0; order < 20; order++)
@@ -69,6 +73,7 @@ class PostgresRecordsTest extends RecordsTest
             happen();
             assertEquals("last", read(one, reader -> reader.order(0, "last")).orElseThrow().last().clOrdId());
             assertEquals("last", read(other, reader -> reader.order(0, "last")).orElseThrow().last().clOrdId());
+            heard.forEach(each -> each.expect(LongStream.rangeClosed(1, 101).boxed().toList()));
         }
     }
 }

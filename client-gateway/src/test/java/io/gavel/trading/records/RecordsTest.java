@@ -3,9 +3,13 @@ package io.gavel.trading.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.client.Account;
+import io.gavel.client.NewOrder;
+import io.gavel.client.ReplaceOrder;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
@@ -13,7 +17,12 @@ import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.schema.ApiKeyRevokedEncoder;
+import io.gavel.schema.FeeAccountSetEncoder;
 import io.gavel.schema.OrdStatus;
+import io.gavel.schema.OrderTermsEncoder;
+import io.gavel.schema.PostOnly;
+import io.gavel.schema.Side;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -23,17 +32,26 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +66,7 @@ class RecordsTest
 
     final ReportedOrders orders = new ReportedOrders();
     final List<byte[]> batches = new CopyOnWriteArrayList<>();
+    final List<Integer> keyChanges = new CopyOnWriteArrayList<>();
     Database database;
 
     @TempDir
@@ -279,6 +298,7 @@ class RecordsTest
                 0, "a", ReportedOrders.FIRST_NS, ReportedOrders.FIRST_NS + DAY_NS)).orElseThrow().orderId());
             assertEquals(refused.orderId, read(records, reader -> reader.order(0, "b")).orElseThrow().orderId());
             assertTrue(read(records, reader -> reader.order(1, "a")).isEmpty());
+            assertTrue(read(records, reader -> reader.order(0, "a\0")).isEmpty());
             assertTrue(read(records, reader -> reader.order(0, "a' OR 'a' = 'a")).isEmpty());
         }
     }
@@ -320,6 +340,11 @@ class RecordsTest
             assertEquals(2, read(records, reader -> reader.executions(0, open.orderId, 0, 10)).size());
             assertTrue(read(records, reader -> reader.order(0, "closed")).isEmpty());
             assertTrue(read(records, reader -> reader.executions(0, closed.orderId, 0, 10)).isEmpty());
+            try (Updates updates = new Updates(records, keyChanges::add))
+            {
+                assertTrue(listen(updates, 0, 6).awaitFailure().startsWith("afterSeq 6: updates are kept after 7"));
+                listen(updates, 0, 7).expect(List.of(8L));
+            }
 
             orders.at(ReportedOrders.FIRST_NS + 22 * DAY_NS);
             orders.trade(open, 1, 100);
@@ -370,9 +395,238 @@ class RecordsTest
         }))
         {
             assertTrue(read(records, reader -> reader.order(0, "lost")).isPresent());
-            isRestored.add(true);
+            try (Updates updates = new Updates(records, keyChanges::add))
+            {
+                final Heard heard = listen(updates, 0, 0);
+                heard.expect(List.of(1L));
+                isRestored.add(true);
+                assertTrue(heard.awaitFailure().startsWith("the venue was restored"));
+            }
             assertTrue(records.askBehind(2, PATIENCE_NS, reader -> reader.order(0, "new")).join().isPresent());
             assertTrue(records.askBehind(2, PATIENCE_NS, reader -> reader.order(0, "lost")).join().isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Timeout(600)
+    void shouldHaveTheBalancesPositionsAndTermsOfARealVenue()
+    {
+        try (RecordedVenue venue = new RecordedVenue())
+        {
+            final int participantId = venue.trader.participantId();
+            final long accountId = venue.accounts.get(1);
+            venue.trade(1, 2, 1, "100.1");
+            venue.trade(1, 2, 3, "120.5");
+            checkHoldings(venue, "4.000 at 115.4", 1, 2);
+            venue.operator.ledger().correctTrade(2, RecordedVenue.SYMBOL, new BigDecimal(110), new BigDecimal(2))
+                .join();
+            checkHoldings(venue, "3.000 at 106.7", 1, 2);
+            venue.operator.withdraw(accountId, "USD", BigDecimal.TEN).join();
+            venue.trader.transfer(venue.accounts.get(2), accountId, "BTC", BigDecimal.ONE, 0).join();
+            venue.trade(0, 1, 2, "130.3");
+            checkHoldings(venue, "1.000 at 106.7", 0, 1);
+            venue.operator.ledger().bustTrade(1).join();
+            venue.operator.ledger().bustTrade(3).join();
+            checkHoldings(venue, "2.000 at 106.7", 0, 1);
+
+            final long orderId = venue.trader.placeOrder(NewOrder.limit(RecordedVenue.SYMBOL, Side.BUY, 5, "90")
+                .account(accountId).displayQuantity(1).postOnly(PostOnly.REJECT)).join().orderId();
+            venue.trader.replaceOrder(ReplaceOrder.of(orderId).symbol(RecordedVenue.SYMBOL).price("90").quantity(5)
+                .displayQuantity(2)).join();
+            venue.trader.cancelOrder(orderId).join();
+            venue.read(database, reader ->
+            {
+                assertEquals(List.of("1.000 REJECT", "2.000 REJECT", "2.000 REJECT"),
+                    reader.executions(participantId, orderId, 0, 10).stream().map(each -> each.order().terms())
+                        .map(terms -> terms.displayQty() + " " + terms.postOnly()).toList());
+                assertEquals(List.of("TRANSFER 1.00000000", "WITHDRAWAL -10.0000", "DEPOSIT 100000.0000"),
+                    reader.movements(new RecordsQuery(participantId, accountId)).rows().stream()
+                        .map(each -> each.kind() + " " + each.amount()).toList());
+                assertEquals(List.of("TRADE_CORRECT FILLED 120.5", "TRADE FILLED 120.5"),
+                    reader.trades(new RecordsQuery(participantId, accountId).side(Side.BUY).fromMatchId(2)).rows()
+                        .stream().map(each -> each.report().execType() + " " + each.order().last().ordStatus() + " " +
+                            each.order().averagePrice()).toList());
+                return 0;
+            });
+        }
+    }
+
+    /** The second account has a position, and the newest trades of some have the balances that the venue has. */
+    private void checkHoldings(final RecordedVenue venue, final String position, final int... traded)
+    {
+        final int participantId = venue.trader.participantId();
+        assertEquals(List.of(position), venue.read(database, reader ->
+        {
+            for (final int place : traded)
+            {
+                final long accountId = venue.accounts.get(place);
+                final Account account = venue.trader.account(accountId).join();
+                final Execution newest = reader.trades(new RecordsQuery(participantId, accountId)).rows().get(0);
+                assertEquals(0, account.balance("BTC").balance().compareTo(newest.baseBalance()), position);
+                assertEquals(account.balance("USD").balance(), newest.quoteBalance(), position);
+            }
+            return reader.positions(participantId, venue.accounts.get(1));
+        }).stream().map(each -> each.quantity() + " at " + each.averageEntryPrice()).toList());
+    }
+
+    @Test
+    void shouldNotGuessBalancesThatPurgedEventsMayHaveChanged()
+    {
+        orders.addAccount(1, 0);
+        orders.transfer(9, 1, 10_000);
+        final ReportedOrders.Order order = orders.place(0, 1, 1, "a", 5);
+        orders.trade(order, 1, 100);
+        happen();
+        // Nobody gets this batch.
+        orders.batch();
+        orders.transfer(9, 1, 20_000);
+        orders.trade(order, 1, 100);
+        orders.next(new FeeAccountSetEncoder()).accountId(9);
+        orders.transfer(9, 1, 30_000);
+        orders.trade(order, 1, 100);
+        happen();
+        try (Records records = launch(0))
+        {
+            assertEquals(List.of("10 89.99", "null null", "null 289.99"),
+                read(records, reader -> reader.trades(new RecordsQuery(0, 1).oldestFirst())).rows().stream()
+                    .map(each -> each.baseBalance() + " " + each.quoteBalance()).toList());
+        }
+    }
+
+    @Test
+    void shouldKeepTermsWhoseReportComesAfterARestart()
+    {
+        orders.next(new OrderTermsEncoder()).parentOrderId(77);
+        happen();
+        try (Records records = launch(0))
+        {
+            read(records, reader -> 0);
+        }
+        final ReportedOrders.Order exit = orders.place(0, 0, 1, "exit", 5);
+        orders.place(0, 0, 1, "plain", 5);
+        happen();
+        try (Records records = launch(0))
+        {
+            assertEquals(exit.orderId, read(records, reader -> reader.exitOf(0, 77)).orElseThrow().orderId());
+            assertTrue(read(records, reader -> reader.exitOf(1, 77)).isEmpty());
+            assertEquals(Terms.NONE, read(records, reader -> reader.order(0, "plain")).orElseThrow().terms());
+        }
+    }
+
+    @Test
+    void shouldAnswerOthersWhileOneParticipantsQuestionsTakeLong()
+    {
+        happen();
+        final CompletableFuture<Integer> slow = new CompletableFuture<Integer>().orTimeout(2, TimeUnit.MINUTES);
+        try (Records records = launch(0))
+        {
+            final List<CompletableFuture<Integer>> asked = IntStream.rangeClosed(0, 256)
+                .mapToObj(i -> records.askBehind(1, 1, PATIENCE_NS, reader -> slow.join())).toList();
+            assertEquals(2, records.askBehind(2, 1, PATIENCE_NS, reader -> 2).join());
+            assertInstanceOf(RejectedExecutionException.class,
+                assertThrows(CompletionException.class, asked.get(256)::join).getCause());
+            slow.complete(1);
+            assertEquals(1, asked.get(255).join());
+        }
+    }
+
+    @Test
+    void shouldKeepTheConnectionOfAQuestionThatRefuses()
+    {
+        happen();
+        try (Records records = launch(0))
+        {
+            final RecordsReader used = read(records, reader -> reader);
+            assertThrows(CompletionException.class, () -> read(records, reader -> reader.order(0, 1).orElseThrow()));
+            assertSame(used, read(records, reader -> reader));
+        }
+    }
+
+    static Heard listen(final Updates updates, final int participantId, final long afterSeq)
+    {
+        final Heard heard = new Heard();
+        updates.subscribe(participantId, afterSeq, heard);
+        return heard;
+    }
+
+    /** Orders and transfers of the first participant, between orders of another; returns the eventSeqs of his. */
+    private List<Long> beBusy(final Random random, final int events)
+    {
+        final List<Long> own = new ArrayList<>();
+        for (int i = 0; i < events; i++)
+        {
+            // A new leader's clock may be behind.
+            orders.at(ReportedOrders.FIRST_NS + orders.eventSeq() - random.nextInt(5));
+            final int rows = random.nextInt(3);
+            if (2 == rows)
+            {
+                orders.transfer(1, 2, 1);
+            }
+            else
+            {
+                orders.reject(1 - rows, 1, 1, "");
+            }
+            own.addAll(Collections.nCopies(rows, orders.eventSeq()));
+        }
+        happen();
+        return own;
+    }
+
+    @Test
+    void shouldGiveEachListenerItsUpdatesOnceAndInOrderFromWhereverItBegins()
+    {
+        final Random random = new Random(1);
+        orders.addAccount(1, 0);
+        orders.addAccount(2, 0);
+        final List<Long> expected = beBusy(random, 300);
+        try (Records records = launch(0); Updates updates = new Updates(records, keyChanges::add))
+        {
+            final Heard quick = listen(updates, 0, 0);
+            final Heard slow = new Heard();
+            slow.callsMax = 6;
+            updates.subscribe(0, 0, slow);
+            final Map<Long, Heard> resumed = new HashMap<>();
+            for (int i = 0; i < 20; i++)
+            {
+                final long afterSeq = orders.eventSeq() - 30 + random.nextInt(60);
+                resumed.put(afterSeq, listen(updates, 0, afterSeq));
+                expected.addAll(beBusy(random, 10 == i ? 3_000 : 20));
+                quick.expect(expected);
+            }
+            assertEquals(6, slow.calls.size());
+            slow.callsMax = Integer.MAX_VALUE;
+            slow.expect(expected);
+            resumed.forEach((afterSeq, heard) -> heard.expect(expected.stream().filter(at -> at > afterSeq).toList()));
+            Stream.concat(quick.calls.stream(), slow.calls.stream()).forEach(call ->
+            {
+                assertTrue(call.size() <= 100);
+                assertEquals(0, call.stream().filter(Movement.class::isInstance)
+                    .mapToInt(half -> ((Movement)half).amount().signum()).sum(), "a transfer was split");
+            });
+        }
+    }
+
+    @Test
+    void shouldTellTenThousandListenersTheirOwnAndNothingAfterTheirEnd()
+    {
+        happen();
+        try (Records records = launch(0); Updates updates = new Updates(records, keyChanges::add))
+        {
+            read(records, reader -> 0);
+            final List<Heard> all = IntStream.range(0, 10_000).mapToObj(id -> listen(updates, id, 1)).toList();
+            final Heard closed = new Heard();
+            updates.subscribe(7, 1, closed).close();
+            orders.next(new ApiKeyRevokedEncoder()).participantId(7);
+            IntStream.range(0, all.size()).forEach(id -> orders.reject(id, 0, 1, "a"));
+            happen();
+            Awaitility.await().atMost(2, TimeUnit.MINUTES).until(() -> all.stream().noneMatch(h -> h.calls.isEmpty()));
+            for (int id = 0; id < all.size(); id++)
+            {
+                assertEquals(List.of(id + 3L), all.get(id).calls.get(0).stream().map(Update::eventSeq).toList());
+            }
+            assertEquals(List.of(), closed.calls);
+            assertEquals(List.of(7), keyChanges);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.gavel.trading.records;
 
-import io.gavel.schema.BalanceAdjustedEncoder;
+import io.gavel.schema.AccountAddedEncoder;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportEncoder;
@@ -10,13 +10,16 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import io.gavel.schema.StateHashedEncoder;
 import io.gavel.schema.TimeInForce;
+import io.gavel.schema.TransferredEncoder;
 import io.gavel.venue.EventStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Orders whose reports are written as the venue does, and what has to be known of each. */
 final class ReportedOrders
@@ -176,13 +179,35 @@ final class ReportedOrders
         order.reports++;
     }
 
+    void addAccount(final long accountId, final int participantId)
+    {
+        next(new AccountAddedEncoder()).accountId(accountId).participantId(participantId);
+    }
+
+    void transfer(final long fromAccountId, final long toAccountId, final long toBalanceMinor)
+    {
+        next(new TransferredEncoder()).fromAccountId(fromAccountId).toAccountId(toAccountId).assetId(1).amountMinor(1)
+            .toBalanceMinor(toBalanceMinor);
+    }
+
+    /** Adds an event whose own fields are 0 until they are set. */
+    <E extends MessageEncoderFlyweight> E next(final E event)
+    {
+        header.wrap(buffer, length).blockLength(event.sbeBlockLength()).templateId(event.sbeTemplateId())
+            .schemaId(event.sbeSchemaId()).version(event.sbeSchemaVersion());
+        final int body = length + MessageHeaderEncoder.ENCODED_LENGTH;
+        buffer.setMemory(body, event.sbeBlockLength(), (byte)0);
+        buffer.putLong(body, ++eventSeq);
+        buffer.putLong(body + Long.BYTES, timeNs);
+        event.wrap(buffer, body);
+        length = body + event.sbeBlockLength();
+        return event;
+    }
+
     /** An event that is no report. */
     void other()
     {
-        final BalanceAdjustedEncoder event = new BalanceAdjustedEncoder();
-        event.wrapAndApplyHeader(buffer, length, header).eventSeq(++eventSeq).timeNs(timeNs)
-            .accountId(1).deltaMinor(1).balanceMinor(1).assetId(1);
-        length += MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
+        next(new StateHashedEncoder());
     }
 
     /** Something happens, to a new order or to one of those that are open. */

@@ -53,9 +53,12 @@ public class PostgresDatabase implements Database
         if (connection != prepared)
         {
             // Two processes that make the same table at the same time would disturb each other.
-            execute(connection, "SELECT pg_advisory_xact_lock(" + TABLES_LOCK + ")");
+            execute(connection, "SELECT pg_advisory_lock(" + TABLES_LOCK + ")");
+            // A new transaction sees the rows of the one that had the lock before.
+            connection.commit();
             execute(connection, tables);
             connection.commit();
+            execute(connection, "SELECT pg_advisory_unlock(" + TABLES_LOCK + ")");
             prepared = connection;
         }
         // Every schema of a database has a lock of its own.
