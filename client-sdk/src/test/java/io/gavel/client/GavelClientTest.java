@@ -14,6 +14,7 @@ import io.aeron.driver.ThreadingMode;
 import io.gavel.client.examples.FirstOrder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
+import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -26,9 +27,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -128,6 +134,50 @@ class GavelClientTest
         assertEquals(new BigDecimal("12805.60"),
             before.balance("USD").balance().subtract(after.balance("USD").balance()));
         assertEquals(new BigDecimal("19208.40"), after.balance("USD").held());
+    }
+
+    @Test
+    void shouldGetTheExitOfABracketOnceItsEntryIsFilled()
+    {
+        final ExecutionReport entry = get(alice.placeOrder(
+            aliceBuys(10, "320.00").bracket(new BigDecimal("330"), new BigDecimal("310"), new BigDecimal("309"))));
+        get(bob.placeOrder(bobSells(10, "320.00")));
+
+        final ExecutionReport exit = Awaitility.await().until(() -> aliceReports.stream()
+            .filter((report) -> report.clOrdId().equals("exitOf:" + entry.orderId())).findFirst(), Optional::isPresent)
+            .orElseThrow();
+        assertEquals(List.of(ExecType.NEW, OrdType.ONE_CANCELS_OTHER, Side.SELL, 10L, 33_000L, 31_000L),
+            List.of(exit.execType(), exit.ordType(), exit.side(), exit.orderQtyLots(), exit.priceTicks(),
+            exit.stopPriceTicks()));
+    }
+
+    @Test
+    void shouldTransferBetweenOwnAccountsAndUseTheOwnKillSwitch()
+    {
+        final long savings = done(venue.operator().operator().addAccount(bob.participantId()));
+        done(bob.transfer(venue.bobAccount(), savings, "USD", BigDecimal.TEN, 1));
+        done(bob.transfer(venue.bobAccount(), savings, "USD", BigDecimal.TEN, 1));
+        assertEquals(new BigDecimal("10.00"), get(bob.account(savings)).balance("USD").balance());
+
+        final AdminReport killed = get(bob.killSwitch(0, true));
+        final Identity self = get(bob.self());
+        done(bob.killSwitch(0, false));
+        assertTrue(self.isKilled());
+        assertTrue(self.eventSeq() > killed.eventSeq());
+        done(bob.killSwitch(savings, true));
+        assertEquals(RejectReason.ACCOUNT_KILLED,
+            get(bob.placeOrder(bobSells(1, "400.00").account(savings))).rejectReason());
+    }
+
+    @Test
+    void shouldTellTheTradingHoursAsTheyWereSet()
+    {
+        final TradingHours hours = TradingHours.standard(ZoneId.of("America/New_York"))
+            .except(Set.of(LocalDate.of(2030, 12, 25)), Map.of(LocalDate.of(2030, 12, 24), LocalTime.of(13, 0)));
+        done(new DayDesk(venue.operator().operator()).setCalendar(9, hours));
+
+        assertEquals(Optional.of(hours), get(alice.tradingHours(9)));
+        assertEquals(Optional.empty(), get(alice.tradingHours(10)));
     }
 
     @Test

@@ -140,7 +140,7 @@ public final class ScriptedVenue implements VenueSide
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
         if (header.templateId() != decoder.sbeTemplateId() || header.schemaId() != decoder.sbeSchemaId() ||
-            header.version() != decoder.sbeSchemaVersion() || header.blockLength() != decoder.sbeBlockLength())
+            header.version() != decoder.sbeSchemaVersion() || header.blockLength() < decoder.sbeBlockLength())
         {
             throw new AssertionError("expected a message of " + decoder.getClass().getSimpleName() + ", actual " +
                 header);

@@ -24,6 +24,8 @@ public final class ClOrdId
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGHEST_BITS = 0x80 * EACH_BYTE;
     private static final long EXCLAMATION_MARKS = '!' * EACH_BYTE;
+    // The seven characters of the first word, "exitOf:", from the last to the first.
+    private static final long EXIT_PREFIX = 0x3A_66_4F_74_69_78_65L;
 
     private final long[] words = new long[WORDS_MAX];
     private boolean isValid = true;
@@ -50,6 +52,20 @@ public final class ClOrdId
         }
         hash = isEmpty() ? 0 : hash(salt);
         return this;
+    }
+
+    /** Takes the id of a bracket's exit, "exitOf:" and the entry's orderId, by way of a buffer that holds any id. */
+    public void ofExit(final long entryOrderId, final MutableDirectBuffer scratch, final long salt)
+    {
+        final int length = Long.BYTES - 1 + scratch.putLongAscii(Long.BYTES, entryOrderId);
+        scratch.putLong(0, EXIT_PREFIX << Byte.SIZE | length, ByteOrder.LITTLE_ENDIAN);
+        read(scratch, 0, salt);
+    }
+
+    /** Whether it begins as the ids of exits do, which only the venue gives out. */
+    public boolean isOfExit()
+    {
+        return EXIT_PREFIX == words[0] >>> Byte.SIZE;
     }
 
     // Takes a word, and gives whether it is text.

@@ -157,6 +157,7 @@ public final class Exchange
                 // Asked for once, and overtaken by an earlier one.
             }
         }
+        trading.orderEntry.placeExits();
         events.flush();
     }
 
@@ -237,6 +238,7 @@ public final class Exchange
         {
             execute(buffer, participant, connection);
             connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
+            trading.orderEntry.placeExits();
         }
     }
 

@@ -51,6 +51,8 @@ class AllocationTest
         amount.type = OrdType.MARKET;
         amount.lots = 0;
         amount.amount = 30_000;
+        // Its exit is triggered at once.
+        amount.stopLoss = 200;
         trailing.type = OrdType.STOP;
         trailing.side = Side.SELL;
         trailing.trail = 1;

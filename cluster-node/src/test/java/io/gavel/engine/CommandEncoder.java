@@ -10,6 +10,7 @@ import io.gavel.schema.AddParticipantEncoder;
 import io.gavel.schema.AdjustBalanceEncoder;
 import io.gavel.schema.ApiKeyQueryEncoder;
 import io.gavel.schema.AssetQueryEncoder;
+import io.gavel.schema.BracketEncoder;
 import io.gavel.schema.CloseDayEncoder;
 import io.gavel.schema.GroupQueryEncoder;
 import io.gavel.schema.HashStateEncoder;
@@ -47,6 +48,7 @@ final class CommandEncoder
     private final StringBuilder clOrdId = new StringBuilder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final NewOrderSingleEncoder newOrder = new NewOrderSingleEncoder();
+    private final BracketEncoder bracket = new BracketEncoder();
     private final OrderCancelRequestEncoder cancel = new OrderCancelRequestEncoder();
     private final OrderCancelReplaceRequestEncoder replace = new OrderCancelReplaceRequestEncoder();
 
@@ -81,7 +83,14 @@ final class CommandEncoder
             .timeInForce(order.tif).stopPriceTicks(order.stop).displayQtyLots(order.display).minQtyLots(order.min)
             .expireTimeNs(order.expire).selfTradePrevention(order.prevention).selfTradeScope(order.scope)
             .postOnly(order.postOnly).amountMinor(order.amount).trailTicks(order.trail)
-            .stopLimitTicks(order.stopLimit).trailBps(order.trailBps).clOrdId(order.clOrdId);
+            .stopLimitTicks(order.stopLimit).trailBps(order.trailBps);
+        if (0 != (order.takeProfit | order.stopLoss | order.stopLossLimit))
+        {
+            newOrder.limit(bracket.wrap(buffer, newOrder.limit()).takeProfitTicks(order.takeProfit)
+                .stopLossTicks(order.stopLoss).stopLossLimitTicks(order.stopLossLimit).limit());
+            header.blockLength(newOrder.encodedLength());
+        }
+        newOrder.clOrdId(order.clOrdId);
         return 8 + newOrder.encodedLength();
     }
 

@@ -24,7 +24,7 @@ import org.agrona.DirectBuffer;
  * {@code close SESSION}, {@code timer ID}, {@code term BEHAVIOUR-MAX}, {@code time TIME}, {@code until TIME} and
  * {@code after TIME}, which let the timers come that are wanted until then, or {@code SESSION COMMAND ARGUMENTS}. From
  * {@code write nothing} on nothing is written down, from {@code write events} on all but wanted timers and the
- * sessions' copies of reports.
+ * sessions' copies of reports. {@code restart} goes on with a venue that is loaded from a snapshot.
  *
  * <p>Of any message: {@code byte=OFFSET:VALUE} and {@code cut=BYTES} damage it, {@code times=N} sends the same one
  * again, {@code each=N} sends as many with ids that count up, {@code for=PARTICIPANT} sends it for somebody else.
@@ -33,7 +33,7 @@ public final class GoldenScript implements EngineOutput
 {
     private static final Set<String> MONEY = Set.of("USD", "EUR", "JPY", "GBP", "CHF");
 
-    private final Exchange exchange = new Exchange(this, BehaviourTest.NEXT);
+    private Exchange exchange = new Exchange(this, BehaviourTest.NEXT);
     private final EventStream.EventConsumer consumer;
     private final CommandEncoder encoder = new CommandEncoder();
     private final GoldenAdmin admin = new GoldenAdmin(encoder, this);
@@ -87,6 +87,7 @@ public final class GoldenScript implements EngineOutput
             case "time" -> nowNs = GoldenTime.number(words[1]);
             case "until" -> advance(GoldenTime.number(words[1]));
             case "after" -> advance(nowNs + GoldenTime.number(words[1]));
+            case "restart" -> restart();
             case "write" -> written = words[1];
             case "term" -> exchange.onNewLeadershipTerm(
                 nowNs, words.length > 1 ? Integer.parseInt(words[1]) : Behaviour.FIRST);
@@ -101,6 +102,15 @@ public final class GoldenScript implements EngineOutput
             lines.removeIf((text) -> text.matches("-> \\d+ report \\d+|timer \\d+ at \\d+"));
         }
         return lines;
+    }
+
+    private void restart()
+    {
+        final Exchange before = exchange;
+        exchange = new Exchange(this, BehaviourTest.NEXT);
+        before.writeSnapshot(exchange::onSnapshotRecord);
+        lines.clear();
+        lines.add("restarted with " + (before.stateHash() == exchange.stateHash() ? "the same" : "another") + " hash");
     }
 
     private void advance(final long untilNs)
@@ -139,6 +149,9 @@ public final class GoldenScript implements EngineOutput
         order.trail = number(named, "trail", 0);
         order.trailBps = (int)number(named, "trail-bps", 0);
         order.stopLimit = number(named, "stop-limit", 0);
+        order.takeProfit = number(named, "take-profit", 0);
+        order.stopLoss = number(named, "stop-loss", 0);
+        order.stopLossLimit = number(named, "stop-loss-limit", 0);
         final boolean isStop = 0 != order.stop || 0 != order.trail || 0 != order.trailBps;
         order.type = named.containsKey("oco") ? OrdType.ONE_CANCELS_OTHER :
             0 == order.price ? isStop ? OrdType.STOP : OrdType.MARKET : isStop ? OrdType.STOP_LIMIT : OrdType.LIMIT;

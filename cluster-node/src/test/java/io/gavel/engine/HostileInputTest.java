@@ -11,7 +11,9 @@ import io.gavel.schema.AddInstrumentDecoder;
 import io.gavel.schema.AddParticipantDecoder;
 import io.gavel.schema.AdjustBalanceDecoder;
 import io.gavel.schema.AssetQueryDecoder;
+import io.gavel.schema.BracketDecoder;
 import io.gavel.schema.BustTradeDecoder;
+import io.gavel.schema.CalendarQueryDecoder;
 import io.gavel.schema.CancelOrdersDecoder;
 import io.gavel.schema.CloseDayDecoder;
 import io.gavel.schema.CorrectTradeDecoder;
@@ -55,6 +57,7 @@ class HostileInputTest
     // Schema, template, length of the fixed part, and how many client order ids follow.
     private static final int[][] FRAMES = {
         { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.BLOCK_LENGTH, 1 },
+        { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH, 1 },
         { 1, OrderCancelRequestDecoder.TEMPLATE_ID, OrderCancelRequestDecoder.BLOCK_LENGTH, 1 },
         { 1, OrderCancelReplaceRequestDecoder.TEMPLATE_ID, OrderCancelReplaceRequestDecoder.BLOCK_LENGTH, 2 },
         { 1, ResumeDecoder.TEMPLATE_ID, ResumeDecoder.BLOCK_LENGTH, 0 },
@@ -71,6 +74,7 @@ class HostileInputTest
         { 1, TradingStateQueryDecoder.TEMPLATE_ID, TradingStateQueryDecoder.BLOCK_LENGTH, 0 },
         { 1, LimitQueryDecoder.TEMPLATE_ID, LimitQueryDecoder.BLOCK_LENGTH, 0 },
         { 1, GroupQueryDecoder.TEMPLATE_ID, GroupQueryDecoder.BLOCK_LENGTH, 0 },
+        { 1, CalendarQueryDecoder.TEMPLATE_ID, CalendarQueryDecoder.BLOCK_LENGTH, 0 },
         { 3, AddInstrumentDecoder.TEMPLATE_ID, AddInstrumentDecoder.BLOCK_LENGTH, 0 },
         { 3, AddParticipantDecoder.TEMPLATE_ID, AddParticipantDecoder.BLOCK_LENGTH, 0 },
         { 3, AddAccountDecoder.TEMPLATE_ID, AddAccountDecoder.BLOCK_LENGTH, 0 },
@@ -104,7 +108,8 @@ class HostileInputTest
         output.consumer = checks::onEvent;
         final RandomFlow flow = new RandomFlow(1, new DirectInput(exchange), exchange, output);
         flow.setUp();
-        for (int i = 0; i < 500; i++)
+        // Time stands still afterwards, so a halt or an auction would never end.
+        for (int i = 0; i < 500 || !exchange.venue().instruments().get(1).trading().isContinuous(); i++)
         {
             flow.step();
         }

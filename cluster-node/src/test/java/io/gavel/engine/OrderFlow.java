@@ -114,11 +114,24 @@ final class OrderFlow
             order.lots = 0;
             order.min = 0;
         }
+        if (OrdType.ONE_CANCELS_OTHER != order.type && 0 == dice(8))
+        {
+            bracket(order);
+        }
         if (0 == dice(25))
         {
             spoil(order);
         }
         return encoder.newOrder(flow.seq(trader), order);
+    }
+
+    private void bracket(final OrderSpec order)
+    {
+        final long price = 0 == order.price ? price() : order.price;
+        final int gain = Side.BUY == order.side ? 1 : -1;
+        order.takeProfit = 0 == dice(4) ? 0 : price + gain * (1 + dice(4));
+        order.stopLoss = 0 == dice(4) ? 0 : price - gain * (1 + dice(4));
+        order.stopLossLimit = 0 == order.stopLoss || 0 == dice(2) ? 0 : price();
     }
 
     private TradingPhase phase(final int instrument)
@@ -181,7 +194,7 @@ final class OrderFlow
     // One field that may not fit to the others.
     private void spoil(final OrderSpec order)
     {
-        switch (dice(13))
+        switch (dice(16))
         {
             case 0 -> order.price = weird();
             case 1 -> order.lots = weird();
@@ -195,6 +208,9 @@ final class OrderFlow
             case 9 -> order.trail = weird();
             case 10 -> order.trailBps = (int)weird();
             case 11 -> order.stopLimit = weird();
+            case 12 -> order.takeProfit = weird();
+            case 13 -> order.stopLoss = weird();
+            case 14 -> order.stopLossLimit = weird();
             default -> order.side = Side.NULL_VAL;
         }
     }

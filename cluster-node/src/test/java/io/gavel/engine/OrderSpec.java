@@ -26,6 +26,9 @@ final class OrderSpec
     long trail;
     int trailBps;
     long stopLimit;
+    long takeProfit;
+    long stopLoss;
+    long stopLossLimit;
     SelfTradePrevention prevention = SelfTradePrevention.NONE;
     SelfTradeScope scope = SelfTradeScope.ACCOUNT;
     PostOnly postOnly = PostOnly.NONE;

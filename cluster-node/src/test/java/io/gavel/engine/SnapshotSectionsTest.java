@@ -14,6 +14,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingPhase;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** A snapshot of a venue that has everything, and is in the middle of everything. */
 class SnapshotSectionsTest
 {
-    private static final int SECTIONS = 29;
+    private static final int SECTIONS = 31;
     private static final int FREE_SLOTS = 14;
     private static final int END = 99;
 
@@ -122,6 +123,7 @@ class SnapshotSectionsTest
             MassCancels.CANCELS_PER_SLICE + 201, watched), nowNs);
         watched.clOrdId = "trailing";
         watched.trail = 5;
+        watched.takeProfit = 60;
         watched.type = OrdType.STOP_LIMIT;
         exchange.onMessage(own, encoder.buffer, 0, encoder.newOrder(
             MassCancels.CANCELS_PER_SLICE + 202, watched), nowNs);
@@ -138,6 +140,17 @@ class SnapshotSectionsTest
         send(0, admin.resumeTrading(seq(0), 0, 0));
     }
 
+    private void setTimerOfTrader()
+    {
+        final long own = 3_000_000;
+        send(0, encoder.addParticipant(seq(0), "web", Role.GATEWAY, 4096));
+        exchange.onSessionOpened(own, exchange.venue().participants().count() - 1, nowNs);
+        exchange.onMessage(own, encoder.buffer, 0, encoder.resume(0, 0), nowNs);
+        final int length = encoder.deadMansTimer(1, 10_000_000_000L);
+        encoder.buffer.putInt(length, 2, ByteOrder.LITTLE_ENDIAN);
+        exchange.onMessage(own, encoder.buffer, 0, length + Integer.BYTES, nowNs);
+    }
+
     private static TreeSet<Integer> sections(final List<byte[]> records)
     {
         return records.stream().map((record) -> record[2] & 0xFF).collect(Collectors.toCollection(TreeSet::new));
@@ -147,6 +160,7 @@ class SnapshotSectionsTest
     void shouldRestoreASnapshotWithEverySectionToTheSameHashAndGoOnAlike()
     {
         setUp();
+        setTimerOfTrader();
         beginLongWork();
         final List<byte[]> records = RecordedOutput.snapshot(exchange);
         assertEquals(2, exchange.venue().instruments().get(exchange.venue().instruments().count() - 1).trading()

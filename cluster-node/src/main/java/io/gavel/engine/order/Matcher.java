@@ -262,7 +262,7 @@ final class Matcher implements MatchListener
         }
         if (0 == venue.orders().leavesQty(restingOrder))
         {
-            openOrders.delist(restingOrder, instrument);
+            openOrders.delist(restingOrder, instrument, CancelReason.NONE);
         }
         if (!isDecrement)
         {

@@ -24,6 +24,7 @@ public final class OpenOrders
 {
     private static final int EXPIRIES_PER_SLICE = 1_000;
 
+    final DueExits dueExits;
     private final Venue venue;
     private final EngineOutput output;
     private final EventEncoder events;
@@ -42,6 +43,7 @@ public final class OpenOrders
         this.events = events;
         this.reports = reports;
         this.indicatives = indicatives;
+        dueExits = new DueExits(venue);
         expiry = new ExpiryQueue(venue.orders());
     }
 
@@ -272,7 +274,8 @@ public final class OpenOrders
         unlink(slot, instrument);
         tellLess(slot, instrument, shown, 0);
         release(slot, instrument);
-        free(slot, instrument);
+        delist(slot, instrument, reason);
+        venue.pool().free(slot);
     }
 
     /** Ends an order that is open, of the venue's own accord: its owner alone is told. */
@@ -284,14 +287,18 @@ public final class OpenOrders
     /** Frees the slot of an order that is in no book, and holds nothing any more. */
     void free(final int slot, final Instrument instrument)
     {
-        delist(slot, instrument);
+        delist(slot, instrument, CancelReason.NONE);
         venue.pool().free(slot);
     }
 
-    /** Takes an order that is done out of the open ones, where it is among them. */
-    void delist(final int slot, final Instrument instrument)
+    /** Takes an order that is done out of the open ones, where it is among them. Each order ends here, once. */
+    void delist(final int slot, final Instrument instrument, final CancelReason reason)
     {
         final Orders orders = venue.orders();
+        if (orders.isOfBracket(slot))
+        {
+            dueExits.onEnded(slot, reason);
+        }
         if (!orders.isListed(slot))
         {
             return;

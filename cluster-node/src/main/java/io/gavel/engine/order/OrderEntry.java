@@ -18,6 +18,7 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.engine.session.Answer;
 import io.gavel.schema.*;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The commands on orders: each is checked, which reads only, then committed and answered; what comes of it follows. */
 public final class OrderEntry
@@ -30,10 +31,12 @@ public final class OrderEntry
     private final MassCancels massCancels;
     private final PreTradeRisk risk;
     private final OrderRows rows;
-    private final OrderForm form = new OrderForm();
+    private final OrderForm commandForm = new OrderForm();
+    private final UnsafeBuffer exitId = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId origClOrdId = new ClOrdId();
     // The order that is being checked: the limit and the highest fee that it gets.
+    private OrderForm form = commandForm;
     private Instrument instrument;
     private long priceTicks;
     private int feeRate;
@@ -67,14 +70,62 @@ public final class OrderEntry
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
-            reports.rejected(connection, participant.participantId(), command.clientSeq(), ExecType.REJECTED, reason)
-                .accountId(command.accountId()).clOrdId(clOrdId).priceTicks(form.priceTicks).orderQtyLots(form.lots)
-                .instrumentId(command.instrumentId()).side(form.side).ordType(form.ordType)
-                .timeInForce(form.timeInForce).stopPriceTicks(form.stopTicks);
-            reports.end(connection);
+            reject(participant, connection, command.clientSeq(), command.accountId(), command.instrumentId(), reason);
             return;
         }
         // After this point the order must be accepted.
+        participant.clOrdIds().add(clOrdId.hash());
+        final int slot = accept(participant, connection, command.clientSeq());
+        answer.set(venue.pool().orderId(slot), venue.eventSeq(), NONE);
+        matcher.enter(slot, instrument);
+    }
+
+    /** Enters the exits of brackets that are due. Emits each one's acceptance or rejection, then what comes of it. */
+    public void placeExits()
+    {
+        for (DueExits.Exit exit = openOrders.dueExits.poll(); null != exit; exit = openOrders.dueExits.poll())
+        {
+            form = exit.form;
+            place(exit);
+            form = commandForm;
+        }
+    }
+
+    // Its rate and its prices were checked with its entry, and it waits in a phase that takes no orders.
+    private void place(final DueExits.Exit exit)
+    {
+        final Participant owner = venue.participants().get(venue.accounts().participantId(exit.accountId));
+        final Connection connection = venue.participants().connection(exit.connection);
+        clOrdId.ofExit(form.parentOrderId, exitId, owner.hashSalt());
+        instrument = venue.instruments().get(exit.instrumentId);
+        priceTicks = form.priceTicks;
+        isReduction = false;
+        RejectReason reason = risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
+        reason = NONE != reason ? reason : checkMeansAndRoom(exit.accountId, owner);
+        if (NONE == reason)
+        {
+            matcher.enter(accept(owner, connection, 0), instrument);
+        }
+        else
+        {
+            reject(owner, connection, 0, exit.accountId, exit.instrumentId, reason);
+        }
+    }
+
+    private void reject(
+        final Participant participant, final Connection connection, final long clientSeq, final long accountId,
+        final int instrumentId, final RejectReason reason)
+    {
+        reports.rejected(connection, participant.participantId(), clientSeq, ExecType.REJECTED, reason)
+            .accountId(accountId).clOrdId(clOrdId).priceTicks(form.priceTicks).orderQtyLots(form.lots)
+            .instrumentId(instrumentId).side(form.side).ordType(form.ordType)
+            .timeInForce(form.timeInForce).stopPriceTicks(form.stopTicks);
+        reports.end(connection);
+    }
+
+    // Gives the slot of the order, which is in no book yet.
+    private int accept(final Participant participant, final Connection connection, final long clientSeq)
+    {
         final Orders orders = venue.orders();
         final int slot = venue.pool().allocate();
         orders.begin(slot, clOrdId, participant.participantId(), connection.handle(), instrument.instrumentId(),
@@ -85,15 +136,17 @@ public final class OrderEntry
         rows.obtain();
         orders.settleWith(slot, rows, feeRate);
         openOrders.hold(slot, instrument);
-        participant.clOrdIds().add(clOrdId.hash());
+        if (form.isOfBracket())
+        {
+            orders.bracket(slot, form.parentOrderId, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
+        }
         if (0 != form.amountMinor || orders.hasMoreTerms(slot))
         {
             reports.terms(slot, form.amountMinor);
         }
-        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
-        reports.order(connection, command.clientSeq(), slot, ExecType.NEW, OrdStatus.NEW, (int)form.lots);
+        reports.order(connection, clientSeq, slot, ExecType.NEW, OrdStatus.NEW, (int)form.lots);
         reports.end(connection);
-        matcher.enter(slot, instrument);
+        return slot;
     }
 
     private RejectReason check(final long account, final Participant participant, final int senderId)
@@ -114,17 +167,19 @@ public final class OrderEntry
         reason = NONE != reason ? reason : risk.checkStanding((int)account, participantId, senderId);
         reason = NONE != reason ? reason : checkPhase();
         reason = NONE != reason ? reason : askMarket((int)account, participantId);
-        if (NONE == reason)
-        {
-            rows.find((int)account, participantId, instrument);
-            reason = checkMeans(Orders.NIL, form.side, Math.max(priceTicks, form.stopLimitTicks));
-        }
+        return NONE != reason ? reason : checkMeansAndRoom((int)account, participant);
+    }
+
+    private RejectReason checkMeansAndRoom(final int accountId, final Participant participant)
+    {
+        rows.find(accountId, participant.participantId(), instrument);
+        final RejectReason reason = checkMeans(Orders.NIL, form.side, Math.max(priceTicks, form.stopLimitTicks));
         return NONE != reason ? reason : checkRoom(participant);
     }
 
     private RejectReason checkClOrdId(final Participant participant)
     {
-        return participant.clOrdIds().contains(clOrdId.hash()) ||
+        return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID : participant.clOrdIds().contains(clOrdId.hash()) ||
             Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
             RejectReason.DUPLICATE_CL_ORD_ID : participant.clOrdIds().isFull() ? RejectReason.CL_ORD_IDS_FULL : NONE;
     }
@@ -144,6 +199,10 @@ public final class OrderEntry
         }
         priceTicks = form.priceTicks;
         final RejectReason closed = checkOpen();
+        if (NONE == closed && (isOutsideCollar(form.takeProfitTicks) || isOutsideCollar(form.stopLossLimitTicks)))
+        {
+            return RejectReason.PRICE_OUTSIDE_COLLAR;
+        }
         if (NONE != closed || OrdType.STOP == form.ordType)
         {
             return closed;
@@ -157,7 +216,7 @@ public final class OrderEntry
             }
             return isForAuction && !collar.hasStaticBand() ? RejectReason.NO_REFERENCE_PRICE : NONE;
         }
-        return !isWithinCollar(priceTicks) || 0 != form.stopLimitTicks && !isWithinCollar(form.stopLimitTicks) ?
+        return isOutsideCollar(priceTicks) || isOutsideCollar(form.stopLimitTicks) ?
             RejectReason.PRICE_OUTSIDE_COLLAR : checkPostOnly(form.side, form.postOnly);
     }
 
@@ -168,10 +227,11 @@ public final class OrderEntry
             TradingPhase.CLOSED == phase || TradingPhase.POST_CLOSE == phase ? RejectReason.MARKET_CLOSED : NONE;
     }
 
-    private boolean isWithinCollar(final long ticks)
+    // False for 0, a price that is not given.
+    private boolean isOutsideCollar(final long ticks)
     {
         final Collar collar = instrument.trading().collar;
-        return ticks >= collar.lowestTicks() && ticks <= collar.highestTicks();
+        return 0 != ticks && (ticks < collar.lowestTicks() || ticks > collar.highestTicks());
     }
 
     // One that may only rest is moved to where it does, if it asks for that.
@@ -185,7 +245,7 @@ public final class OrderEntry
             return NONE;
         }
         priceTicks = isBuy ? opposite - 1 : opposite + 1;
-        return PostOnly.REJECT == postOnly || !OrderForm.isPrice(priceTicks) || !isWithinCollar(priceTicks) ?
+        return PostOnly.REJECT == postOnly || !OrderForm.isPrice(priceTicks) || isOutsideCollar(priceTicks) ?
             RejectReason.POST_ONLY_WOULD_TRADE : NONE;
     }
 
@@ -374,7 +434,7 @@ public final class OrderEntry
         priceTicks = form.priceTicks;
         final RejectReason closed = checkOpen();
         return NONE != closed || orders.isMarket(slot) ? closed :
-            priceTicks != orders.priceTicks(slot) && !isWithinCollar(priceTicks) ? RejectReason.PRICE_OUTSIDE_COLLAR :
+            priceTicks != orders.priceTicks(slot) && isOutsideCollar(priceTicks) ? RejectReason.PRICE_OUTSIDE_COLLAR :
             isReduction ? NONE : checkPostOnly(orders.side(slot), orders.postOnly(slot));
     }
 

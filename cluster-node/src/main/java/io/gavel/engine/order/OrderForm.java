@@ -25,6 +25,11 @@ final class OrderForm
     long trailTicks;
     long trailBps;
     long stopLimitTicks;
+    long takeProfitTicks;
+    long stopLossTicks;
+    long stopLossLimitTicks;
+    long parentOrderId;
+    private final BracketDecoder bracket = new BracketDecoder();
     private RejectReason reason;
 
     void decode(final NewOrderSingleDecoder command)
@@ -47,6 +52,36 @@ final class OrderForm
         trailTicks = orZero(command.trailTicks());
         trailBps = Integer.MIN_VALUE == command.trailBps() ? 0 : command.trailBps();
         stopLimitTicks = orZero(command.stopLimitTicks());
+        takeProfitTicks = 0;
+        stopLossTicks = 0;
+        stopLossLimitTicks = 0;
+        final int bracketAt = command.offset() + NewOrderSingleDecoder.BLOCK_LENGTH;
+        if (command.limit() > bracketAt)
+        {
+            bracket.wrap(command.buffer(), bracketAt, BracketDecoder.BLOCK_LENGTH, BracketDecoder.SCHEMA_VERSION);
+            takeProfitTicks = orZero(bracket.takeProfitTicks());
+            stopLossTicks = orZero(bracket.stopLossTicks());
+            stopLossLimitTicks = orZero(bracket.stopLossLimitTicks());
+        }
+    }
+
+    /** Takes the exit for what an entry has traded. The form must be one that is used for exits only. */
+    void exitOf(final Orders orders, final int entry, final long entryOrderId)
+    {
+        final long profitTicks = orders.takeProfitTicks(entry);
+        final long lossLimitTicks = orders.stopLossLimitTicks(entry);
+        parentOrderId = entryOrderId;
+        side = OpenOrders.opposite(orders.side(entry));
+        lots = orders.cumQty(entry);
+        stopTicks = orders.stopLossTicks(entry);
+        ordType = 0 == stopTicks ? OrdType.LIMIT : 0 != profitTicks ? OrdType.ONE_CANCELS_OTHER :
+            0 == lossLimitTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
+        priceTicks = isStop() ? lossLimitTicks : profitTicks;
+        stopLimitTicks = isStop() ? 0 : lossLimitTicks;
+        timeInForce = TimeInForce.GTC;
+        prevention = orders.prevention(entry);
+        scope = orders.scope(entry);
+        postOnly = PostOnly.NONE;
     }
 
     // What is not given is the first of a table: NONE, or no value.
@@ -90,7 +125,27 @@ final class OrderForm
             RejectReason.INVALID_SELF_TRADE_PREVENTION);
         require(PostOnly.NONE == postOnly || PostOnly.NULL_VAL != postOnly && OrdType.LIMIT == ordType && mayRest() &&
             0 == minLots, RejectReason.INVALID_POST_ONLY);
+        if (isOfBracket())
+        {
+            checkBracket();
+        }
         return reason;
+    }
+
+    private void checkBracket()
+    {
+        require(!isOneCancelsOther(), RejectReason.INVALID_ORD_TYPE);
+        require((0 == takeProfitTicks || isPrice(takeProfitTicks)) && isGain(side, priceTicks, takeProfitTicks) &&
+            (0 == stopLossLimitTicks || isPrice(stopLossLimitTicks)), RejectReason.INVALID_PRICE);
+        require((0 == stopLossTicks ? 0 == stopLossLimitTicks : isPrice(stopLossTicks)) &&
+            isGain(side, stopLossTicks, priceTicks) && isGain(side, stopLossTicks, takeProfitTicks),
+            RejectReason.INVALID_STOP_PRICE);
+    }
+
+    // Whether a move of the price favours who has traded on this side; true where either price is not given.
+    private static boolean isGain(final Side side, final long fromTicks, final long toTicks)
+    {
+        return 0 == fromTicks || 0 == toTicks || (Side.BUY == side ? toTicks > fromTicks : toTicks < fromTicks);
     }
 
     /** Takes what an open order would have after a replace, and gives the first check that fails, else NONE. */
@@ -110,7 +165,9 @@ final class OrderForm
         displayLots = 0 == newDisplayLots ? orders.displayQty(slot) : newDisplayLots;
         expireTimeNs = 0 == newExpireTimeNs ? orders.expireTimeNs(slot) : newExpireTimeNs;
         reason = RejectReason.NONE;
-        require(isMarket ? 0 == command.priceTicks() : isPrice(priceTicks), RejectReason.INVALID_PRICE);
+        require(isMarket ? 0 == command.priceTicks() : isPrice(priceTicks) &&
+            isGain(orders.side(slot), orders.stopLossTicks(slot), priceTicks) &&
+            isGain(orders.side(slot), priceTicks, orders.takeProfitTicks(slot)), RejectReason.INVALID_PRICE);
         require(lots > 0 && lots <= Limits.ORDER_LOTS_MAX, RejectReason.INVALID_QUANTITY);
         require(lots > orders.cumQty(slot), RejectReason.QUANTITY_NOT_ABOVE_FILLED);
         require((0 == newStopTicks || isWaitingStop && isPrice(newStopTicks)) &&
@@ -186,6 +243,11 @@ final class OrderForm
     long trail()
     {
         return 0 == trailBps ? trailTicks : -trailBps;
+    }
+
+    boolean isOfBracket()
+    {
+        return 0 != (takeProfitTicks | stopLossTicks | stopLossLimitTicks | parentOrderId);
     }
 
     boolean isWatched()

@@ -625,6 +625,11 @@ public final class Orders implements ExpiryQueue.Terms
         return PREVENTIONS[flags(slot) >> STP_SHIFT & 7];
     }
 
+    SelfTradeScope scope(final int slot)
+    {
+        return 0 != (flags(slot) & SCOPE_PARTICIPANT) ? SelfTradeScope.PARTICIPANT : SelfTradeScope.ACCOUNT;
+    }
+
     /** Whether a resting order is an aggressor's own, of its participant or only of its account, as it was entered. */
     boolean isOwn(final int aggressor, final int resting)
     {

@@ -110,8 +110,14 @@ public final class InboundMessage
         // Nobody acts for the first operator: zeros are what lies behind a frame whose length is wrong.
         isForAnother = Kind.RESUME != kind && 0 != onBehalfOf;
         reason = VERSION != version ? RejectReason.UNSUPPORTED_VERSION :
-            shape.blockLength == blockLength && (bodyLength == end || isForAnother) ? RejectReason.NONE :
-            RejectReason.MALFORMED_COMMAND;
+            (shape.blockLength == blockLength || hasBracket()) && (bodyLength == end || isForAnother) ?
+            RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
+    }
+
+    private boolean hasBracket()
+    {
+        return Kind.ORDER == kind && NewOrderSingleDecoder.TEMPLATE_ID == templateId &&
+            NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH == blockLength;
     }
 
     // Where the body ends by what is in it, which may be beyond its length.

@@ -38,6 +38,7 @@ public final class Examples
         order new AAPL sell 100 320.14 --tif GTC --post-only REJECT
         order new AAPL sell 100 --trail 150bps
         order new AAPL sell 100 330.00 --type ONE_CANCELS_OTHER --stop 300.00
+        order new AAPL buy 100 320.14 --take-profit 330.00 --stop-loss 310.00
         order new BTC/USD buy --amount 500
         order cancel 4294967297
         order mass-cancel --symbol AAPL --side buy

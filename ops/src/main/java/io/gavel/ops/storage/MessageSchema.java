@@ -3,6 +3,8 @@ package io.gavel.ops.storage;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
+import io.gavel.schema.BracketDecoder;
+import io.gavel.schema.NewOrderSingleDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteOrder;
@@ -182,6 +184,12 @@ final class MessageSchema
         }
         final ObjectNode document = Output.object();
         put(document, message.fields, buffer, offset + HEADER_LENGTH, blockLength);
+        if ("NewOrderSingle".equals(message.name))
+        {
+            final int bracketAt = NewOrderSingleDecoder.BLOCK_LENGTH;
+            put(document, messages.get(BracketDecoder.TEMPLATE_ID).fields, buffer, offset + HEADER_LENGTH + bracketAt,
+                blockLength - bracketAt);
+        }
         final int end = offset + length;
         final int partsEnd = putParts(document, message.parts, buffer, offset + HEADER_LENGTH + blockLength, end);
         if (end == partsEnd + Integer.BYTES)

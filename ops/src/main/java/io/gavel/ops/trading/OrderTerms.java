@@ -33,6 +33,17 @@ final class OrderTerms
         description = "At which the stop price follows the market: a price, or basis points as in 150bps.")
     private String trail;
 
+    @Option(names = "--take-profit", paramLabel = "PRICE",
+        description = "The limit of an exit order that the venue places once this one is filled.")
+    private BigDecimal takeProfit;
+
+    @Option(names = "--stop-loss", paramLabel = "PRICE", description = "The stop price of that exit order.")
+    private BigDecimal stopLoss;
+
+    @Option(names = "--stop-loss-limit", paramLabel = "PRICE",
+        description = "With --stop-loss: the exit's limit from its stop price on (default: none).")
+    private BigDecimal stopLossLimit;
+
     @Option(names = "--amount", paramLabel = "AMOUNT",
         description = "What a market order is to spend or to obtain, in place of QUANTITY.")
     private BigDecimal amount;
@@ -83,6 +94,7 @@ final class OrderTerms
             order.timeInForce(TimeInForce.GTD);
         }
         order.expireTime(expire);
+        order.bracket(takeProfit, stopLoss, stopLossLimit);
         order.displayQuantity(positive("--display", display, output));
         order.minQuantity(positive("--min", min, output));
         if (selfTradePrevention != null)

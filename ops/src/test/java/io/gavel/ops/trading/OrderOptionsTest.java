@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.ScriptedVenue;
 import io.gavel.ops.Run;
+import io.gavel.schema.BracketDecoder;
 import io.gavel.schema.MassCancelRequestDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleDecoder;
@@ -94,11 +95,28 @@ class OrderOptionsTest
         assertTrue(amount.contains("|quantityLots=0|") && amount.contains("|amountMinor=125000|"), amount);
     }
 
+    @Test
+    void shouldSendABracketBehindTheFieldsOfTheOrder() throws IOException
+    {
+        sent("1.05 --take-profit 1.50 --stop-loss 0.50 --stop-loss-limit 0.45");
+
+        final NewOrderSingleDecoder order = new NewOrderSingleDecoder();
+        venue.lastCommand(order);
+        final BracketDecoder bracket = new BracketDecoder().wrap(order.buffer(),
+            order.offset() + order.sbeBlockLength(), BracketDecoder.BLOCK_LENGTH, BracketDecoder.SCHEMA_VERSION);
+        assertEquals(30, bracket.takeProfitTicks());
+        assertEquals(10, bracket.stopLossTicks());
+        assertEquals(9, bracket.stopLossLimitTicks());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {
         "--amount 5",
         "1.05 --trail 0.50 --type limit",
         "--trail far",
+        "1.05 --take-profit 1.05",
+        "1.05 --stop-loss 1.10",
+        "1.05 --stop-loss-limit 1.00",
         "--trail 10000bps",
         "1.05 --stop-limit 1.55",
         "1.05 --type stop",
