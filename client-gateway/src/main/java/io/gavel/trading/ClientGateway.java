@@ -1,95 +1,81 @@
 package io.gavel.trading;
 
-import io.gavel.gateway.http.ClientLimits;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
+import io.gavel.trading.http.WebServer;
+import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.v1.TradingRoutes;
-import io.javalin.Javalin;
-import io.javalin.util.JavalinBindException;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import org.eclipse.jetty.server.handler.EagerContentHandler;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.agrona.CloseHelper;
 
-/** Serves a trading service over HTTP. */
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A running client gateway: one trading service, and its dialects on one port. */
 public final class ClientGateway implements AutoCloseable
 {
-    private static final int THREADS = 64;
-    private static final long IDLE_MS = 30_000;
-    // More than a body may have.
-    private static final long RETAINED_MAX = 16 * 1024;
-    private static final int HEADERS_MAX = 16 * 1024;
+    private final TradingService service;
+    private final WebServer server;
 
-    // They tell of each start, and forget their level where nobody holds them.
-    private static final List<Logger> TALKATIVE =
-        List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
-
-    static
+    /** How a gateway runs. Logon, directory and master key have no default. */
+    public static final class Settings extends WebServer.Settings
     {
-        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
+        /** A participant with the role GATEWAY, and a connection that this process has for itself. */
+        public GavelClient.Context logon;
+        /** Of the journal and the records; made where it is not there. */
+        public Path directory;
+        /** The same for all gateways of a venue. */
+        public MasterKey masterKey;
+        /** The market data gateway; null to serve no market data. */
+        public URI marketData;
+        /** A PostgreSQL database that gateways share, as JDBC names it; null for a file in the directory. */
+        public String recordsUrl;
+        /** How long an order is kept after its end; 0 for ever. */
+        public int recordsDays;
     }
 
-    private final Javalin server;
-    private final String host;
-
-    private ClientGateway(final Javalin server, final String host)
+    private ClientGateway(final TradingService service, final WebServer server)
     {
+        this.service = service;
         this.server = server;
-        this.host = host;
     }
 
     /**
-     * Begins to serve.
+     * Logs on, and begins to serve.
      *
-     * @param port     0 for any that is free.
-     * @param patience how long a request waits for the venue.
-     * @throws IOException where the port is taken, or the address is not this machine's.
+     * @throws IOException    where the directory or the port can't be had.
+     * @throws GavelException where the venue does not let the gateway in, or does not answer.
      */
-    public static ClientGateway launch(final TradingService service, final ApiKeys keys, final ClientLimits limits,
-        final String host, final int port, final Duration patience) throws IOException
+    public static ClientGateway launch(final Settings settings) throws IOException
     {
-        final QueuedThreadPool threads = new QueuedThreadPool(THREADS);
-        threads.setName("client-gateway");
-        final Javalin server = Javalin.create(config ->
-        {
-            config.startup.showJavalinBanner = false;
-            config.startup.showOldJavalinVersionWarning = false;
-            config.http.prefer405over404 = true;
-            config.http.asyncTimeout = 0;
-            config.jetty.threadPool = threads;
-            config.jetty.modifyHttpConfiguration(http ->
-            {
-                http.setSendServerVersion(false);
-                http.setIdleTimeout(IDLE_MS);
-                http.setRequestHeaderSize(HEADERS_MAX);
-            });
-            // No thread waits for a sender that is slow: a request is looked at once its body is there.
-            config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
-                new EagerContentHandler.RetainedContentLoaderFactory(RETAINED_MAX, 0, false))));
-            new TradingRoutes(service, keys, limits, patience, threads).addTo(config.routes);
-        });
+        final TradingService service = new TradingService(settings);
         try
         {
-            server.start(host, port);
+            return new ClientGateway(service, new WebServer(settings, service.keys()::find, requests -> List.of(
+                new TradingRoutes(service, requests))));
         }
-        catch (final JavalinBindException e)
+        catch (final IOException | RuntimeException e)
         {
-            throw new IOException("cannot serve on " + host + ":" + port + ": " + e.getMessage(), e);
+            service.close();
+            throw e;
         }
-        return new ClientGateway(server, host);
     }
 
-    /** Where it listens. */
+    /** Where it listens, without a slash at the end. */
     public String url()
     {
-        return "http://" + host + ":" + server.port() + "/";
+        return server.url();
     }
 
-    /** Stops serving. */
+    public TradingService service()
+    {
+        return service;
+    }
+
     @Override
     public void close()
     {
-        server.stop();
+        CloseHelper.closeAll(server, service);
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import io.gavel.client.OpenOrder;
 import io.gavel.client.ReplaceOrder;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 
@@ -13,9 +14,10 @@ import java.time.Instant;
  * @param stopPrice  of a stop order that waits.
  * @param displayQty what the book shows of an iceberg at a time.
  * @param expireTime of an order that is {@code GTD}.
+ * @param clOrdId    a new id of the client's.
  */
-public record OrderChange(
-    BigDecimal price, BigDecimal orderQty, BigDecimal stopPrice, BigDecimal displayQty, Instant expireTime)
+public record OrderChange(BigDecimal price, BigDecimal orderQty, BigDecimal stopPrice, BigDecimal displayQty,
+    Instant expireTime, String clOrdId)
 {
     ReplaceOrder of(final OpenOrder order)
     {
@@ -25,6 +27,10 @@ public record OrderChange(
             .quantity(orderQty == null ? order.orderQty() : orderQty)
             .stopPrice(stopPrice != null || hasLimit ? stopPrice : order.stopPrice())
             .expireTime(expireTime);
+        if (clOrdId != null)
+        {
+            replace.clOrdId(clOrdId);
+        }
         return displayQty == null ? replace : replace.displayQuantity(displayQty);
     }
 }

@@ -1,57 +1,75 @@
 package io.gavel.trading;
 
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.InvalidOrderException;
 import io.gavel.client.NewOrder;
+import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.Terms;
+import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 
-/**
- * An order that a client asks for; null is what he leaves out. {@link NewOrder} says what each term means.
- *
- * @param clOrdId  the client's id, by which an order that is sent again is known.
- * @param orderQty of the base asset; null for a market order by amount.
- * @param amount   of the quote asset that a market order spends or obtains.
- */
-public record OrderRequest(
-    String clOrdId,
-    long accountId,
-    String symbol,
-    Side side,
-    OrdType ordType,
-    TimeInForce timeInForce,
-    BigDecimal orderQty,
-    BigDecimal amount,
-    BigDecimal price,
-    BigDecimal stopPrice,
-    BigDecimal stopLimitPrice,
-    BigDecimal trail,
-    Integer trailBps,
-    BigDecimal displayQty,
-    BigDecimal minQty,
-    Instant expireTime,
-    SelfTradePrevention selfTradePrevention,
-    SelfTradeScope selfTradeScope,
-    PostOnly postOnly)
+/** An order that a client asks for; null is what he leaves out. {@link NewOrder} says what each term means. */
+public final class OrderRequest
 {
+    /** The client's id, by which an order that is sent again is known. */
+    public String clOrdId;
+    /** 0 for the participant's main account. */
+    public long accountId;
+    public String symbol;
+    public Side side;
+    public OrdType ordType;
+    public TimeInForce timeInForce;
+    /** Of the base asset; null for a market order by amount. */
+    public BigDecimal orderQty;
+    /** Of the quote asset that a market order spends or obtains. */
+    public BigDecimal amount;
+    public BigDecimal price;
+    public BigDecimal stopPrice;
+    public BigDecimal stopLimitPrice;
+    public BigDecimal trail;
+    public Integer trailBps;
+    public BigDecimal displayQty;
+    public BigDecimal minQty;
+    public Instant expireTime;
+    public SelfTradePrevention selfTradePrevention;
+    public SelfTradeScope selfTradeScope;
+    public PostOnly postOnly;
+    public BigDecimal takeProfitPrice;
+    public BigDecimal stopLossPrice;
+    public BigDecimal stopLossLimitPrice;
+
     /**
-     * The order for the venue.
+     * The order for the venue, without its account.
      *
      * @throws InvalidOrderException where terms are missing, or do not go together.
      */
     NewOrder toNewOrder()
     {
+        if (clOrdId == null)
+        {
+            throw new InvalidOrderException("clOrdId is missing: give each order an id of your own, and send it " +
+                "again with the same one where no answer comes");
+        }
+        if (symbol == null)
+        {
+            throw new InvalidOrderException("symbol is missing");
+        }
         if (ordType == null)
         {
             throw new InvalidOrderException("ordType is missing: expected LIMIT, MARKET, STOP, STOP_LIMIT or " +
                 "ONE_CANCELS_OTHER");
         }
-        if (accountId <= 0)
+        if (accountId < 0)
         {
             throw new InvalidOrderException("accountId " + accountId + ": expected one of your accounts");
         }
@@ -63,7 +81,7 @@ public record OrderRequest(
         refuse("trailBps", trailBps, !isStop);
         refuse("amount", amount, ordType != OrdType.MARKET);
         refuse("orderQty beside amount", orderQty, amount != null);
-        final NewOrder order = ofType().account(accountId).clOrdId(clOrdId).expireTime(expireTime);
+        final NewOrder order = ofType().clOrdId(clOrdId).expireTime(expireTime);
         if (timeInForce != null)
         {
             order.timeInForce(timeInForce);
@@ -86,11 +104,16 @@ public record OrderRequest(
         }
         if (selfTradePrevention != null || selfTradeScope != null)
         {
-            order.selfTradePrevention(selfTradePrevention, selfTradeScope);
+            order.selfTradePrevention(
+                selfTradePrevention, selfTradeScope == null ? SelfTradeScope.ACCOUNT : selfTradeScope);
         }
         if (postOnly != null)
         {
             order.postOnly(postOnly);
+        }
+        if (takeProfitPrice != null || stopLossPrice != null || stopLossLimitPrice != null)
+        {
+            order.bracket(takeProfitPrice, stopLossPrice, stopLossLimitPrice);
         }
         return order;
     }
@@ -118,13 +141,35 @@ public record OrderRequest(
         };
     }
 
-    /** Whether an order that was accepted can be the one that this asked for. */
-    boolean isAnsweredBy(final Order order)
+    /** The order as the records will have it, made without waiting for them. */
+    public OrderRecord acceptedBy(final ExecutionReport answer)
     {
-        return accountId == order.accountId() && symbol.equals(order.symbol()) && side == order.side() &&
-            ordType == order.ordType() && (timeInForce == null || timeInForce == order.timeInForce()) &&
-            isSame(orderQty, order.orderQty()) && isSame(stopPrice, order.stopPrice()) &&
-            (postOnly == PostOnly.REPRICE || isSame(price, order.price()));
+        return new OrderRecord(answer.orderId(), answer.timeNs(), answer, 0, 0, terms(answer.instrument()));
+    }
+
+    /** Whether an order, as it was first reported, can be the one that this asks for. */
+    boolean isAnsweredBy(final OrderRecord order)
+    {
+        final ExecutionReport first = order.last();
+        return first.execType() == ExecType.NEW && clOrdId.equals(first.clOrdId()) && symbol.equals(first.symbol()) &&
+            side == first.side() && ordType == first.ordType() &&
+            (timeInForce == null || timeInForce == first.timeInForce()) &&
+            isSame(orderQty, first.orderQty()) && isSame(stopPrice, first.stopPrice()) &&
+            (postOnly == PostOnly.REPRICE || isSame(price, first.price())) &&
+            terms(first.instrument()).equals(order.terms());
+    }
+
+    private Terms terms(final Listing instrument)
+    {
+        final UnaryOperator<BigDecimal> ticks = value -> value == null ? null :
+            instrument.price(instrument.toTicks(value));
+        final UnaryOperator<BigDecimal> lots = value -> value == null || value.signum() == 0 ? null :
+            instrument.quantity(instrument.toLots(value));
+        return new Terms(amount == null ? null : amount.setScale(instrument.quote().decimals()),
+            ticks.apply(stopLimitPrice), ticks.apply(trail), trailBps == null || trailBps == 0 ? null : trailBps,
+            lots.apply(displayQty), lots.apply(minQty), expireTime,
+            postOnly == PostOnly.REJECT || postOnly == PostOnly.REPRICE ? postOnly : null,
+            ticks.apply(takeProfitPrice), ticks.apply(stopLossPrice), ticks.apply(stopLossLimitPrice), 0);
     }
 
     private static boolean isSame(final BigDecimal asked, final BigDecimal accepted)

@@ -1,6 +1,8 @@
 package io.gavel.trading;
 
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,10 +12,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
+import io.gavel.gateway.republish.ApiException;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.regex.Pattern;
 
 /** How orders are written as JSON: decimals are text, times are as in 2026-12-01T09:30:00Z. */
 public final class TradingJson
@@ -21,6 +28,7 @@ public final class TradingJson
     /** Reads and writes; unknown fields are refused. */
     public static final ObjectMapper MAPPER = JsonMapper.builder()
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+        .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
         .addModule(new SimpleModule()
             .addSerializer(BigDecimal.class, new PlainDecimal())
@@ -29,8 +37,54 @@ public final class TradingJson
             .addDeserializer(Instant.class, new InstantText()))
         .build();
 
+    // A number such as 1E999999999 would fill the memory where it is written out.
+    private static final Pattern DECIMAL =
+        Pattern.compile("-?(\\d{1,20}(\\.\\d{0,20})?|\\.\\d{1,20})([eE][-+]?\\d{1,2})?");
+
     private TradingJson()
     {
+    }
+
+    /** A client's number; an {@link ApiException} names it where it is none, or too long. */
+    public static BigDecimal decimal(final String name, final String text)
+    {
+        if (text == null || !DECIMAL.matcher(text).matches())
+        {
+            throw ApiException.invalidParameter(name + ": expected a decimal number, as 320.14");
+        }
+        return new BigDecimal(text);
+    }
+
+    /** A client's object; an {@link UncheckedIOException} has what is wrong with it. */
+    public static <T> T read(final byte[] json, final Class<T> type)
+    {
+        try
+        {
+            // As a string, since Jackson would take zeros for a sign of another encoding.
+            final T value = MAPPER.readValue(new String(json, StandardCharsets.UTF_8), type);
+            if (value == null)
+            {
+                throw new JsonParseException("null is no object");
+            }
+            return value;
+        }
+        catch (final JsonProcessingException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A value as JSON. */
+    public static String text(final Object value)
+    {
+        try
+        {
+            return MAPPER.writeValueAsString(value);
+        }
+        catch (final JsonProcessingException e)
+        {
+            throw new IllegalStateException("no JSON of a " + value.getClass(), e);
+        }
     }
 
     private static final class PlainDecimal extends ToStringSerializerBase
@@ -49,11 +103,9 @@ public final class TradingJson
         }
     }
 
-    /** A number such as 1E999999999 would fill the memory where it is written out. */
     private static final class SmallDecimal extends StdScalarDeserializer<BigDecimal>
     {
         private static final long serialVersionUID = 1L;
-        private static final int DIGITS_MAX = 40;
 
         SmallDecimal()
         {
@@ -64,22 +116,8 @@ public final class TradingJson
         public BigDecimal deserialize(final JsonParser parser, final DeserializationContext context) throws IOException
         {
             final String text = parser.getValueAsString();
-            if (text != null && text.length() <= DIGITS_MAX)
-            {
-                try
-                {
-                    final BigDecimal value = new BigDecimal(text);
-                    if (Math.abs((long)value.scale()) <= DIGITS_MAX)
-                    {
-                        return value;
-                    }
-                }
-                catch (final NumberFormatException e)
-                {
-                    return (BigDecimal)context.handleWeirdStringValue(BigDecimal.class, text, "no decimal number");
-                }
-            }
-            return (BigDecimal)context.handleWeirdStringValue(BigDecimal.class, text, "no decimal number, or too long");
+            return text != null && DECIMAL.matcher(text).matches() ? new BigDecimal(text) :
+                (BigDecimal)context.handleWeirdStringValue(BigDecimal.class, text, "no decimal number, or too long");
         }
     }
 

@@ -3,349 +3,466 @@ package io.gavel.trading;
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.BackPressure;
-import io.gavel.client.CommandFuture;
-import io.gavel.client.CommandKind;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
-import io.gavel.client.OpenOrder;
+import io.gavel.client.Identity;
+import io.gavel.client.InstrumentGroup;
+import io.gavel.client.MassCancel;
+import io.gavel.client.NewOrder;
 import io.gavel.client.QueryRejectedException;
-import io.gavel.client.RecoveredCommand;
-import io.gavel.client.RecoveredCommandListener;
+import io.gavel.client.Recovery;
+import io.gavel.client.Report;
+import io.gavel.client.TradingHours;
+import io.gavel.client.TradingStates;
+import io.gavel.client.UnknownSymbolException;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.trading.keys.Keys;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.Records;
+import io.gavel.trading.records.RecordsQuery;
+import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.records.Updates;
+import io.gavel.venue.Asset;
+import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.Listing;
+import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
- * What participants may ask of a venue, whatever protocol they speak. For any thread.
+ * What traders may ask of a venue, whatever protocol they speak. For any thread; no call blocks.
  *
- * <p>An order is placed once, however often it is sent: the venue accepts a client's order id once per participant and
- * day, and who sends it again gets the first answer again. What was under way when the process died is resolved before
- * the next one serves.
+ * <p>The service owns no state that matters. The venue accepts a client's order id once per participant and day, and
+ * the records have the first answer for whoever sends it again. A read first asks the venue for its newest event, and
+ * waits until the records have it: so it knows all that any gateway has answered before.
  *
- * <p>Futures complete on the client's thread: whoever writes to a slow peer goes on with an executor. They fail with
- * {@link CommandRejectedException} or {@link QueryRejectedException} where the venue refuses, and calls throw what
- * those of {@link GavelClient} throw.
+ * <p>Futures complete on threads that must not block. They fail with {@link CommandRejectedException} or
+ * {@link QueryRejectedException} where the venue refuses, and else as those of {@link GavelClient} do.
  */
 public final class TradingService implements AutoCloseable
 {
-    private static final long RECOVERY_SECONDS = 60;
+    /** To follow nothing from before the call. */
+    public static final long FROM_NOW = -1;
 
-    private final ConcurrentMap<ClientOrder, Placement> placements = new ConcurrentHashMap<>();
-    private final OrderStore store;
-    private final GavelClient client;
+    private static final System.Logger LOGGER = System.getLogger(TradingService.class.getName());
+    private static final long START_SECONDS = 60;
 
-    private record ClientOrder(int participantId, String clOrdId)
-    {
-    }
-
-    /** An order that the venue has not answered yet. */
-    private record Placement(OrderRequest request, CompletableFuture<Order> answer)
-    {
-    }
-
-    /** A client's order id is that of another order. */
-    public static final class OrderIdTakenException extends RuntimeException
-    {
-        private static final long serialVersionUID = 1L;
-
-        OrderIdTakenException(final String clOrdId)
-        {
-            super("clOrdId " + clOrdId + " is that of another order: take a new one for each order");
-        }
-    }
-
-    /** The venue has closed an order, and the report of that is still on the way: the same may be asked again. */
-    public static final class ReportsBehindException extends RuntimeException
-    {
-        private static final long serialVersionUID = 1L;
-
-        ReportsBehindException(final OrderId id)
-        {
-            super(id + " is closed, and what became of it is not known here yet: ask again");
-        }
-    }
-
-    /** Keeps the answers of an earlier process that come no more as reports, and tells when all are there. */
-    private record Recovered(Queue<ExecutionReport> answers, CountDownLatch isComplete)
-        implements RecoveredCommandListener
-    {
-        @Override
-        public void onRecovered(final RecoveredCommand command)
-        {
-            if (command.kind() == CommandKind.NEW_ORDER && command.report() instanceof ExecutionReport report &&
-                report.isReconstructed())
-            {
-                answers.add(report);
-            }
-        }
-
-        @Override
-        public void onRecoveryComplete(final int commands)
-        {
-            isComplete.countDown();
-        }
-    }
-
-    private TradingService(final OrderStore store, final GavelClient client)
-    {
-        this.store = store;
-        this.client = client;
-    }
+    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Long> mainAccountIds = new ConcurrentHashMap<>();
+    private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
+    private final long patienceNs;
+    private GavelClient client;
+    private Listings listings;
+    private Keys keys;
+    private FeedDriver driver;
+    private Records records;
+    private Updates updates;
 
     /**
-     * Logs on, and resolves what an earlier process left under way.
+     * Logs on, reads the keys, and begins to follow the venue.
      *
-     * @param context   who logs on, where, and on which connection, which the service has for itself.
-     * @param directory of the connection's journal and orders; made where it is not there.
      * @throws IOException    where the directory can't be used.
      * @throws GavelException where the venue does not let the service in, or does not answer.
      */
-    public static TradingService launch(final GavelClient.Context context, final Path directory)
-        throws IOException, InterruptedException
+    TradingService(final ClientGateway.Settings settings) throws IOException
     {
-        Files.createDirectories(directory);
-        final OrderStore store = new OrderStore(directory.resolve("orders.db"));
-        final Recovered recovered = new Recovered(new ConcurrentLinkedQueue<>(), new CountDownLatch(1));
-        GavelClient client = null;
+        patienceNs = settings.patience.toNanos();
         try
         {
-            client = GavelClient.connect(context
-                .backPressure(BackPressure.FAIL)
-                .journal(directory.resolve("journal"))
-                .lastReportSeq(store.reportSeq())
-                .executionListener(report -> store.add(report.participantId(), report))
-                .recoveredCommandListener(recovered));
-            if (!recovered.isComplete.await(RECOVERY_SECONDS, TimeUnit.SECONDS))
-            {
-                throw new GavelException("the venue did not say in " + RECOVERY_SECONDS +
-                    " s what became of the commands of an earlier process: start again once it answers");
-            }
-            for (final ExecutionReport answer : recovered.answers)
-            {
-                keep(answer, store, client);
-            }
-            return new TradingService(store, client);
+            logOn(settings);
+            listings = new Listings(client, settings.patience);
+            keys = new Keys(client, settings.masterKey);
+            driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
+            final BiFunction<Checkpoint, EventListener, Projection.Stream> streams =
+                Projection.Stream.of(driver.aeron(), Members.parse(settings.logon.members()));
+            final int days = settings.recordsDays;
+            records = settings.recordsUrl == null ?
+                Records.launch(settings.directory, days, listings::instrument, listings::asset, streams) :
+                Records.launch(settings.recordsUrl, days, listings::instrument, listings::asset, streams);
+            updates = new Updates(records, keys::refresh);
+            atStart(keys.refreshAll());
         }
-        catch (final RuntimeException | InterruptedException e)
+        catch (final IOException | RuntimeException e)
         {
-            if (client != null)
-            {
-                client.close();
-            }
-            store.close();
+            close();
             throw e;
         }
     }
 
-    // Such an answer does not say whose it is, but for which account.
-    private static void keep(final ExecutionReport answer, final OrderStore store, final GavelClient client)
+    private void logOn(final ClientGateway.Settings settings) throws IOException
+    {
+        Files.createDirectories(settings.directory);
+        // What a killed process had not sent is dropped: another gateway may have said since that it was not placed.
+        client = GavelClient.connect(settings.logon
+            .backPressure(BackPressure.FAIL)
+            .journal(settings.directory.resolve("journal"))
+            .recovery(Recovery.WITHDRAW)
+            .recoveredCommandListener(command -> LOGGER.log(System.Logger.Level.INFO, "under way at the last end: " +
+                command.kind() + " " + command.clOrdId() + ", " + command.outcome())));
+        final Identity self = atStart(client.self());
+        if (self.role() != Role.GATEWAY)
+        {
+            throw new GavelException(self.name() + " has the role " + self.role() + ", expected GATEWAY: add one " +
+                "by ./gavel participant add NAME --role GATEWAY, and name it by --participant");
+        }
+    }
+
+    private static <T> T atStart(final CompletableFuture<T> answer)
     {
         try
         {
-            final int participantId = client.account(answer.accountId()).join().participantId();
-            if (store.find(participantId, OrderId.ofClient(answer.clOrdId())) == null)
-            {
-                store.add(participantId, answer);
-            }
+            return answer.orTimeout(START_SECONDS, TimeUnit.SECONDS).join();
         }
         catch (final CompletionException e)
         {
-            System.getLogger(TradingService.class.getName()).log(System.Logger.Level.WARNING, "order " +
-                answer.clOrdId() + " of account " + answer.accountId() + " was answered so long ago that only the " +
-                "venue knows how", e);
+            throw new GavelException("the venue does not answer: start again once it does", e.getCause());
         }
     }
 
-    /** Who is logged on: a trader, or a gateway that serves many. */
-    public int participantId()
+    public Keys keys()
     {
-        return client.participantId();
+        return keys;
     }
 
-    private GavelClient actingFor(final int participantId)
+    /** The instruments that are known here, by ascending id. {@link #tradingStates} also has those that are new. */
+    public List<Listing> instruments()
     {
-        return participantId == client.participantId() ? client : client.onBehalfOf(participantId);
+        return listings.instruments();
     }
 
     /**
-     * Places an order, unless it was placed before.
+     * One of {@link #instruments}.
      *
-     * @param request with a client's id.
-     * @return the venue's first answer to the order: accepted, or {@link Order#isRejected() rejected}. A rejected order
-     *     uses up no id: sent again, it is looked at again.
-     * @throws OrderIdTakenException where the id is that of another order; the future may fail with it, too.
+     * @throws UnknownSymbolException where it is not among them.
      */
-    public CompletableFuture<Order> place(final int participantId, final OrderRequest request)
+    public Listing instrument(final String symbol)
     {
-        final GavelClient acting = actingFor(participantId);
-        final ClientOrder key = new ClientOrder(participantId, request.clOrdId());
-        final Placement placement = new Placement(request, new CompletableFuture<>());
-        final Placement earlier = placements.putIfAbsent(key, placement);
-        if (earlier != null)
+        final Listing instrument = listings.instrument(symbol);
+        if (instrument == null)
         {
-            if (!earlier.request.equals(request))
-            {
-                throw new OrderIdTakenException(request.clOrdId());
-            }
-            return earlier.answer.copy();
+            listings.tradingStates();
+            throw new UnknownSymbolException(symbol);
         }
-        final CommandFuture<ExecutionReport> report;
-        try
-        {
-            report = acting.placeOrder(request.toNewOrder());
-        }
-        catch (final RuntimeException e)
-        {
-            placements.remove(key);
-            placement.answer.completeExceptionally(e);
-            throw e;
-        }
-        report.thenCompose(answer -> firstAnswer(acting, request, answer)).whenComplete((order, failure) ->
-        {
-            placements.remove(key);
-            if (failure == null)
-            {
-                placement.answer.complete(order);
-            }
-            else
-            {
-                placement.answer.completeExceptionally(failure);
-            }
-        });
-        return placement.answer.copy();
+        return instrument;
     }
 
-    private CompletableFuture<Order> firstAnswer(
-        final GavelClient acting, final OrderRequest request, final ExecutionReport answer)
+    /** Up to a second old. */
+    public CompletableFuture<TradingStates> tradingStates()
     {
-        if (answer.isReconstructed())
+        return listings.tradingStates();
+    }
+
+    /** Up to a second old. */
+    public CompletableFuture<List<InstrumentGroup>> groups()
+    {
+        return listings.groups();
+    }
+
+    /** Up to a second old; empty for a group without a calendar. */
+    public CompletableFuture<Optional<TradingHours>> tradingHours(final int groupId)
+    {
+        return listings.tradingHours(groupId);
+    }
+
+    /** The participant's oldest account: the one that is meant where none is named. */
+    public CompletableFuture<Long> mainAccountId(final int participantId)
+    {
+        final Long known = mainAccountIds.get(participantId);
+        return known != null ? completedFuture(known) : client.onBehalfOf(participantId).accounts().thenApply(all ->
         {
-            store.add(acting.participantId(), answer);
-        }
-        if (answer.rejectReason() != RejectReason.DUPLICATE_CL_ORD_ID)
-        {
-            return CompletableFuture.completedFuture(Order.of(answer));
-        }
-        final OrderStore.Stored stored = store.find(acting.participantId(), OrderId.ofClient(request.clOrdId()));
-        // Not placed here: by another connection of the participant.
-        final CompletableFuture<Order> first = stored == null || stored.first().isRejected() ?
-            acting.orderByClOrdId(request.clOrdId()).thenApply(Order::of) :
-            CompletableFuture.completedFuture(stored.first());
-        return first.handle((order, failure) ->
-        {
-            if (failure != null && !isUnknownOrder(failure))
+            if (all.isEmpty())
             {
-                throw new CompletionException(failure);
+                throw rejected(RejectReason.UNKNOWN_ACCOUNT);
             }
-            if (failure != null || !request.isAnsweredBy(order))
-            {
-                throw new OrderIdTakenException(request.clOrdId());
-            }
-            return order;
+            mainAccountIds.put(participantId, all.get(0).accountId());
+            return all.get(0).accountId();
         });
     }
 
-    private static boolean isUnknownOrder(final Throwable failure)
+    private CompletableFuture<Long> accountId(final int participantId, final long accountId)
     {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof QueryRejectedException rejected && rejected.reason() == RejectReason.UNKNOWN_ORDER;
+        return accountId == 0 ? mainAccountId(participantId) : completedFuture(accountId);
     }
 
-    /**
-     * How an order stands. Where it is still on its way to the venue, this waits for the answer.
-     *
-     * @return fails with a {@link QueryRejectedException} where there is no such order, and with a
-     *     {@link ReportsBehindException} where it was closed just now.
-     */
-    public CompletableFuture<Order> order(final int participantId, final OrderId id)
+    /** An account with its balances; 0 for the main one. */
+    public CompletableFuture<Account> account(final int participantId, final long accountId)
     {
-        final GavelClient acting = actingFor(participantId);
-        final Placement placement = id.clOrdId() == null ? null :
-            placements.get(new ClientOrder(participantId, id.clOrdId()));
-        if (placement != null)
-        {
-            return placement.answer.copy();
-        }
-        return open(acting, id).thenApply(Order::of).exceptionallyCompose(failure ->
-        {
-            final OrderStore.Stored stored = isUnknownOrder(failure) ? store.find(participantId, id) : null;
-            return stored == null ? CompletableFuture.failedFuture(failure) :
-                stored.last().isOpen() ? CompletableFuture.failedFuture(new ReportsBehindException(id)) :
-                CompletableFuture.completedFuture(stored.last());
-        });
+        return accountId(participantId, accountId).thenCompose(client.onBehalfOf(participantId)::account);
     }
 
-    private static CompletableFuture<OpenOrder> open(final GavelClient acting, final OrderId id)
-    {
-        return id.clOrdId() == null ? acting.order(id.orderId()) : acting.orderByClOrdId(id.clOrdId());
-    }
-
-    /** Cancels an open order: the future has how it ended. */
-    public CompletableFuture<Order> cancel(final int participantId, final OrderId id)
-    {
-        final GavelClient acting = actingFor(participantId);
-        return (id.clOrdId() == null ? acting.cancelOrder(id.orderId()) : acting.cancelOrderByClOrdId(id.clOrdId()))
-            .thenApply(TradingService::accepted);
-    }
-
-    /** Gives an open order new terms: the future has the order with them. */
-    public CompletableFuture<Order> change(final int participantId, final OrderId id, final OrderChange change)
-    {
-        final GavelClient acting = actingFor(participantId);
-        return open(acting, id).thenCompose(order -> acting.replaceOrder(change.of(order)))
-            .thenApply(TradingService::accepted);
-    }
-
-    private static Order accepted(final ExecutionReport report)
-    {
-        if (report.isRejected())
-        {
-            throw new CommandRejectedException("the venue refuses it", report.rejectReason());
-        }
-        return Order.of(report);
-    }
-
-    /**
-     * The open orders.
-     *
-     * @param accountId of the orders; 0 for all of the participant.
-     */
-    public CompletableFuture<List<Order>> openOrders(final int participantId, final long accountId)
-    {
-        return actingFor(participantId).openOrders(accountId)
-            .thenApply(orders -> orders.stream().map(Order::of).toList());
-    }
-
-    /** The accounts, with their balances, by ascending id. */
+    /** The accounts with their balances, by ascending id. */
     public CompletableFuture<List<Account>> accounts(final int participantId)
     {
-        final GavelClient acting = actingFor(participantId);
-        return acting.accounts().thenCompose(summaries ->
+        final GavelClient trader = client.onBehalfOf(participantId);
+        return trader.accounts().thenCompose(summaries ->
         {
-            final List<CompletableFuture<Account>> accounts = summaries.stream().map(AccountSummary::accountId)
-                .map(acting::account).toList();
-            return CompletableFuture.allOf(accounts.toArray(CompletableFuture[]::new))
-                .thenApply(all -> accounts.stream().map(CompletableFuture::join).toList());
+            // One after the other, so that a trader with many leaves room for the questions of others.
+            final List<Account> accounts = new ArrayList<>();
+            CompletableFuture<?> last = completedFuture(null);
+            for (final AccountSummary summary : summaries)
+            {
+                last = last.thenCompose(before -> trader.account(summary.accountId())).thenAccept(accounts::add);
+            }
+            return last.thenApply(all -> accounts);
         });
     }
 
-    /** Logs off. What was sent and not answered is resolved by the next start. */
+    /**
+     * Checks what can be told of an order without the venue.
+     *
+     * @throws IllegalArgumentException where it can't be right.
+     */
+    public void check(final OrderRequest request)
+    {
+        request.toNewOrder().account(1).check(instrument(request.symbol));
+    }
+
+    /**
+     * Places an order, unless it was placed before. A rejected order uses up no id: sent again, it is looked at again.
+     *
+     * @return the report by which the venue accepted it, now or the first time. It fails with
+     *     {@code DUPLICATE_CL_ORD_ID} where the client's id is that of another order.
+     */
+    public CompletableFuture<ExecutionReport> place(final int participantId, final OrderRequest request)
+    {
+        final NewOrder order = request.toNewOrder();
+        final CompletableFuture<Long> account = listings.instrument(request.symbol) != null ?
+            accountId(participantId, request.accountId) :
+            listings.tradingStates().thenApply(states -> instrument(request.symbol))
+                .thenCompose(listed -> accountId(participantId, request.accountId));
+        return command(account.thenCompose(id -> client.onBehalfOf(participantId).placeOrder(order.account(id))))
+            .thenCompose(answer -> answer.rejectReason() == RejectReason.DUPLICATE_CL_ORD_ID ||
+                accepted(answer).isReconstructed() ?
+                firstAnswer(participantId, request, account.join()) : completedFuture(answer));
+    }
+
+    private CompletableFuture<ExecutionReport> firstAnswer(
+        final int participantId, final OrderRequest request, final long accountId)
+    {
+        return read(reader -> reader.order(participantId, request.clOrdId)
+            .flatMap(order -> reader.executions(participantId, order.orderId(), 0, 1).stream().findFirst()))
+            .thenApply(first -> first.map(Execution::order)
+                .filter(order -> order.last().accountId() == accountId && request.isAnsweredBy(order))
+                .orElseThrow(() -> rejected(RejectReason.DUPLICATE_CL_ORD_ID)).last());
+    }
+
+    /** An answer, and what its command did to the order at once: fills, and a rest that was cancelled. */
+    public CompletableFuture<List<Execution>> outcome(final int participantId, final ExecutionReport answer)
+    {
+        return read(reader ->
+        {
+            final List<Execution> outcome = new ArrayList<>();
+            for (long afterSeq = answer.eventSeq() - 1; true; afterSeq = outcome.get(outcome.size() - 1).eventSeq())
+            {
+                final List<Execution> page = reader
+                    .executions(participantId, answer.orderId(), afterSeq, RecordsQuery.LIMIT_MAX).stream()
+                    .takeWhile(each -> each.report().timeNs() == answer.timeNs()).toList();
+                outcome.addAll(page);
+                if (page.size() < RecordsQuery.LIMIT_MAX)
+                {
+                    return outcome;
+                }
+            }
+        });
+    }
+
+    /** Cancels an open order. It fails with {@code UNKNOWN_ORDER} where there is none. */
+    public CompletableFuture<Execution> cancel(final int participantId, final OrderId id)
+    {
+        final GavelClient trader = client.onBehalfOf(participantId);
+        return command(id.clOrdId() == null ? trader.cancelOrder(id.orderId()) :
+            trader.cancelOrderByClOrdId(id.clOrdId())).thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    /** Gives an open order new terms. It keeps the venue's id. */
+    public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change)
+    {
+        final GavelClient trader = client.onBehalfOf(participantId);
+        return command((id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
+            .thenCompose(order -> trader.replaceOrder(change.of(order))))
+            .thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    private CompletableFuture<Execution> recorded(
+        final int participantId, final OrderId id, final ExecutionReport answer)
+    {
+        return (accepted(answer).isReconstructed() ? order(participantId, id).thenApply(OrderRecord::last) :
+            completedFuture(answer)).thenCompose(report -> records.askBehind(report.eventSeq(), patienceNs,
+                reader -> reader.executions(participantId, report.orderId(), report.eventSeq() - 1, 1).get(0)));
+    }
+
+    /**
+     * Cancels the participant's open orders, whoever entered them. The venue cancels them also where the records
+     * can't say which they were.
+     *
+     * @param accountId 0 for all accounts.
+     * @param symbol    null for all instruments.
+     * @return the orders that were cancelled at once, up to {@link RecordsQuery#LIMIT_MAX}.
+     */
+    public CompletableFuture<List<OrderRecord>> cancelAll(
+        final int participantId, final long accountId, final String symbol)
+    {
+        return command(client.onBehalfOf(participantId).massCancel(
+            MassCancel.all().account(accountId).symbol(symbol == null ? null : instrument(symbol).symbol())))
+            .thenApply(TradingService::accepted)
+            .thenCompose(answer -> read(reader -> reader.massCancelled(participantId, answer.eventSeq())));
+    }
+
+    /** How an order stands, open or closed. It fails with {@code UNKNOWN_ORDER} where the participant has none such. */
+    public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
+    {
+        return read(reader -> id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
+            reader.order(participantId, id.clOrdId()))
+            .thenApply(order -> order.orElseThrow(() -> rejected(RejectReason.UNKNOWN_ORDER)));
+    }
+
+    /**
+     * Moves what is not held between two accounts of the participant.
+     *
+     * @param requestKey above 0; a transfer that is sent again with the same one is not done again.
+     * @return the balance of the first account after it.
+     */
+    public CompletableFuture<BigDecimal> transfer(final int participantId, final long fromAccountId,
+        final long toAccountId, final String symbol, final BigDecimal amount, final long requestKey)
+    {
+        return command(client.assets().thenCompose(assets ->
+        {
+            final Asset asset = assets.stream().filter(each -> each.symbol().equals(symbol)).findFirst()
+                .orElseThrow(() -> rejected(RejectReason.UNKNOWN_ASSET));
+            return client.onBehalfOf(participantId).transfer(fromAccountId, toAccountId, symbol, amount, requestKey)
+                .thenApply(answer -> asset.toDecimal(accepted(answer).resultId()));
+        }));
+    }
+
+    /** Engages or releases the participant's own kill switch of an account, or with 0 of all that he has. */
+    public CompletableFuture<?> killSwitch(final int participantId, final long accountId, final boolean isEngaged)
+    {
+        return command(client.onBehalfOf(participantId).killSwitch(accountId, isEngaged))
+            .thenApply(answer -> answer.rejectReason() == RejectReason.ALREADY_SO ? answer : accepted(answer));
+    }
+
+    /** Who the participant is, and whether a kill switch stops him. */
+    public CompletableFuture<Identity> identity(final int participantId)
+    {
+        return client.onBehalfOf(participantId).self();
+    }
+
+    /**
+     * Has the venue cancel the participant's orders unless this is called again in time.
+     *
+     * @param timeout 1 second to 1 hour; zero stops the timer.
+     * @return the log time at which it runs out, nanoseconds since 1970.
+     */
+    public CompletableFuture<Long> deadMansTimer(final int participantId, final Duration timeout)
+    {
+        return client.onBehalfOf(participantId).deadMansTimer(timeout).thenApply(answer -> accepted(answer).resultId());
+    }
+
+    /** Asks the records, once they have all that the venue has done or this gateway has taken before the call. */
+    public <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
+    {
+        return newestSeq.ask().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));
+    }
+
+    /** The venue's newest event, once it has answered the commands that are under way here. */
+    public CompletableFuture<Long> eventSeq()
+    {
+        return newestSeq.ask();
+    }
+
+    /** The newest event that the records have. */
+    public long recordsEventSeq()
+    {
+        return records.eventSeq();
+    }
+
+    private CompletableFuture<Long> askNewestSeq()
+    {
+        // A command that failed is told of to whoever sent it.
+        return CompletableFuture.allOf(unanswered.toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
+            .thenCompose(answered -> client.self()).thenApply(Identity::eventSeq)
+            .orTimeout(patienceNs, TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Tells a listener of the participant's executions and transfers: each once, and in order.
+     *
+     * @param afterSeq the last event that it knows, or {@link #FROM_NOW}.
+     */
+    public CompletableFuture<Updates.Subscription> follow(
+        final int participantId, final long afterSeq, final AccountListener listener)
+    {
+        final GavelClient trader = client.onBehalfOf(participantId);
+        final CompletableFuture<List<AccountSummary>> watched =
+            listener.wantsBalances() ? trader.accounts() : completedFuture(List.of());
+        return newestSeq.ask().thenCombine(watched, (eventSeq, accounts) ->
+        {
+            if (afterSeq > eventSeq || afterSeq < FROM_NOW)
+            {
+                throw new IllegalArgumentException("afterSeq " + afterSeq + ": expected 0 to " + eventSeq);
+            }
+            final long beginSeq = afterSeq == FROM_NOW ? eventSeq : afterSeq;
+            listener.onBegin(beginSeq);
+            if (!listener.wantsBalances())
+            {
+                return updates.subscribe(participantId, beginSeq, listener);
+            }
+            final BalanceWatch watch = new BalanceWatch(trader, listener);
+            final Updates.Subscription subscription = updates.subscribe(participantId, beginSeq, watch);
+            accounts.forEach(account -> watch.onChange(account.accountId()));
+            return () -> CloseHelper.closeAll(subscription, watch::close);
+        });
+    }
+
+    /** Lets reads wait for a command: the client library's queries would overtake it. */
+    private <T> CompletableFuture<T> command(final CompletableFuture<T> answer)
+    {
+        unanswered.add(answer);
+        return answer.whenComplete((value, failure) -> unanswered.remove(answer));
+    }
+
+    private static <T extends Report> T accepted(final T answer)
+    {
+        if (answer.isRejected())
+        {
+            throw rejected(answer.rejectReason());
+        }
+        return answer;
+    }
+
+    private static CommandRejectedException rejected(final RejectReason reason)
+    {
+        return new CommandRejectedException("the venue refuses it: " + reason, reason);
+    }
+
     @Override
     public void close()
     {
-        client.close();
-        store.close();
+        CloseHelper.closeAll(keys, client, updates, records, driver);
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,10 +18,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs requests as docs/TRADING-API.md has it, by code of its own. */
-final class SigningClient
+/** Signs requests as docs/trading/V1.md has it, by code of its own. */
+public final class SigningClient
 {
-    static final ObjectMapper JSON = new ObjectMapper();
+    public static final ObjectMapper JSON = new ObjectMapper();
 
     private static final AtomicLong LAST_US = new AtomicLong();
 
@@ -30,28 +31,28 @@ final class SigningClient
     private final String secret;
 
     /** An answer, whatever it is. */
-    record Answer(int status, JsonNode body)
+    public record Answer(int status, JsonNode body)
     {
-        String text(final String field)
+        public String text(final String field)
         {
             return body.path(field).asText();
         }
     }
 
-    SigningClient(final String url, final String keyId, final String secret)
+    public SigningClient(final String url, final String keyId, final String secret)
     {
         this.url = url;
         this.keyId = keyId;
         this.secret = secret;
     }
 
-    static long nowUs()
+    public static long nowUs()
     {
         return LAST_US.accumulateAndGet(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
             (last, now) -> Math.max(last + 1, now));
     }
 
-    String sign(final String method, final String target, final long timeUs, final String body)
+    public String sign(final String method, final String target, final long timeUs, final String body)
     {
         final int mark = target.indexOf('?');
         final String path = mark < 0 ? target : target.substring(0, mark);
@@ -69,13 +70,14 @@ final class SigningClient
         }
     }
 
-    Answer send(final String method, final String target, final String body) throws IOException, InterruptedException
+    public Answer send(final String method, final String target, final String body)
+        throws IOException, InterruptedException
     {
         final long timeUs = nowUs();
         return send(method, target, body, timeUs, sign(method, target, timeUs, body));
     }
 
-    Answer send(
+    public Answer send(
         final String method, final String target, final String body, final long timeUs, final String signature)
         throws IOException, InterruptedException
     {

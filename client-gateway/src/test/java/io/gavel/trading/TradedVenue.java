@@ -1,106 +1,173 @@
 package io.gavel.trading;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.gavel.client.AdminReport;
+import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.cluster.TestCluster;
+import io.gavel.gateway.Gateway;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.schema.KeyRights;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.keys.NewKey;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
-/** A venue of one node, with a share, two traders who have money and shares, and a gateway. */
-final class TradedVenue implements AutoCloseable
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A venue of one node with both gateways, all in this JVM. Makers pay 0.1 %, takers 0.2 %. */
+public final class TradedVenue implements AutoCloseable
 {
-    static final String SYMBOL = "AAPL";
-    static final String PASSWORD = "secret";
+    public static final MasterKey MASTER_KEY = new MasterKey("the master key of the tests, and no other");
+
+    private static final char[] PASSWORD = "secret".toCharArray();
 
     private final TestCluster cluster = TestCluster.launch(1);
-    private final int aliceId;
-    private final int bobId;
-    private final long aliceAccount;
-    private final long bobAccount;
+    private final AtomicInteger traders = new AtomicInteger();
+    private final AtomicInteger connections = new AtomicInteger();
+    private final GavelClient operator;
+    private final GavelClient desk;
+    private final ClientGateway gateway;
+    private Gateway marketData;
 
-    TradedVenue()
+    /**
+     * A participant with an account of 1,000,000 USD, 10,000 AAPL and 100 BTC.
+     *
+     * @param sdk acts for him without the gateway.
+     */
+    public record Trader(int participantId, long accountId, String keyId, String secret, GavelClient sdk)
     {
-        try (GavelClient client = GavelClient.connect(
-            context("operator").password(TestCluster.OPERATOR_PASSWORD.toCharArray())))
+    }
+
+    public TradedVenue()
+    {
+        operator = GavelClient.connect(context("operator").password(cluster.operatorPassword()));
+        done(operator().addAsset("USD", 4));
+        done(operator().addAsset("AAPL", 0));
+        done(operator().addAsset("BTC", 8));
+        done(operator().addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(operator().addInstrument("BTC/USD", "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001")));
+        done(operator().ledger().setFeeAccount(done(operator().addAccount(0))));
+        done(operator().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 1_000, 2_000, 1_000)));
+        done(operator().addParticipant("web", PASSWORD, Role.GATEWAY));
+        done(operator().addParticipant("desk", PASSWORD, Role.GATEWAY));
+        desk = GavelClient.connect(context("desk"));
+        marketData = launchMarketData(0);
+        gateway = launch(settings -> {});
+    }
+
+    private Gateway launchMarketData(final int port)
+    {
+        return Gateway.launch(new GatewayContext().set(GatewayContext.MEMBERS, cluster.membersText())
+            .set(GatewayContext.HTTP_PORT, Integer.toString(port)).set(GatewayContext.REQUESTS_PER_SECOND, "0")
+            .set(GatewayContext.DATA_DIR, cluster.dir().resolve("market-data").toString()).conclude());
+    }
+
+    /** Ends the market data gateway, runs something, and starts it again at the same address. */
+    public void withoutMarketData(final Runnable meanwhile)
+    {
+        final int port = URI.create(marketData.url()).getPort();
+        marketData.close();
+        try
         {
-            final GavelOperator operator = client.operator();
-            done(operator.addAsset("USD", 2));
-            done(operator.addAsset(SYMBOL, 0));
-            done(operator.addInstrument(SYMBOL, SYMBOL, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
-            aliceId = add(operator, "alice", Role.TRADER);
-            bobId = add(operator, "bob", Role.TRADER);
-            aliceAccount = fund(operator, aliceId);
-            bobAccount = fund(operator, bobId);
-            add(operator, "web", Role.GATEWAY);
+            meanwhile.run();
+        }
+        finally
+        {
+            marketData = launchMarketData(port);
         }
     }
 
-    private static int add(final GavelOperator operator, final String name, final Role role)
+    /** Starts another client gateway on a blank directory, without limits unless they are set. The caller closes it. */
+    public ClientGateway launch(final Consumer<ClientGateway.Settings> changes)
     {
-        return (int)done(operator.addParticipant(name, PASSWORD.toCharArray(), role));
+        final int connection = connections.getAndIncrement();
+        final ClientGateway.Settings settings = new ClientGateway.Settings();
+        settings.logon = context("web").connectionId(connection);
+        settings.directory = cluster.dir().resolve("client-gateway-" + connection);
+        settings.masterKey = MASTER_KEY;
+        settings.marketData = URI.create(marketData.url());
+        settings.requestsPerSecond = 0;
+        settings.patience = Duration.ofSeconds(30);
+        changes.accept(settings);
+        try
+        {
+            return ClientGateway.launch(settings);
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private static long fund(final GavelOperator operator, final int participantId)
+    /** A new one, with a key that may trade. */
+    public Trader trader()
     {
-        final long accountId = done(operator.addAccount(participantId));
-        done(operator.deposit(accountId, "USD", BigDecimal.valueOf(1_000_000)));
-        done(operator.deposit(accountId, SYMBOL, BigDecimal.valueOf(10_000)));
-        return accountId;
+        final int id = (int)done(operator().addParticipant("t" + traders.incrementAndGet(), PASSWORD, Role.TRADER));
+        final long accountId = done(operator().addAccount(id));
+        done(operator().deposit(accountId, "USD", BigDecimal.valueOf(1_000_000)));
+        done(operator().deposit(accountId, "AAPL", BigDecimal.valueOf(10_000)));
+        done(operator().deposit(accountId, "BTC", BigDecimal.valueOf(100)));
+        final NewKey key = add(NewKey.hmac(MASTER_KEY.sealingKey(), id, KeyRights.TRADE, null, List.of()));
+        return new Trader(id, accountId, key.key().keyId(), key.secret(), desk.onBehalfOf(id));
     }
 
-    private static long done(final CompletableFuture<AdminReport> answer)
+    /** Adds a key, which the first gateway takes from now on. */
+    public NewKey add(final NewKey key)
+    {
+        gateway.service().keys().add(key.key()).orTimeout(60, TimeUnit.SECONDS).join();
+        return key;
+    }
+
+    /** The result of a command that the venue must not refuse. */
+    public static long done(final CompletableFuture<AdminReport> answer)
     {
         final AdminReport report = answer.orTimeout(60, TimeUnit.SECONDS).join();
         assertEquals(RejectReason.NONE, report.rejectReason());
         return report.resultId();
     }
 
-    GavelClient.Context context(final String participant)
+    public GavelClient.Context context(final String participant)
     {
-        return context(cluster.membersText(), participant);
-    }
-
-    static GavelClient.Context context(final String members, final String participant)
-    {
-        return new GavelClient.Context().members(members).participant(participant).password(PASSWORD.toCharArray())
+        return new GavelClient.Context().members(cluster.membersText()).participant(participant).password(PASSWORD)
             .connectTimeout(Duration.ofSeconds(60));
     }
 
-    TestCluster cluster()
+    public String url()
+    {
+        return gateway.url();
+    }
+
+    public ClientGateway gateway()
+    {
+        return gateway;
+    }
+
+    public GavelOperator operator()
+    {
+        return operator.operator();
+    }
+
+    public TestCluster cluster()
     {
         return cluster;
-    }
-
-    int aliceId()
-    {
-        return aliceId;
-    }
-
-    int bobId()
-    {
-        return bobId;
-    }
-
-    long aliceAccount()
-    {
-        return aliceAccount;
-    }
-
-    long bobAccount()
-    {
-        return bobAccount;
     }
 
     @Override
     public void close()
     {
-        cluster.close();
+        CloseHelper.closeAll(gateway, marketData, desk, operator, cluster);
     }
 }

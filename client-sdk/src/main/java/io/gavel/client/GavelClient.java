@@ -1,7 +1,5 @@
 package io.gavel.client;
 
-import static io.gavel.client.transport.Message.message;
-
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.client.session.ClientSettings;
@@ -11,6 +9,9 @@ import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import org.agrona.DirectBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
-import org.agrona.sbe.MessageEncoderFlyweight;
+
+import static io.gavel.client.transport.Message.message;
 
 /**
  * A participant's connection to a venue. Safe for use by any number of threads; see the package for what holds for all
@@ -512,6 +513,12 @@ public final class GavelClient implements AutoCloseable
         {
             this.members = members;
             return this;
+        }
+
+        /** Where the venue is; null before it is set. */
+        public String members()
+        {
+            return members;
         }
 
         /** Name of the participant who logs on. */

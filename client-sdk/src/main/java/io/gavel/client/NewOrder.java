@@ -1,12 +1,13 @@
 package io.gavel.client;
 
-import io.gavel.venue.Listing;
-import static io.gavel.client.transport.Message.message;
-
 import io.gavel.schema.*;
+import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.function.Supplier;
+
+import static io.gavel.client.transport.Message.message;
 
 /**
  * An order to be placed. Read by {@link GavelClient#placeOrder(NewOrder)} during the call, so it may be changed and
@@ -358,6 +359,16 @@ public final class NewOrder
     private boolean isGain(final BigDecimal from, final BigDecimal to)
     {
         return from == null || to == null || (side == Side.BUY ? to.compareTo(from) : from.compareTo(to)) > 0;
+    }
+
+    /**
+     * Checks what placing it would check before anything is sent.
+     *
+     * @throws InvalidOrderException where it can't be right.
+     */
+    public void check(final Listing instrument)
+    {
+        encode(instrument, () -> "");
     }
 
     private void check()

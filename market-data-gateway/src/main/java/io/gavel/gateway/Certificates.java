@@ -1,7 +1,10 @@
 package io.gavel.gateway;
 
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,9 +14,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /** What the gateway proves by who it is: the operator's certificate, or one that it makes for itself. */
-final class Certificates
+public final class Certificates
 {
     /** Name of the file in the data directory that has the self-signed certificate and its key. */
     static final String SELF_SIGNED_FILE_NAME = "self-signed.p12";
@@ -33,11 +37,11 @@ final class Certificates
      * @param key   PEM, PKCS #8, without a password.
      * @throws GatewayConfigurationException where they cannot be used.
      */
-    static SslContext ofFiles(final Path chain, final Path key)
+    public static SslContext ofFiles(final Path chain, final Path key)
     {
         try
         {
-            return SslContextBuilder.forServer(chain.toFile(), key.toFile()).build();
+            return SslContextBuilder.forServer(chain.toFile(), key.toFile()).sslProvider(SslProvider.JDK).build();
         }
         catch (final IOException | IllegalArgumentException e)
         {
@@ -52,7 +56,7 @@ final class Certificates
      *
      * @throws GatewayConfigurationException where it cannot be made.
      */
-    static SslContext selfSigned(final Path directory, final String host)
+    public static SslContext selfSigned(final Path directory, final String host)
     {
         final Path file = directory.resolve(SELF_SIGNED_FILE_NAME);
         try
@@ -68,7 +72,7 @@ final class Certificates
             }
             final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, STORE_PASSWORD.toCharArray());
-            return SslContextBuilder.forServer(keys).build();
+            return SslContextBuilder.forServer(keys).sslProvider(SslProvider.JDK).build();
         }
         catch (final IOException | GeneralSecurityException e)
         {
@@ -80,6 +84,12 @@ final class Certificates
             Thread.currentThread().interrupt();
             throw new GatewayConfigurationException("interrupted while a certificate was made", e);
         }
+    }
+
+    /** The same certificate for a server that is not Netty's. */
+    public static SSLContext forJdk(final SslContext context)
+    {
+        return ((JdkSslContext)context).context();
     }
 
     private static void make(final Path file, final String host) throws IOException, InterruptedException

@@ -1,9 +1,5 @@
 package io.gavel.gateway;
 
-import io.aeron.Aeron;
-import io.aeron.driver.Configuration;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.book.CheckpointFile;
@@ -11,27 +7,26 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
+import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.venue.DriverDirectory;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A running gateway: the event stream in, books, trades, candles and quotes out. It holds no authority, and can be
@@ -50,14 +45,11 @@ public final class Gateway implements AutoCloseable
     private static final String LOCK_FILE_NAME = "gateway.lock";
     // In a second or two, and with trades, auctions and times that a snapshot does not have.
     private static final long REPLAY_MAX_BYTES = 64L * 1024 * 1024;
-    private static final long IMAGE_LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final GatewayContext context;
     private FileChannel lock;
     private History history;
-    private DriverDirectory driverDirectory;
-    private MediaDriver driver;
-    private Aeron aeron;
+    private FeedDriver driver;
     private AgentRunner runner;
     private HttpServer server;
     private AlertAccess alerts = AlertAccess.NONE;
@@ -93,11 +85,6 @@ public final class Gateway implements AutoCloseable
     {
         lock = lockDataDir();
         driver = launchDriver();
-        aeron = Aeron.connect(new Aeron.Context()
-            .aeronDirectoryName(driver.aeronDirectoryName())
-            .clientName("gavel-gateway")
-            .idleStrategy(idleStrategy())
-            .errorHandler((error) -> LOGGER.log(Level.WARNING, "aeron: " + error)));
         history = openHistory();
         final Republisher republisher = new Republisher(history);
         final CheckpointFile checkpoints = new CheckpointFile(context.dataDir(), republisher.markets());
@@ -109,10 +96,11 @@ public final class Gateway implements AutoCloseable
             republisher.markets().all().forEach(alerts.desk()::remember);
         }
         final EventFeed feed = new EventFeed(new EventFeed.Context()
-            .aeron(aeron).members(context.members()).listener(republisher).from(from)
+            .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .beginWithSnapshot(REPLAY_MAX_BYTES));
         counters = feed.counters();
-        runner = new AgentRunner(idleStrategy(), (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
+        runner = new AgentRunner(FeedDriver.idleStrategy(),
+            (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
             new FeedThread(feed, republisher, checkpoints, feed::checkpoint, alerts.desk()));
         server = openServer(republisher);
         AgentRunner.startOnThread(runner);
@@ -148,10 +136,8 @@ public final class Gateway implements AutoCloseable
 
     private History openHistory()
     {
-        final BiFunction<Checkpoint, EventListener, History.Stream> streams = (from, listener) ->
-            History.Stream.of(new EventFeed(new EventFeed.Context()
-                .aeron(aeron).members(context.members()).listener(listener).from(from).skipPurged()
-                .nodesMax(1)));
+        final BiFunction<Checkpoint, EventListener, History.Stream> streams =
+            History.Stream.of(driver.aeron(), context.members());
         try
         {
             return context.historyUrl().isEmpty() ?
@@ -165,21 +151,11 @@ public final class Gateway implements AutoCloseable
         }
     }
 
-    private MediaDriver launchDriver()
+    private FeedDriver launchDriver()
     {
         try
         {
-            driverDirectory = DriverDirectory.of(context.aeronDir());
-            return MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(driverDirectory.path())
-                .counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN)
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(idleStrategy())
-                .imageLivenessTimeoutNs(IMAGE_LIVENESS_TIMEOUT_NS)
-                .termBufferSparseFile(true)
-                .spiesSimulateConnection(false));
+            return new FeedDriver(DriverDirectory.of(context.aeronDir()), "gavel-gateway");
         }
         catch (final RuntimeException e)
         {
@@ -200,11 +176,6 @@ public final class Gateway implements AutoCloseable
                 context.httpHost() + "' " + GatewayContext.HTTP_PORT + "='" + context.httpPort() + "' (" +
                 e.getMessage() + "): choose another port or address, or end the process that has it", e);
         }
-    }
-
-    private static IdleStrategy idleStrategy()
-    {
-        return new BackoffIdleStrategy(1, 1, TimeUnit.MICROSECONDS.toNanos(50), TimeUnit.MILLISECONDS.toNanos(1));
     }
 
     private void writePort()
@@ -297,7 +268,7 @@ public final class Gateway implements AutoCloseable
                 deletePort();
             }
             // Clients are told by the runner's thread.
-            CloseHelper.quietCloseAll(runner, history, server, alerts.desk(), aeron, driver, driverDirectory, lock);
+            CloseHelper.quietCloseAll(runner, history, server, alerts.desk(), driver, lock);
         }
     }
 

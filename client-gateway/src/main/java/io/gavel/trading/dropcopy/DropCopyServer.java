@@ -1,10 +1,9 @@
 package io.gavel.trading.dropcopy;
 
 import io.aeron.Aeron;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventSearch;
+import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.http.SilenceHandler;
 import io.gavel.venue.DriverDirectory;
 import io.netty.bootstrap.ServerBootstrap;
@@ -25,6 +24,11 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -34,10 +38,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A running drop copy. It holds no authority: who reads is asked of the cluster, what there is to read is in the
@@ -65,7 +65,7 @@ public final class DropCopyServer implements AutoCloseable
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final DropCopyContext context;
     private DriverDirectory driverDirectory;
-    private MediaDriver driver;
+    private FeedDriver driver;
     private Aeron aeron;
     private AgentRunner runner;
     private DropCopyDesk desk;
@@ -104,19 +104,8 @@ public final class DropCopyServer implements AutoCloseable
     private void start() throws IOException
     {
         driverDirectory = DriverDirectory.create();
-        driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(driverDirectory.path())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
-            .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(idleStrategy())
-            .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(1))
-            .termBufferSparseFile(true));
-        aeron = Aeron.connect(new Aeron.Context()
-            .aeronDirectoryName(driver.aeronDirectoryName())
-            .clientName("gavel-drop-copy")
-            .idleStrategy(idleStrategy())
-            .errorHandler((error) -> LOGGER.log(Level.WARNING, "aeron: " + error)));
+        driver = new FeedDriver(driverDirectory, "gavel-drop-copy");
+        aeron = driver.aeron();
         final Instruments instruments = new Instruments();
         gatekeeper = null != context.gatekeeper() ? context.gatekeeper() :
             new ClusterGatekeeper(aeron, context.members(), instruments);

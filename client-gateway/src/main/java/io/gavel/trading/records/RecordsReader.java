@@ -1,10 +1,10 @@
 package io.gavel.trading.records;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.gavel.schema.CancelReason;
 import io.gavel.schema.OrdStatus;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Looks orders and executions up, all of one question as of the same commit. Each is found for the participant whose it
@@ -127,6 +129,14 @@ public final class RecordsReader
         return 0 == orderId ? List.of() : sql.list(this::execution, "SELECT body FROM updates WHERE order_id = ? AND " +
             "+participant_id = ? AND id > ? ORDER BY id LIMIT ?",
             orderId, participantId, Tables.lastId(afterSeq), limit);
+    }
+
+    /** The orders that a mass cancel took out at once, by the eventSeq of its answer; none where that is 0. */
+    public List<OrderRecord> massCancelled(final int participantId, final long answerSeq)
+    {
+        return 0 == answerSeq ? List.of() : rows(participantId, answerSeq, RecordsQuery.LIMIT_MAX).stream()
+            .takeWhile(row -> 0 != row.orderId()).map(row -> ((Execution)update(row)).order())
+            .takeWhile(order -> CancelReason.MASS_CANCEL == order.last().cancelReason()).toList();
     }
 
     /** The open positions of an account, or of each account where it is 0. */

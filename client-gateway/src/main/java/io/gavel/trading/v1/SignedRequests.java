@@ -1,138 +1,73 @@
 package io.gavel.trading.v1;
 
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.ApiKeys;
-import io.gavel.trading.ApiKeys.ApiKey;
+import io.gavel.schema.KeyRights;
+import io.gavel.trading.http.Requests;
+import io.gavel.trading.keys.Key;
+import io.javalin.http.Context;
+
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.HexFormat;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.Objects;
 
 /**
  * Finds out whom a request is from. What is signed is method, path, query and time, each ended by a line feed, and the
  * body. A signature counts once, and for a few seconds. For any thread.
  */
-final class SignedRequests
+public record SignedRequests(Requests requests)
 {
-    /** How far a request's time may be from the gateway's, in microseconds. */
-    static final long WINDOW_US = TimeUnit.SECONDS.toMicros(5);
-
-    private static final int SIGNATURE_HEX_MAX = 256;
-
-    private final ApiKeys keys;
-    private final LongSupplier clockUs;
-    private final long startedUs;
-    // Signatures that came since the last turn, and those that came in the window before it.
-    private Set<String> seen = new HashSet<>();
-    private Set<String> seenBefore = new HashSet<>();
-    private long turnedUs;
+    private static final long WINDOW_MS = 5_000;
 
     /**
-     * A request, as it came.
+     * What a sender proves himself by; null is what he left out.
      *
-     * @param path  not decoded.
-     * @param query not decoded; empty for none.
-     * @param time  microseconds since 1970; null where the request has none, as the key and the signature.
+     * @param time microseconds since 1970.
      */
-    record Request(String method, String path, String query, byte[] body, String keyId, String time, String signature)
+    record Proof(String keyId, String time, String signature)
     {
-        byte[] signedText()
-        {
-            final byte[] head = (method + '\n' + path + '\n' + query + '\n' + time + '\n')
-                .getBytes(StandardCharsets.UTF_8);
-            final byte[] text = new byte[head.length + body.length];
-            System.arraycopy(head, 0, text, 0, head.length);
-            System.arraycopy(body, 0, text, head.length, body.length);
-            return text;
-        }
     }
 
-    /** Checks by the keys, and a clock of microseconds since 1970. */
-    SignedRequests(final ApiKeys keys, final LongSupplier clockUs)
+    /** The key of a request; an {@link ApiException} says why there is none. */
+    public Key check(final Context context, final byte[] body, final KeyRights needed)
     {
-        this.keys = keys;
-        this.clockUs = clockUs;
-        startedUs = clockUs.getAsLong();
-        turnedUs = startedUs;
+        return check(
+            new Proof(context.header("Gavel-Key"), context.header("Gavel-Time"), context.header("Gavel-Signature")),
+            context.req().getMethod() + '\n' + context.req().getRequestURI() + '\n' +
+            Objects.toString(context.req().getQueryString(), ""), body, requests.address(context), needed);
     }
 
-    /**
-     * Whom the request is from.
-     *
-     * @throws ApiException where that is not proved.
-     */
-    ApiKey check(final Request request)
+    Key check(final Proof proof, final String target, final byte[] body, final InetAddress from, final KeyRights needed)
     {
-        if (request.keyId() == null || request.time() == null || request.signature() == null)
+        if (proof.keyId == null || proof.time == null || proof.signature == null)
         {
-            throw refused("NOT_SIGNED", "expected the headers Gavel-Key, Gavel-Time and Gavel-Signature");
+            throw new ApiException(401, "NOT_SIGNED", "expected the headers Gavel-Key, Gavel-Time and Gavel-Signature");
         }
-        final long nowUs = clockUs.getAsLong();
-        final long timeUs = time(request.time());
-        if (timeUs < nowUs - WINDOW_US || timeUs > nowUs + WINDOW_US)
+        final long timeMs = timeMs(proof.time);
+        final byte[] head = (target + '\n' + proof.time + '\n').getBytes(StandardCharsets.UTF_8);
+        final byte[] text = ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+        // A replay is refused before it counts against the key: who has overheard a request can't use up its limit.
+        return requests.admit(proof.keyId, key ->
         {
-            throw refused("TIME_OUTSIDE_WINDOW", "Gavel-Time " + request.time() + ": expected microseconds since " +
-                "1970, at most 5 s from the gateway's clock, which says " + nowUs);
-        }
-        final byte[] signature = signature(request.signature());
-        final ApiKey key = keys.find(request.keyId());
-        if (key == null || !key.verifier().isSigned(request.signedText(), signature))
-        {
-            throw refused("WRONG_SIGNATURE", "no such key, or its signature of this request is another one");
-        }
-        // What an earlier process has seen is not known.
-        if (timeUs < startedUs)
-        {
-            throw new ApiException(503, "NOT_READY", "the gateway has just started: sign the request again")
-                .withHeader("Retry-After", 1);
-        }
-        if (!isFirst(request.keyId() + ' ' + HexFormat.of().formatHex(signature), nowUs))
-        {
-            throw refused("REPLAYED", "this signature was used before: sign each request with a time of its own");
-        }
-        return key;
+            final boolean isSigned = key.isSigned(text, proof.signature);
+            if (isSigned)
+            {
+                requests.once(key, text, timeMs, WINDOW_MS);
+            }
+            return isSigned;
+        }, from, needed);
     }
 
-    private static long time(final String text)
+    private static long timeMs(final String timeUs)
     {
-        try
+        final long nowMs = System.currentTimeMillis();
+        final boolean isNumber = timeUs.length() == 16 && timeUs.chars().allMatch(Character::isDigit);
+        final long timeMs = isNumber ? Long.parseLong(timeUs) / 1_000 : 0;
+        if (Math.abs(nowMs - timeMs) > WINDOW_MS)
         {
-            return Long.parseLong(text);
+            throw new ApiException(401, "TIME_OUTSIDE_WINDOW", "Gavel-Time: expected microseconds since 1970, at " +
+                "most 5 s from the gateway's clock, which says " + nowMs * 1_000);
         }
-        catch (final NumberFormatException e)
-        {
-            throw refused("TIME_OUTSIDE_WINDOW", "Gavel-Time is no number: expected microseconds since 1970");
-        }
-    }
-
-    private static byte[] signature(final String hex)
-    {
-        try
-        {
-            return HexFormat.of().parseHex(hex.substring(0, Math.min(hex.length(), SIGNATURE_HEX_MAX)));
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw refused("WRONG_SIGNATURE", "Gavel-Signature is not in hex");
-        }
-    }
-
-    // A signature may come for twice the window: from before its time until after it.
-    private synchronized boolean isFirst(final String signature, final long nowUs)
-    {
-        if (nowUs - turnedUs > 2 * WINDOW_US)
-        {
-            seenBefore = seen;
-            seen = new HashSet<>();
-            turnedUs = nowUs;
-        }
-        return !seenBefore.contains(signature) && seen.add(signature);
-    }
-
-    private static ApiException refused(final String code, final String message)
-    {
-        return new ApiException(401, code, message).withHeader("WWW-Authenticate", "Gavel-Signature");
+        return timeMs;
     }
 }

@@ -1,255 +1,279 @@
 package io.gavel.trading.v1;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.client.Account;
-import io.gavel.gateway.http.ClientLimits;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.ApiKeys;
-import io.gavel.trading.ApiKeys.ApiKey;
-import io.gavel.trading.ApiKeys.Right;
+import io.gavel.schema.KeyRights;
 import io.gavel.trading.OrderChange;
-import io.gavel.trading.OrderId;
 import io.gavel.trading.OrderRequest;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.TradingService;
-import io.gavel.venue.EnumNames;
+import io.gavel.trading.http.Dialect;
+import io.gavel.trading.http.Requests;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.records.RecordsQuery;
+import io.gavel.trading.records.RecordsReader;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import io.javalin.http.Handler;
-import io.javalin.http.HttpResponseException;
+import io.javalin.http.HandlerType;
+
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.URLEncoder;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/** The REST API {@code /v1}, as docs/TRADING-API.md has it: it translates between JSON and the trading service. */
-public final class TradingRoutes
+import static io.gavel.schema.KeyRights.READ;
+import static io.gavel.schema.KeyRights.TRADE;
+import static io.javalin.http.HandlerType.*;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** The REST API {@code /v1}: it translates between JSON and the trading service. */
+public final class TradingRoutes implements Dialect
 {
-    private static final int BODY_MAX = 8 * 1024;
+    private static final String PAGED = "accountId startTime endTime limit cursor";
 
     private final TradingService service;
+    private final Requests requests;
     private final SignedRequests signed;
-    private final ClientLimits limits;
-    private final Duration patience;
-    private final Executor executor;
-
-    /** A request whose sender is known. */
-    @FunctionalInterface
-    private interface SignedHandler
-    {
-        void handle(Context context, ApiKey key, byte[] body) throws IOException;
-    }
+    private final List<Route> routes = new ArrayList<>();
 
     /**
-     * Routes to a service.
+     * What is answered where.
      *
-     * @param patience how long a request waits for the venue.
-     * @param executor writes the answers.
+     * @param needed     of the key; null for a request that is not signed.
+     * @param parameters that its query may have.
      */
-    public TradingRoutes(final TradingService service, final ApiKeys keys, final ClientLimits limits,
-        final Duration patience, final Executor executor)
+    record Route(HandlerType method, String path, KeyRights needed, List<String> parameters,
+        Function<Call, CompletableFuture<?>> handler)
+    {
+    }
+
+    record TransferRequest(Long requestKey, Long fromAccountId, Long toAccountId, String asset, BigDecimal amount)
+    {
+    }
+
+    record KeyRequest(KeyRights rights, Instant expireTime, List<String> addresses, String publicKey)
+    {
+    }
+
+    record KillSwitch(Boolean engaged, Long accountId)
+    {
+    }
+
+    record DeadMansTimer(Long timeoutMs)
+    {
+    }
+
+    public TradingRoutes(final TradingService service, final Requests requests)
     {
         this.service = service;
-        this.limits = limits;
-        this.patience = patience;
-        this.executor = executor;
-        signed = new SignedRequests(keys, () -> ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+        this.requests = requests;
+        signed = new SignedRequests(requests);
+
+        add(POST, "/v1/order", TRADE, "", this::place);
+        Map.of("/v1/order", "clOrdId", "/v1/order/{orderId}", "").forEach((path, id) ->
+        {
+            add(GET, path, READ, id, call -> service.order(call.participantId(), call.orderId())
+                .thenApply(Documents::order));
+            add(PATCH, path, TRADE, id, call -> service.change(call.participantId(), call.orderId(),
+                call.body(OrderChange.class)).thenApply(changed -> Documents.order(changed.order())));
+            add(DELETE, path, TRADE, id, call -> service.cancel(call.participantId(), call.orderId())
+                .thenApply(cancelled -> Documents.order(cancelled.order())));
+        });
+        add(GET, "/v1/orders", READ, PAGED + " symbol status", this::orders);
+        add(DELETE, "/v1/orders", TRADE, "accountId symbol", call -> list("orders", Documents::order,
+            service.cancelAll(call.participantId(), call.number("accountId", 0), call.text("symbol"))));
+        add(GET, "/v1/executions", READ, PAGED + " symbol orderId",
+            call -> page("executions", query(call), RecordsReader::trades, Documents::execution));
+        add(GET, "/v1/accounts", READ, "",
+            call -> list("accounts", Documents::account, service.accounts(call.participantId())));
+        add(GET, "/v1/transfers", READ, PAGED,
+            call -> page("transfers", query(call), RecordsReader::movements, Documents::transfer));
+        add(POST, "/v1/transfers", TRADE, "", this::transfer);
+        add(GET, "/v1/keys", READ, "",
+            call -> list("keys", key -> Documents.key(key, null), service.keys().of(call.participantId())));
+        add(POST, "/v1/keys", TRADE, "", this::addKey);
+        add(DELETE, "/v1/keys/{keyId}", TRADE, "", call -> service.keys()
+            .revoke(call.participantId(), call.context().pathParam("keyId")).thenApply(revoked -> Map.of()));
+        add(GET, "/v1/kill-switch", READ, "",
+            call -> service.identity(call.participantId()).thenApply(self -> Map.of("engaged", self.isKilled())));
+        add(PUT, "/v1/kill-switch", TRADE, "", this::killSwitch);
+        add(PUT, "/v1/dead-mans-timer", TRADE, "", call -> service.deadMansTimer(call.participantId(),
+            Duration.ofMillis(required("timeoutMs", call.body(DeadMansTimer.class).timeoutMs)))
+            .thenApply(untilNs -> Documents.of("untilNs", Documents.text(untilNs))));
+
+        add(GET, "/v1/time", null, "",
+            call -> completedFuture(Map.of("timeUs", ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()))));
+        add(GET, "/v1/sealing-key", null, "",
+            call -> completedFuture(Map.of("sealingKey", service.keys().sealingKey())));
+        add(GET, "/v1/health", null, "", call -> service.eventSeq().thenCompose(eventSeq ->
+        {
+            final Object health = Documents.of("eventSeq", eventSeq, "recordsEventSeq", service.recordsEventSeq());
+            return service.read(reader -> health);
+        }));
+        final JsonNode openApi = openApi();
+        add(GET, "/v1/trading-openapi.json", null, "", call -> completedFuture(openApi));
     }
 
-    /** Adds the routes to a server. */
-    public void addTo(final RoutesConfig routes)
+    private void add(final HandlerType method, final String path, final KeyRights needed, final String parameters,
+        final Function<Call, CompletableFuture<?>> handler)
     {
-        routes.before(context -> limits.request(
-            ClientLimits.client(InetAddress.getByName(context.req().getRemoteAddr()))));
-        routes.post("/v1/order", by(Right.TRADE, this::place));
-        for (final String path : List.of("/v1/order", "/v1/order/{orderId}"))
+        routes.add(new Route(
+            method, path, needed, parameters.isEmpty() ? List.of() : List.of(parameters.split(" ")), handler));
+    }
+
+    List<Route> routes()
+    {
+        return routes;
+    }
+
+    static JsonNode openApi()
+    {
+        try (InputStream in = TradingRoutes.class.getResourceAsStream("openapi.json"))
         {
-            routes.get(path, by(Right.READ, (context, key, body) ->
-            {
-                final OrderId id = orderId(context);
-                answer(context, service.order(key.participantId(), id), "ask again");
-            }));
-            routes.patch(path, by(Right.TRADE, (context, key, body) ->
-            {
-                final OrderId id = orderId(context);
-                answer(context, service.change(key.participantId(), id, read(body, OrderChange.class)), seeOrder(id));
-            }));
-            routes.delete(path, by(Right.TRADE, (context, key, body) ->
-            {
-                final OrderId id = orderId(context);
-                answer(context, service.cancel(key.participantId(), id), seeOrder(id));
-            }));
+            return TradingJson.MAPPER.readTree(in);
         }
-        routes.get("/v1/orders", by(Right.READ, this::orders));
-        routes.get("/v1/accounts", by(Right.READ, (context, key, body) ->
-            answer(context, service.accounts(key.participantId()).thenApply(TradingRoutes::accounts), "ask again")));
-        // Javalin handles its own unless there is a handler for them.
-        routes.exception(HttpResponseException.class, (e, context) -> refuse(context, Errors.of(e)));
-        routes.exception(Exception.class, (e, context) -> refuse(context, Errors.of(e)));
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private Handler by(final Right right, final SignedHandler handler)
+    @Override
+    public boolean serves(final String path)
     {
-        return context ->
+        return PrivateStream.PATH.equals(path) || routes.stream().anyMatch(route -> path.startsWith(route.path));
+    }
+
+    @Override
+    public void addTo(final RoutesConfig server)
+    {
+        routes.forEach(route -> server.addHttpHandler(route.method, route.path, context ->
         {
-            final byte[] body = context.bodyInputStream().readNBytes(BODY_MAX + 1);
-            if (body.length > BODY_MAX)
+            final byte[] body = requests.body(context);
+            final Key key = route.needed == null ? null : signed.check(context, body, route.needed);
+            checkQuery(route, context.queryString());
+            requests.answer(context, route.handler.apply(new Call(context, key, body)));
+        }));
+        requests.webSocket(server, PrivateStream.PATH, peer -> new PrivateStream(service, signed, peer));
+    }
+
+    // A filter that is misspelt or garbled must not be passed over: a cancel would reach all orders.
+    private static void checkQuery(final Route route, final String query)
+    {
+        for (final String pair : query == null || query.isEmpty() ? new String[0] : query.split("&"))
+        {
+            final String name = pair.split("=", 2)[0];
+            if (!route.parameters.contains(name))
             {
-                throw new ApiException(413, "BODY_TOO_LARGE", "a body may have " + BODY_MAX + " bytes");
+                throw ApiException.invalidParameter("unknown parameter " + name + ": expected " + route.parameters);
             }
-            final String query = context.req().getQueryString();
-            final ApiKey key = signed.check(new SignedRequests.Request(context.req().getMethod(),
-                context.req().getRequestURI(), query == null ? "" : query, body, context.header("Gavel-Key"),
-                context.header("Gavel-Time"), context.header("Gavel-Signature")));
-            limits.requestOf(Integer.toString(key.participantId()));
-            if (!key.rights().contains(right))
-            {
-                throw new ApiException(403, "NOT_PERMITTED", "the key " + key.keyId() + " lacks the right " + right);
-            }
-            handler.handle(context, key, body);
+            URLDecoder.decode(pair, StandardCharsets.UTF_8);
+        }
+    }
+
+    @Override
+    public void refuse(final Context context, final ApiException error)
+    {
+        Dialect.super.refuse(
+            error.httpStatus() == 401 ? context.header("WWW-Authenticate", "Gavel-Signature") : context, error);
+    }
+
+    private CompletableFuture<?> place(final Call call)
+    {
+        final OrderRequest request = call.body(OrderRequest.class);
+        return service.place(call.participantId(), request)
+            .thenApply(answer -> Documents.order(request.acceptedBy(answer)));
+    }
+
+    private CompletableFuture<?> orders(final Call call)
+    {
+        final RecordsQuery query = switch (Objects.toString(call.text("status"), "open"))
+        {
+            case "open" -> query(call).open(true);
+            case "closed" -> query(call).open(false);
+            case "all" -> query(call);
+            default -> throw ApiException.invalidParameter("status: expected open, closed or all");
         };
+        return page("orders", query, RecordsReader::orders, Documents::order);
     }
 
-    private void place(final Context context, final ApiKey key, final byte[] body) throws IOException
+    private RecordsQuery query(final Call call)
     {
-        final OrderRequest request = read(body, OrderRequest.class);
-        if (request.clOrdId() == null)
-        {
-            throw ApiException.invalidParameter("clOrdId is missing: give each order an id of your own, and send it " +
-                "again with the same one where no answer comes");
-        }
-        answer(context, service.place(key.participantId(), request).thenApply(order ->
-        {
-            if (order.isRejected())
-            {
-                throw Errors.rejected(order.rejectReason());
-            }
-            return order;
-        }), seeOrder(OrderId.ofClient(request.clOrdId())));
+        return new RecordsQuery(call.participantId(), call.number("accountId", 0))
+            .instrument(call.text("symbol") == null ? 0 : service.instrument(call.text("symbol")).instrumentId())
+            .order(call.number("orderId", 0))
+            .between(call.timeNs("startTime", 0), call.timeNs("endTime", Long.MAX_VALUE))
+            .limit((int)Math.min(call.number("limit", 100), Integer.MAX_VALUE))
+            .after(call.text("cursor") == null ? null : RecordsQuery.Cursor.of(call.text("cursor")));
     }
 
-    private void orders(final Context context, final ApiKey key, final byte[] body)
+    private <T> CompletableFuture<?> page(final String name, final RecordsQuery query,
+        final BiFunction<RecordsReader, RecordsQuery, RecordsReader.Page<T>> rows, final Function<T, ?> document)
     {
-        final String accountId = context.queryParam("accountId");
-        final String symbol = context.queryParam("symbol");
-        answer(context, service.openOrders(key.participantId(), accountId == null ? 0 : number("accountId", accountId))
-            .thenApply(orders -> Map.of("orders", orders.stream()
-                .filter(order -> symbol == null || symbol.equals(order.symbol())).toList())), "ask again");
+        return service.read(reader -> Documents.page(name, rows.apply(reader, query), document));
     }
 
-    private static ObjectNode accounts(final List<Account> accounts)
+    private static <T> CompletableFuture<?> list(
+        final String name, final Function<T, ?> document, final CompletableFuture<List<T>> rows)
     {
-        final ObjectNode document = TradingJson.MAPPER.createObjectNode();
-        final ArrayNode rows = document.putArray("accounts");
-        for (final Account account : accounts)
-        {
-            final ArrayNode balances = rows.addObject().put("accountId", account.accountId())
-                .put("status", EnumNames.of(account.status())).put("killed", account.isKilled()).putArray("balances");
-            for (final Account.Balance balance : account.balances())
-            {
-                balances.addObject().put("asset", balance.asset().symbol())
-                    .put("balance", balance.balance().toPlainString()).put("held", balance.held().toPlainString())
-                    .put("available", balance.available().toPlainString());
-            }
-        }
-        return document;
+        return rows.thenApply(all -> Map.of(name, all.stream().map(document).toList()));
     }
 
-    private static OrderId orderId(final Context context)
+    private CompletableFuture<?> transfer(final Call call)
     {
-        final String orderId = context.pathParamMap().get("orderId");
-        if (orderId != null)
+        final TransferRequest asked = call.body(TransferRequest.class);
+        if (required("requestKey", asked.requestKey) < 1)
         {
-            return OrderId.of(number("order id", orderId));
+            throw ApiException.invalidParameter("requestKey: expected a number above 0, a new one for each transfer");
         }
-        final String clOrdId = context.queryParam("clOrdId");
-        if (clOrdId == null)
-        {
-            throw ApiException.invalidParameter("expected /v1/order/{orderId}, or /v1/order?clOrdId= with your own id");
-        }
-        return OrderId.ofClient(clOrdId);
+        return service.transfer(call.participantId(), required("fromAccountId", asked.fromAccountId),
+            required("toAccountId", asked.toAccountId), required("asset", asked.asset),
+            required("amount", asked.amount), asked.requestKey).thenApply(balance -> Map.of("fromBalance", balance));
     }
 
-    private static long number(final String name, final String text)
+    private CompletableFuture<?> addKey(final Call call)
     {
-        try
-        {
-            return Long.parseLong(text);
-        }
-        catch (final NumberFormatException e)
-        {
-            throw ApiException.invalidParameter(name + " '" + text + "': expected a whole number");
-        }
+        final KeyRequest asked = call.body(KeyRequest.class);
+        final KeyRights rights = required("rights", asked.rights);
+        final Instant expireTime = asked.expireTime == null ? call.key().expireTime() : asked.expireTime;
+        final List<String> addresses = asked.addresses == null ? call.key().addresses() : asked.addresses;
+        // A request that is replayed at another gateway asks for the same id, which the venue refuses.
+        final String keyId = UUID.nameUUIDFromBytes((call.key().keyId() + ' ' + call.context().header("Gavel-Time"))
+            .getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
+        final NewKey made = asked.publicKey == null ?
+            NewKey.hmac(keyId, service.keys().sealingKey(), call.participantId(), rights, expireTime, addresses) :
+            NewKey.ed25519(asked.publicKey, call.participantId(), rights, expireTime, addresses);
+        return service.keys().add(made.key(), call.key()).thenApply(key -> Documents.key(key, made.secret()));
     }
 
-    private static <T> T read(final byte[] body, final Class<T> type) throws IOException
+    private CompletableFuture<?> killSwitch(final Call call)
     {
-        final T value = TradingJson.MAPPER.readValue(body, type);
+        final KillSwitch asked = call.body(KillSwitch.class);
+        return service.killSwitch(call.participantId(), asked.accountId == null ? 0 : asked.accountId,
+            required("engaged", asked.engaged))
+            .thenApply(done -> Documents.of("engaged", asked.engaged, "accountId", asked.accountId));
+    }
+
+    private static <T> T required(final String name, final T value)
+    {
         if (value == null)
         {
-            throw new ApiException(400, "MALFORMED_JSON", "the body is not one JSON object");
+            throw ApiException.invalidParameter(name + " is missing");
         }
         return value;
-    }
-
-    private static String seeOrder(final OrderId id)
-    {
-        return "it may still be done: GET /v1/order" +
-            (id.clOrdId() == null ? "/" + id.orderId() :
-            "?clOrdId=" + URLEncoder.encode(id.clOrdId(), StandardCharsets.UTF_8)) + " says what became of it";
-    }
-
-    private void answer(final Context context, final CompletableFuture<?> answer, final String advice)
-    {
-        final CompletableFuture<?> written = answer.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
-            .handleAsync((value, failure) ->
-            {
-                if (failure instanceof TimeoutException)
-                {
-                    refuse(context, new ApiException(504, "NO_ANSWER_YET",
-                        "the venue has not answered in " + patience.toMillis() + " ms: " + advice));
-                }
-                else if (failure != null)
-                {
-                    refuse(context, Errors.of(failure));
-                }
-                else
-                {
-                    write(context, value);
-                }
-                return null;
-            }, executor);
-        context.future(() -> written);
-    }
-
-    private static void write(final Context context, final Object value)
-    {
-        try
-        {
-            context.contentType("application/json").header("Cache-Control", "no-store")
-                .result(TradingJson.MAPPER.writeValueAsBytes(value));
-        }
-        catch (final JsonProcessingException e)
-        {
-            throw new IllegalStateException("no JSON of " + value, e);
-        }
-    }
-
-    private static void refuse(final Context context, final ApiException e)
-    {
-        e.headers().forEach((name, value) -> context.header(name.toString(), value.toString()));
-        context.status(e.httpStatus()).contentType(ApiException.PROBLEM_TYPE).header("Cache-Control", "no-store")
-            .result(e.problem());
     }
 }

@@ -4,6 +4,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.netty.handler.codec.http.HttpHeaderNames;
+
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -65,13 +66,13 @@ public final class ClientLimits
     }
 
     /** A client connects: whether it may. It has to be taken away by {@link #onDisconnect} in any case. */
-    boolean connect(final String client)
+    public boolean connect(final String client)
     {
         final int open = connections.merge(client, 1, Integer::sum);
         return 0 == limits.connections() || open <= limits.connections();
     }
 
-    void onDisconnect(final String client)
+    public void onDisconnect(final String client)
     {
         connections.computeIfPresent(client, (name, open) -> 1 == open ? null : open - 1);
     }

@@ -1,9 +1,18 @@
 package io.gavel.gateway.projection;
 
+import io.aeron.Aeron;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -21,12 +30,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * What a database keeps of the venue's events. It follows the event stream by itself, on a thread of its own: nobody
@@ -70,6 +73,13 @@ public abstract class Projection<R> implements AutoCloseable
 
         @Override
         void close();
+
+        /** Begins streams from a venue's recordings, one node at a time. */
+        static BiFunction<Checkpoint, EventListener, Stream> of(final Aeron aeron, final Members members)
+        {
+            return (from, listener) -> of(new EventFeed(new EventFeed.Context()
+                .aeron(aeron).members(members).listener(listener).from(from).skipPurged().nodesMax(1)));
+        }
 
         /** What a feed delivers; it is run by the projection from here on. */
         static Stream of(final EventFeed feed)

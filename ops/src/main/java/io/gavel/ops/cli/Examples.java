@@ -1,9 +1,10 @@
 package io.gavel.ops.cli;
 
+import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine;
 
 /** Calls as people type them, which end the help of the commands that they name. Every command has one. */
 public final class Examples
@@ -15,7 +16,7 @@ public final class Examples
         gateway --config gateway.properties
         drop-copy serve --port 8090
         drop-copy read --url ws://127.0.0.1:8090/v1/drop-copy --participant alice-copy --from 1
-        client-gateway serve --keys keys --data data --port 8091
+        client-gateway serve --participant web --master-key-file master.key --data data --port 8091
         status
         status --members 10.0.0.1:9000,10.0.0.2:9000,10.0.0.3:9000 --json
         hash

@@ -1,61 +1,60 @@
 package io.gavel.ops.clientgateway;
 
 import io.gavel.client.ConnectionListener;
-import io.gavel.gateway.http.ClientLimits;
-import io.gavel.gateway.http.HttpSettings;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.trading.ClientGateway;
-import io.gavel.trading.KeyFile;
-import io.gavel.trading.TradingService;
+import io.gavel.trading.keys.MasterKey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs a client gateway in the foreground, until it is asked to end. */
 @Command(name = "serve", description = "Serve the orders and accounts of traders to holders of an API key.")
 public final class ClientGatewayServeCommand implements Callable<Integer>
 {
-    private static final int PORT_MAX = 65_535;
-
     @Mixin
     private Output output;
 
     @Mixin
     private VenueOptions venue;
 
-    @Option(names = "--keys", required = true, paramLabel = "FILE",
-        description = "The API keys: a line of 'KEY read|trade SECRET' for each, and behind it the trader's id where " +
-        "a gateway logs on.")
-    private Path keys;
+    @Option(names = "--master-key-file", required = true, paramLabel = "FILE",
+        description = "Its first line opens the secrets of API keys: 32 or more random characters, the same for all " +
+            "gateways of a venue.")
+    private Path masterKey;
+
+    @Option(names = "--market-data", paramLabel = "URL",
+        description = "The market data gateway, whose data and page are then served here too.")
+    private URI marketData;
+
+    @Option(names = "--records", paramLabel = "JDBC-URL",
+        description = "A PostgreSQL database for orders and executions (default: a file in --data).")
+    private String records;
+
+    @Option(names = "--records-days", defaultValue = "0", paramLabel = "N",
+        description = "Days that an order is kept after its end; 0 for ever (default: ${DEFAULT-VALUE}).")
+    private int recordsDays;
+
+    @Mixin
+    private ServerOptions server;
 
     @Option(names = "--data", required = true, paramLabel = "DIR",
-        description = "Directory of the gateway's journal, which it goes on with when it is started again.")
+        description = "Directory of the gateway's journal and records.")
     private Path data;
-
-    @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
-        description = "Address to serve on; from a network only through a proxy that does TLS " +
-        "(default: ${DEFAULT-VALUE}).")
-    private String host;
-
-    @Option(names = "--port", defaultValue = "0", paramLabel = "PORT",
-        description = "Port to serve on; 0 for any that is free (default: ${DEFAULT-VALUE}).")
-    private int port;
-
-    @Option(names = "--requests", defaultValue = "100", paramLabel = "N",
-        description = "Requests a second that one address may send, and one participant; 0 for any number " +
-        "(default: ${DEFAULT-VALUE}).")
-    private int requests;
 
     @Option(names = "--patience", defaultValue = "10s", paramLabel = "DURATION", converter = DurationConverter.class,
         description = "How long a request waits for the venue (default: ${DEFAULT-VALUE}).")
@@ -68,23 +67,10 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        output.checkRange("--port", port, 0, PORT_MAX);
-        output.checkRange("--requests", requests, 0, Integer.MAX_VALUE / 10);
         final CountDownLatch isFenced = new CountDownLatch(1);
-        try (TradingService service = TradingService.launch(venue.serverContext(output)
-            .connectionListener(new ConnectionListener()
-            {
-                @Override
-                public void onFenced()
-                {
-                    isFenced.countDown();
-                }
-            }), data);
-            ClientGateway gateway = ClientGateway.launch(service, KeyFile.read(keys, service.participantId()),
-                new ClientLimits(new HttpSettings.Limits(0, requests, requests, 0, 0)), host, port, patience))
+        try (ClientGateway gateway = ClientGateway.launch(settings(isFenced)))
         {
-            Runtime.getRuntime().addShutdownHook(
-                new Thread(() -> CloseHelper.closeAll(gateway, service), "client-gateway-shutdown"));
+            Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "client-gateway-shutdown"));
             output.print(Output.object().put("url", gateway.url()), "client gateway listening on " + gateway.url());
             if (duration == null)
             {
@@ -101,5 +87,44 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
             throw new CommandFailure(Errors.describe(e), e);
         }
         return 0;
+    }
+
+    private ClientGateway.Settings settings(final CountDownLatch isFenced) throws IOException
+    {
+        output.checkRange("--records-days", recordsDays, 0, 36_500);
+        if (records != null && (!records.startsWith("jdbc:postgresql://") || records.contains("password=")))
+        {
+            throw output.wrongArgument(
+                "--records: expected jdbc:postgresql://host/database?user=name, with the password in ~/.pgpass");
+        }
+        if (marketData != null && (marketData.getHost() == null || !marketData.toString().matches("https?://.*")))
+        {
+            throw output.wrongArgument("--market-data " + marketData + ": expected http://host:port/");
+        }
+        final ClientGateway.Settings settings = new ClientGateway.Settings();
+        try
+        {
+            settings.masterKey = new MasterKey(new String(Secrets.fromFile(masterKey)));
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw output.wrongArgument("--master-key-file " + masterKey + ": " + e.getMessage());
+        }
+        settings.logon = venue.serverContext(output).connectTimeout(Duration.ofSeconds(60))
+            .connectionListener(new ConnectionListener()
+            {
+                @Override
+                public void onFenced()
+                {
+                    isFenced.countDown();
+                }
+            });
+        settings.directory = data;
+        settings.marketData = marketData;
+        settings.recordsUrl = records;
+        settings.recordsDays = recordsDays;
+        settings.patience = patience;
+        server.applyTo(settings, data, output);
+        return settings;
     }
 }

@@ -1,4 +1,4 @@
-package io.gavel.trading.v1;
+package io.gavel.trading.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -11,21 +11,26 @@ import io.gavel.client.FencedException;
 import io.gavel.client.GavelException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.UnknownSymbolException;
+import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.RejectReason;
-import io.gavel.trading.TradingService.OrderIdTakenException;
-import io.gavel.trading.TradingService.ReportsBehindException;
+import io.gavel.trading.records.RecordsBehindException;
 import io.javalin.http.HttpResponseException;
+
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** What a client is told where a request fails. */
-final class Errors
+public final class Errors
 {
     private static final System.Logger LOGGER = System.getLogger(Errors.class.getName());
 
@@ -33,9 +38,11 @@ final class Errors
     {
     }
 
-    static ApiException of(final Throwable failure)
+    /** Its code is a reason of the venue, or one of the gateway. A failure that nobody expects is logged. */
+    public static ApiException of(final Throwable failure)
     {
-        if (failure instanceof CompletionException && failure.getCause() != null)
+        if ((failure instanceof CompletionException || failure instanceof UncheckedIOException) &&
+            failure.getCause() != null)
         {
             return of(failure.getCause());
         }
@@ -59,10 +66,6 @@ final class Errors
         {
             return rejected(e.reason());
         }
-        if (failure instanceof OrderIdTakenException)
-        {
-            return new ApiException(409, RejectReason.DUPLICATE_CL_ORD_ID.name(), failure.getMessage());
-        }
         if (failure instanceof UnknownSymbolException e)
         {
             return new ApiException(404, "UNKNOWN_SYMBOL", "no instrument '" + e.symbol() + "' is traded here");
@@ -78,36 +81,50 @@ final class Errors
     {
         if (failure instanceof BackPressureException)
         {
-            return unavailable("OVERLOADED", "too many requests are waiting: nothing was sent, send it again");
+            return unavailable("OVERLOADED", "too many requests are waiting: send it again");
         }
         if (failure instanceof ClientClosedException || failure instanceof FencedException)
         {
             return unavailable("CLOSING", "this gateway has ended: another one knows what became of the request");
         }
-        if (failure instanceof ReportsBehindException)
+        if (failure instanceof TimeoutException || failure instanceof RecordsBehindException)
         {
-            return unavailable("NOT_READY", failure.getMessage());
+            return new ApiException(504, "NO_ANSWER_YET", "no answer in time, and it may still be done: ask for the " +
+                "order by your id of it, or send it again with the same one");
+        }
+        if (failure instanceof DatabaseException || failure instanceof SQLException ||
+            failure instanceof RejectedExecutionException)
+        {
+            return unavailable("NOT_READY", "the records can't be read now, though a command may be done: ask again");
         }
         if (failure instanceof GavelException)
         {
-            return unavailable("NOT_READY", "the venue does not answer: nothing was sent, send it again");
+            return unavailable("NOT_READY", "the venue does not answer: send it again");
         }
-        LOGGER.log(System.Logger.Level.ERROR, "a request failed", failure);
+        log(failure);
         return new ApiException(500, "INTERNAL_ERROR", "the gateway failed, and has logged why");
     }
 
-    private static ApiException unavailable(final String code, final String message)
+    static void log(final Throwable failure)
+    {
+        LOGGER.log(System.Logger.Level.ERROR, "a request failed", failure);
+    }
+
+    static ApiException unavailable(final String code, final String message)
     {
         return new ApiException(503, code, message).withHeader("Retry-After", 1);
     }
 
     /** What the venue refuses. */
-    static ApiException rejected(final RejectReason reason)
+    public static ApiException rejected(final RejectReason reason)
     {
         final String message = "the venue refuses it: " + reason.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return switch (reason)
         {
-            case UNKNOWN_ORDER -> new ApiException(404, reason.name(), "no such order is open, or was placed here");
+            case UNKNOWN_ORDER -> new ApiException(404, reason.name(), "you have no such order, or it is not open");
+            case DUPLICATE_CL_ORD_ID ->
+                new ApiException(409, reason.name(), "another order has this id: take a new one for each order");
+            case CLIENT_SEQ_TOO_OLD -> ofVenue(new TimeoutException());
             case UNKNOWN_ACCOUNT, ACCOUNT_NOT_OWNED ->
                 new ApiException(404, "UNKNOWN_ACCOUNT", "no such account: GET /v1/accounts lists yours");
             case NOT_PERMITTED -> new ApiException(403, reason.name(), message);

@@ -1,0 +1,26 @@
+package io.gavel.trading.http;
+
+import io.gavel.gateway.republish.ApiException;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+
+/** One API on the server. It translates names, numbers and errors, and decides nothing. */
+public interface Dialect extends AutoCloseable
+{
+    /** Whether a path is this dialect's, also where it has no route. */
+    boolean serves(String path);
+
+    void addTo(RoutesConfig routes);
+
+    /** Answers a request that failed; the error's headers are set already. By default it is as RFC 9457 says. */
+    default void refuse(final Context context, final ApiException error)
+    {
+        context.status(error.httpStatus()).contentType(ApiException.PROBLEM_TYPE).result(error.problem());
+    }
+
+    /** The server has stopped. */
+    @Override
+    default void close()
+    {
+    }
+}

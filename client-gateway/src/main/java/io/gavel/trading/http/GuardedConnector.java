@@ -1,0 +1,143 @@
+package io.gavel.trading.http;
+
+import io.gavel.gateway.http.ClientLimits;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.ConnectionMetaData;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The port: it bounds the connections of an address, and closes those that trickle. */
+final class GuardedConnector extends ServerConnector
+{
+    private static final int CONNECTIONS_MAX = 32_768;
+    private static final int BACKLOG = 4_096;
+
+    private final WebServer.Settings settings;
+    private final ClientLimits limits;
+    private final Map<EndPoint, String> clients = new ConcurrentHashMap<>();
+    // Of connections that speak HTTP: one that becomes a WebSocket leaves.
+    private final Map<Connection, Progress> progress = new ConcurrentHashMap<>();
+
+    private record Progress(long answers, long sinceNs)
+    {
+    }
+
+    GuardedConnector(
+        final Server server, final HttpConfiguration http, final WebServer.Settings settings, final ClientLimits limits)
+    {
+        super(server, protocols(http, settings));
+        this.settings = settings;
+        this.limits = limits;
+        setHost(settings.host);
+        setPort(settings.port);
+        setAcceptQueueSize(BACKLOG);
+        setIdleTimeout(settings.idleTimeout.toMillis());
+        server.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, this));
+        addEventListener(new Connection.Listener()
+        {
+            @Override
+            public void onOpened(final Connection connection)
+            {
+                if (connection instanceof ConnectionMetaData)
+                {
+                    progress.put(connection, new Progress(0, System.nanoTime()));
+                }
+            }
+
+            @Override
+            public void onClosed(final Connection connection)
+            {
+                progress.remove(connection);
+            }
+        });
+    }
+
+    private static ConnectionFactory[] protocols(final HttpConfiguration http, final WebServer.Settings settings)
+    {
+        http.addCustomizer((request, headers) -> "https".equals(request.getHeaders().get("X-Forwarded-Proto")) &&
+            request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from &&
+            settings.trustedProxies.test(from.getAddress()) ? secure(request) : request);
+        final HttpConnectionFactory plain = new HttpConnectionFactory(http);
+        if (settings.tls == null)
+        {
+            return new ConnectionFactory[]{ plain };
+        }
+        http.addCustomizer(new SecureRequestCustomizer(false));
+        final SslContextFactory.Server context = new SslContextFactory.Server();
+        context.setSslContext(settings.tls);
+        final SslConnectionFactory tls = new SslConnectionFactory(context, plain.getProtocol());
+        return new ConnectionFactory[]{ settings.isPlainToo ? new DetectorConnectionFactory(tls) : tls, plain };
+    }
+
+    private static Request secure(final Request request)
+    {
+        return new Request.Wrapper(request)
+        {
+            @Override
+            public boolean isSecure()
+            {
+                return true;
+            }
+        };
+    }
+
+    @Override
+    protected void onEndPointOpened(final EndPoint endPoint)
+    {
+        super.onEndPointOpened(endPoint);
+        if (endPoint.getRemoteSocketAddress() instanceof InetSocketAddress from &&
+            !settings.trustedProxies.test(from.getAddress()))
+        {
+            final String client = ClientLimits.client(from.getAddress());
+            clients.put(endPoint, client);
+            if (!limits.connect(client))
+            {
+                endPoint.close();
+            }
+        }
+    }
+
+    @Override
+    protected void onEndPointClosed(final EndPoint endPoint)
+    {
+        final String client = clients.remove(endPoint);
+        if (client != null)
+        {
+            limits.onDisconnect(client);
+        }
+        super.onEndPointClosed(endPoint);
+    }
+
+    /** A byte now and then keeps a connection from being idle. So each has to get to its next answer in time. */
+    void closeStalled()
+    {
+        final long nowNs = System.nanoTime();
+        final long allowedNs = settings.idleTimeout.plus(settings.patience).toNanos();
+        progress.forEach((connection, last) ->
+        {
+            if (connection.getMessagesOut() != last.answers)
+            {
+                progress.replace(connection, new Progress(connection.getMessagesOut(), nowNs));
+            }
+            else if (nowNs - last.sinceNs > allowedNs)
+            {
+                progress.remove(connection);
+                connection.getEndPoint().close();
+            }
+        });
+    }
+}

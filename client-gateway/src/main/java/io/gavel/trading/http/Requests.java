@@ -1,0 +1,228 @@
+package io.gavel.trading.http;
+
+import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.KeyRights;
+import io.gavel.trading.TradingJson;
+import io.gavel.trading.keys.Key;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.websocket.WsContext;
+import io.netty.util.NetUtil;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What each dialect does with a request. Whatever is refused here is an {@link ApiException}. For any thread. */
+public final class Requests
+{
+    /** Of a request's body, and of a message on a WebSocket. */
+    public static final int BODY_BYTES_MAX = 8 * 1024;
+
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
+
+    private final WebServer.Settings settings;
+    private final Function<String, Key> keys;
+    private final ClientLimits limits;
+    private final Executor executor;
+    private final Replays replays = new Replays();
+    private final Map<WsContext, Peer> peers = new ConcurrentHashMap<>();
+    private final long startedMs = System.currentTimeMillis();
+
+    Requests(final WebServer.Settings settings, final Function<String, Key> keys, final ClientLimits limits,
+        final Executor executor)
+    {
+        this.settings = settings;
+        this.keys = keys;
+        this.limits = limits;
+        this.executor = executor;
+    }
+
+    /** That an address may send, and a key; 0 for any number. */
+    public int requestsPerSecond()
+    {
+        return settings.requestsPerSecond;
+    }
+
+    /** The client's, also behind a trusted proxy. */
+    public InetAddress address(final Context context)
+    {
+        final InetAddress remote = NetUtil.createInetAddressFromIpAddressString(context.req().getRemoteAddr());
+        return settings.trustedProxies.test(remote) ?
+            forwarded(remote, Collections.list(context.req().getHeaders(FORWARDED_FOR))) : remote;
+    }
+
+    // Each proxy appends whom it has the request from. What stands before the trusted ones is the client's own word.
+    private InetAddress forwarded(final InetAddress remote, final List<String> headers)
+    {
+        final String[] hops = headers == null || headers.isEmpty() ? new String[0] :
+            String.join(",", headers).split(",");
+        InetAddress client = remote;
+        for (int i = hops.length - 1; i >= 0 && settings.trustedProxies.test(client); i--)
+        {
+            client = NetUtil.createInetAddressFromIpAddressString(hops[i].strip());
+            if (client == null)
+            {
+                throw new ApiException(400, "MALFORMED_REQUEST", FORWARDED_FOR + ": expected addresses");
+            }
+        }
+        return client;
+    }
+
+    /** Reads the body, once. */
+    public byte[] body(final Context context)
+    {
+        try
+        {
+            final long length = context.req().getContentLengthLong();
+            if (length <= BODY_BYTES_MAX)
+            {
+                final byte[] body = context.bodyInputStream().readNBytes(length < 0 ? BODY_BYTES_MAX + 1 : (int)length);
+                if (body.length <= BODY_BYTES_MAX)
+                {
+                    return body;
+                }
+            }
+            throw new ApiException(413, "BODY_TOO_LARGE", "a body may have " + BODY_BYTES_MAX + " bytes");
+        }
+        catch (final IOException e)
+        {
+            throw new ApiException(400, "MALFORMED_REQUEST", "the body broke off");
+        }
+    }
+
+    /**
+     * Finds out whom a request is from, and whether he may send it. Only a request with a good proof counts against
+     * the key's limit.
+     *
+     * @param proof whether the request shows that its sender holds the key.
+     */
+    public Key admit(final String keyId, final Predicate<Key> proof, final InetAddress from, final KeyRights needed)
+    {
+        final Key key = keyId == null ? null : keys.apply(keyId);
+        if (key == null)
+        {
+            throw new ApiException(401, "UNKNOWN_KEY", "there is no such API key, or it was revoked");
+        }
+        if (!proof.test(key))
+        {
+            throw new ApiException(401, "WRONG_SIGNATURE", "the signature is not that of this request by this key");
+        }
+        if (key.isExpired())
+        {
+            throw new ApiException(401, "KEY_EXPIRED", "the key expired at " + key.expireTime() + ": make a new one");
+        }
+        if (!key.allows(from))
+        {
+            throw new ApiException(403, "ADDRESS_NOT_ALLOWED", "the key may not be used from " + from.getHostAddress());
+        }
+        limits.requestOf(keyId);
+        if (needed == KeyRights.TRADE && key.rights() != KeyRights.TRADE)
+        {
+            throw new ApiException(403, "NOT_PERMITTED", "the key may only read: use one that may trade");
+        }
+        return key;
+    }
+
+    /**
+     * Takes a signed text once.
+     *
+     * @param timeMs   at which it says it was signed, since 1970.
+     * @param windowMs after which the caller refuses it as too old.
+     */
+    public void once(final Key key, final byte[] signedText, final long timeMs, final long windowMs)
+    {
+        // What an earlier process has seen is not known.
+        if (timeMs < startedMs)
+        {
+            throw Errors.unavailable("NOT_READY", "the gateway has just started: sign the request again");
+        }
+        if (!replays.isFirst(key.keyId(), signedText, timeMs + windowMs, System.currentTimeMillis()))
+        {
+            throw new ApiException(401, "REPLAYED", "this signature was used before: sign each request anew");
+        }
+    }
+
+    /** Fails with a {@link TimeoutException} where the venue takes too long. */
+    public <T> CompletableFuture<T> patiently(final CompletableFuture<T> answer)
+    {
+        return answer.copy().orTimeout(settings.patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Answers with a value as JSON once it is there, with no body for null. The dialect refuses a failure. */
+    public void answer(final Context context, final CompletableFuture<?> answer)
+    {
+        context.future(() -> patiently(answer).whenCompleteAsync((value, failure) ->
+        {
+            if (value != null)
+            {
+                context.contentType("application/json").header("Cache-Control", "no-store")
+                    .result(TradingJson.text(value).getBytes(StandardCharsets.UTF_8));
+            }
+        }, executor));
+    }
+
+    /**
+     * Serves WebSockets at a path. Each of them, and each message, counts against its address.
+     *
+     * @param onConnect gives what takes a peer's messages. Whatever either of them throws closes the WebSocket.
+     */
+    public void webSocket(
+        final RoutesConfig routes, final String path, final Function<Peer, Consumer<String>> onConnect)
+    {
+        routes.ws(path, socket ->
+        {
+            socket.onConnect(context ->
+            {
+                if (context.session.getRemoteSocketAddress() instanceof InetSocketAddress remote)
+                {
+                    final Peer peer = new Peer(context, limits, forwarded(
+                        remote.getAddress(), context.session.getUpgradeRequest().getHeaders(FORWARDED_FOR)));
+                    peers.put(context, peer);
+                    peer.open(onConnect);
+                }
+            });
+            socket.onMessage(context -> peer(context).ifPresent(peer -> peer.receive(context.message())));
+            socket.onBinaryMessage(context -> peer(context).ifPresent(peer -> peer.close(1003, "expected text")));
+            socket.onPong(context -> peer(context).ifPresent(Peer::onPong));
+            socket.onClose(this::end);
+            socket.onError(this::end);
+        });
+    }
+
+    private Optional<Peer> peer(final WsContext context)
+    {
+        return Optional.ofNullable(peers.get(context));
+    }
+
+    private void end(final WsContext context)
+    {
+        Optional.ofNullable(peers.remove(context)).ifPresent(Peer::release);
+    }
+
+    /** WebSockets that are open. */
+    public int webSockets()
+    {
+        return peers.size();
+    }
+
+    void onSecond()
+    {
+        final long nowNs = System.nanoTime();
+        peers.values().forEach(peer -> peer.watch(nowNs, keys));
+    }
+}

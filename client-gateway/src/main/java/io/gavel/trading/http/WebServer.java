@@ -1,0 +1,177 @@
+package io.gavel.trading.http;
+
+import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.keys.Networks;
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpResponseException;
+import io.javalin.util.JavalinException;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import org.agrona.CloseHelper;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.handler.EagerContentHandler;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.net.ssl.SSLContext;
+
+/** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
+public final class WebServer implements AutoCloseable
+{
+    private static final int THREADS = 32;
+    private static final int HEADERS_BYTES_MAX = 16 * 1024;
+
+    // They tell of each start, and forget their level where nobody holds them.
+    private static final List<Logger> TALKATIVE =
+        List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
+
+    static
+    {
+        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
+    }
+
+    private final Settings settings;
+    private final QueuedThreadPool threads = new QueuedThreadPool(THREADS);
+    private final ScheduledExecutorService clock =
+        Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("http-clock", true));
+    private final ClientLimits limits;
+    private final Requests requests;
+    private final List<Dialect> dialects;
+    private final Javalin server;
+
+    /** How a server listens, and what it lets a client take. */
+    public static class Settings
+    {
+        public String host = "127.0.0.1";
+        /** 0 for any that is free. */
+        public int port;
+        /** Null for none. */
+        public SSLContext tls;
+        /** Whether a port with TLS also takes clients without. */
+        public boolean isPlainToo;
+        /** Of an address, and of a key; ten times as many after a quiet time. 0 for any number. */
+        public int requestsPerSecond = 100;
+        /** Of an address; 0 for any number. */
+        public int connections = 1_000;
+        /** Load balancers, whose X-Forwarded-For and X-Forwarded-Proto are believed. */
+        public Networks trustedProxies = new Networks(List.of());
+        /** How long a request waits for the venue. */
+        public Duration patience = Duration.ofSeconds(10);
+        /** How long a client may take to send its next request, or to read an answer. */
+        public Duration idleTimeout = Duration.ofSeconds(30);
+    }
+
+    /**
+     * Begins to serve.
+     *
+     * @param keys     by their ids; null where there is none.
+     * @param dialects the first of them also refuses paths that none serves.
+     * @throws IOException where the port is taken, or the address is not this machine's.
+     */
+    public WebServer(final Settings settings, final Function<String, Key> keys,
+        final Function<Requests, List<Dialect>> dialects) throws IOException
+    {
+        this.settings = settings;
+        threads.setName("http");
+        limits = new ClientLimits(new HttpSettings.Limits(
+            settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
+        requests = new Requests(settings, keys, limits, threads);
+        this.dialects = dialects.apply(requests);
+        server = Javalin.create(this::configure);
+        try
+        {
+            server.start();
+        }
+        catch (final JavalinException e)
+        {
+            close();
+            throw new IOException("cannot serve on " + settings.host + ":" + settings.port +
+                ": choose another port or address, or end the process that has it", e);
+        }
+        clock.scheduleWithFixedDelay(requests::onSecond, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void configure(final JavalinConfig config)
+    {
+        config.startup.showJavalinBanner = false;
+        config.startup.showOldJavalinVersionWarning = false;
+        config.http.prefer405over404 = true;
+        config.http.asyncTimeout = 0;
+        config.http.compressionStrategy = CompressionStrategy.NONE;
+        config.jetty.threadPool = threads;
+        config.jetty.addConnector((jetty, http) ->
+        {
+            http.setSendServerVersion(false);
+            http.setRequestHeaderSize(HEADERS_BYTES_MAX);
+            final GuardedConnector connector = new GuardedConnector(jetty, http, settings, limits);
+            clock.scheduleWithFixedDelay(connector::closeStalled, 1, 1, TimeUnit.SECONDS);
+            return connector;
+        });
+        config.jetty.modifyServer(jetty ->
+        {
+            // A request is looked at once its body is there, or more than a body may have.
+            jetty.setHandler(new EagerContentHandler(new BufferedAnswers(),
+                new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
+            jetty.setErrorHandler(WebServer::refuseMalformed);
+        });
+        config.jetty.modifyWebSocketServletFactory(sockets ->
+        {
+            sockets.setMaxTextMessageSize(Requests.BODY_BYTES_MAX);
+            sockets.setMaxBinaryMessageSize(Requests.BODY_BYTES_MAX);
+            sockets.setIdleTimeout(Peer.SILENCE_MAX);
+        });
+        config.routes.before(context -> limits.request(ClientLimits.client(requests.address(context))));
+        dialects.forEach(dialect -> dialect.addTo(config.routes));
+        // Javalin handles its own unless there is a handler for them.
+        config.routes.exception(HttpResponseException.class, this::refuse);
+        config.routes.exception(Exception.class, this::refuse);
+    }
+
+    private void refuse(final Exception failure, final Context context)
+    {
+        final ApiException error = Errors.of(failure);
+        error.headers().forEach((name, value) -> context.header(name.toString(), value.toString()));
+        dialects.stream().filter(dialect -> dialect.serves(context.path())).findFirst().orElse(dialects.get(0))
+            .refuse(context.header("Cache-Control", "no-store"), error);
+    }
+
+    private static boolean refuseMalformed(final Request request, final Response response, final Callback callback)
+    {
+        response.getHeaders().put("Content-Type", ApiException.PROBLEM_TYPE);
+        Content.Sink.write(response, true, new ApiException(response.getStatus(), "MALFORMED_REQUEST",
+            "expected HTTP/1.1 with at most " + HEADERS_BYTES_MAX + " bytes of path and headers").problem(), callback);
+        return true;
+    }
+
+    /** Where it listens, without a slash at the end. */
+    public String url()
+    {
+        return (settings.tls == null || settings.isPlainToo ? "http://" : "https://") +
+            NetUtil.toSocketAddressString(settings.host, server.port());
+    }
+
+    @Override
+    public void close()
+    {
+        clock.shutdownNow();
+        server.stop();
+        CloseHelper.closeAll(dialects);
+    }
+}

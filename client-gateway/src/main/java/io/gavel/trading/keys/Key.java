@@ -1,0 +1,147 @@
+package io.gavel.trading.keys;
+
+import io.gavel.client.ApiKey;
+import io.gavel.schema.KeyKind;
+import io.gavel.schema.KeyRights;
+
+import java.net.InetAddress;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.MessageDigest;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** An API key as a gateway uses it. For any thread. */
+public final class Key
+{
+    private static final System.Logger LOGGER = System.getLogger(Key.class.getName());
+    private static final int ED25519_ENCODED_LENGTH = 44;
+
+    private final ApiKey key;
+    private final MasterKey masterKey;
+    // Both are worked out at the first use. A key that can't be used has no secret, and no address may use it.
+    private volatile Predicate<InetAddress> allowed;
+    private byte[] secret;
+
+    public Key(final ApiKey key, final MasterKey masterKey)
+    {
+        this.key = key;
+        this.masterKey = masterKey;
+    }
+
+    public String keyId()
+    {
+        return key.keyId();
+    }
+
+    public int participantId()
+    {
+        return key.participantId();
+    }
+
+    public KeyKind kind()
+    {
+        return key.kind();
+    }
+
+    public KeyRights rights()
+    {
+        return key.rights();
+    }
+
+    /** Null for never. */
+    public Instant expireTime()
+    {
+        return key.expireTimeNs() == 0 ? null : Instant.ofEpochSecond(0, key.expireTimeNs());
+    }
+
+    /** By this machine's clock. */
+    public boolean isExpired()
+    {
+        return key.expireTimeNs() != 0 && expireTime().isBefore(Instant.now());
+    }
+
+    /** That may use it; none for all. */
+    public List<String> addresses()
+    {
+        return key.addresses().isEmpty() ? List.of() : List.of(key.addresses().split(","));
+    }
+
+    public boolean allows(final InetAddress address)
+    {
+        open();
+        return allowed.test(address);
+    }
+
+    /** Whether a signature, in hex or Base64, is this key's of a text. One that is null or garbage is not. */
+    public boolean isSigned(final byte[] text, final String signature)
+    {
+        if (signature == null)
+        {
+            return false;
+        }
+        open();
+        try
+        {
+            // Signatures have 32 or 64 bytes: 44 or 88 characters in Base64.
+            final byte[] bytes = signature.length() % 64 == 0 ?
+                HexFormat.of().parseHex(signature) : Base64.getDecoder().decode(signature);
+            if (key.kind() == KeyKind.HMAC_SHA256)
+            {
+                return secret != null && MessageDigest.isEqual(MasterKey.hmac(secret, text), bytes);
+            }
+            final Signature verifier = verifier(key.credential());
+            verifier.update(text);
+            return verifier.verify(bytes);
+        }
+        catch (final IllegalArgumentException | GeneralSecurityException e)
+        {
+            return false;
+        }
+    }
+
+    /** Whether a text is the secret; never for Ed25519. */
+    public boolean hasSecret(final String text)
+    {
+        open();
+        return secret != null && text != null && MessageDigest.isEqual(secret, MasterKey.bytes(text));
+    }
+
+    static Signature verifier(final byte[] publicKey) throws GeneralSecurityException
+    {
+        final Signature verifier = Signature.getInstance("Ed25519");
+        verifier.initVerify(KeyFactory.getInstance("Ed25519")
+            .generatePublic(new X509EncodedKeySpec(Arrays.copyOf(publicKey, ED25519_ENCODED_LENGTH))));
+        return verifier;
+    }
+
+    private void open()
+    {
+        if (allowed == null)
+        {
+            try
+            {
+                secret = key.kind() == KeyKind.HMAC_SHA256 ? MasterKey.bytes(masterKey.open(key)) : null;
+                allowed = key.addresses().isEmpty() ? address -> true : new Networks(addresses());
+            }
+            catch (final IllegalArgumentException e)
+            {
+                LOGGER.log(System.Logger.Level.WARNING, "API key " + keyId() + " is refused: " + e.getMessage());
+                allowed = address -> false;
+            }
+        }
+    }
+
+    /** An id may be given again after its key was revoked. */
+    boolean isSame(final ApiKey other)
+    {
+        return Arrays.equals(key.credential(), other.credential()) && other.equals(new ApiKey(key.keyId(),
+            key.participantId(), key.kind(), key.rights(), key.expireTimeNs(), key.addresses(), other.credential()));
+    }
+}

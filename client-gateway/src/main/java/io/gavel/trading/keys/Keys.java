@@ -1,0 +1,156 @@
+package io.gavel.trading.keys;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.ApiKey;
+import io.gavel.client.CommandRejectedException;
+import io.gavel.client.GavelClient;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.Coalesced;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The gateway's copy of the venue's API keys. It is read again when the records tell of a change, and twice a minute
+ * in case that they are behind. For any thread.
+ */
+public final class Keys implements AutoCloseable
+{
+    private static final System.Logger LOGGER = System.getLogger(Keys.class.getName());
+    private static final Executor LATER = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS, Runnable::run);
+    private static final int EVERYBODY = -1;
+
+    private final GavelClient client;
+    private final MasterKey masterKey;
+    private final Map<String, Key> byId = new ConcurrentHashMap<>();
+    private final Set<Integer> staleOwners = ConcurrentHashMap.newKeySet();
+    // One at a time, so that an older answer can't bring a revoked key back.
+    private final Coalesced<Void> loads = new Coalesced<>(this::load);
+    private volatile boolean isClosed;
+
+    /** Knows none before the first refresh. */
+    public Keys(final GavelClient gateway, final MasterKey masterKey)
+    {
+        client = gateway;
+        this.masterKey = masterKey;
+        LATER.execute(this::refreshNowAndThen);
+    }
+
+    /** Null where there is none. It is the same object for as long as the key is not revoked. */
+    public Key find(final String keyId)
+    {
+        return byId.get(keyId);
+    }
+
+    /** See {@link MasterKey#sealingKey()}. */
+    public String sealingKey()
+    {
+        return masterKey.sealingKey();
+    }
+
+    /** A trader's keys, asked of the venue. */
+    public CompletableFuture<List<Key>> of(final int participantId)
+    {
+        return client.onBehalfOf(participantId).apiKeys()
+            .thenApply(keys -> keys.stream().map(key -> new Key(key, masterKey)).toList());
+    }
+
+    /** Adds a key to the venue. This gateway takes it once the future is complete. */
+    public CompletableFuture<Key> add(final ApiKey key)
+    {
+        return change(key.participantId(), client.onBehalfOf(key.participantId()).addApiKey(key))
+            .thenApply(added -> new Key(key, masterKey));
+    }
+
+    /**
+     * Adds a key that the holder of another one asks for. It fails with {@code NOT_PERMITTED} where the new one would
+     * live longer, or serve other addresses.
+     */
+    public CompletableFuture<Key> add(final ApiKey key, final Key by)
+    {
+        final Key made = new Key(key, masterKey);
+        if (by.expireTime() != null && (made.expireTime() == null || made.expireTime().isAfter(by.expireTime())) ||
+            !by.addresses().isEmpty() && (made.addresses().isEmpty() || !by.addresses().containsAll(made.addresses())))
+        {
+            throw new ApiException(403, "NOT_PERMITTED",
+                "a new key can't expire later, or have other addresses, than the key that makes it");
+        }
+        return add(key);
+    }
+
+    /** Revokes a trader's key. It fails with {@code ALREADY_SO} where he has none such. */
+    public CompletableFuture<Void> revoke(final int participantId, final String keyId)
+    {
+        if (!keyId.matches("[\\w.-]{1,32}"))
+        {
+            throw new IllegalArgumentException("keyId: expected 1 to 32 letters, digits, '.', '_' and '-'");
+        }
+        return change(participantId, client.onBehalfOf(participantId).revokeApiKey(keyId));
+    }
+
+    private CompletableFuture<Void> change(final int participantId, final CompletableFuture<AdminReport> command)
+    {
+        return command.thenCompose(answer -> answer.isRejected() ? CompletableFuture.failedFuture(
+            new CommandRejectedException("the venue refuses it: " + answer.rejectReason(), answer.rejectReason())) :
+            refresh(participantId));
+    }
+
+    /** Reads a trader's keys again. */
+    public CompletableFuture<Void> refresh(final int participantId)
+    {
+        staleOwners.add(participantId);
+        return loads.ask();
+    }
+
+    /** Reads all keys again. */
+    public CompletableFuture<Void> refreshAll()
+    {
+        return refresh(EVERYBODY);
+    }
+
+    private void refreshNowAndThen()
+    {
+        if (!isClosed)
+        {
+            refreshAll().whenComplete((done, failure) ->
+            {
+                if (failure != null && !isClosed)
+                {
+                    LOGGER.log(System.Logger.Level.WARNING, "the API keys could not be read again: " + failure);
+                }
+                LATER.execute(this::refreshNowAndThen);
+            });
+        }
+    }
+
+    private CompletableFuture<Void> load()
+    {
+        final List<Integer> owners = List.copyOf(staleOwners);
+        if (owners.isEmpty())
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        owners.forEach(staleOwners::remove);
+        final int owner = owners.size() == 1 ? owners.get(0) : EVERYBODY;
+        return (owner == EVERYBODY ? client : client.onBehalfOf(owner)).apiKeys().thenAccept(keys ->
+        {
+            final Set<String> ids = keys.stream().map(ApiKey::keyId).collect(Collectors.toSet());
+            byId.values().removeIf(
+                key -> (owner == EVERYBODY || owner == key.participantId()) && !ids.contains(key.keyId()));
+            keys.forEach(key -> byId.compute(
+                key.keyId(), (id, known) -> known != null && known.isSame(key) ? known : new Key(key, masterKey)));
+        });
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+    }
+}

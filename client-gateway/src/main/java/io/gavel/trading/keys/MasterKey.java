@@ -1,0 +1,135 @@
+package io.gavel.trading.keys;
+
+import io.gavel.client.ApiKey;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.security.spec.NamedParameterSpec;
+import java.security.spec.XECPrivateKeySpec;
+import java.security.spec.XECPublicKeySpec;
+import java.util.Arrays;
+import java.util.HexFormat;
+import javax.crypto.KeyAgreement;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Opens the secrets of HMAC keys. Only gateways have it; its public half, the sealing key, is enough to make a secret.
+ *
+ * <p>This is key encapsulation by X25519 (RFC 7748). Whoever makes a key takes a key pair for this one time. The
+ * secret is derived from what that pair agrees on with the sealing key. The venue keeps the pair's public half and a
+ * check sum: no log, snapshot or backup gives the secret away.
+ */
+public final class MasterKey
+{
+    private static final int LENGTH = 32;
+    private static final byte[] BASE_POINT = Arrays.copyOf(new byte[]{ 9 }, LENGTH);
+
+    private final byte[] privateKey;
+    private final String sealingKey;
+
+    /** A secret, and what the venue keeps of it. */
+    record Sealed(String secret, byte[] credential)
+    {
+    }
+
+    /** Derives it from random text of 32 characters or more. */
+    public MasterKey(final String secret)
+    {
+        if (secret.length() < LENGTH)
+        {
+            throw new IllegalArgumentException("the master key has " + secret.length() + " characters, expected " +
+                LENGTH + " or more: make one by openssl rand -hex 32");
+        }
+        privateKey = hmac(bytes(secret), bytes("gavel master key"));
+        sealingKey = HexFormat.of().formatHex(agree(privateKey, BASE_POINT));
+    }
+
+    /** The public half, in 64 hex digits. */
+    public String sealingKey()
+    {
+        return sealingKey;
+    }
+
+    static Sealed seal(final String sealingKey, final String keyId, final int participantId)
+    {
+        if (!sealingKey.matches("\\p{XDigit}{64}"))
+        {
+            throw new IllegalArgumentException("the sealing key is not 64 hex digits: GET /v1/sealing-key tells it");
+        }
+        final byte[] once = new byte[LENGTH];
+        new SecureRandom().nextBytes(once);
+        return derive(agree(once, HexFormat.of().parseHex(sealingKey)), agree(once, BASE_POINT), keyId, participantId);
+    }
+
+    /**
+     * The secret of a key.
+     *
+     * @throws IllegalArgumentException where it was sealed for another master key, key id or participant.
+     */
+    String open(final ApiKey key)
+    {
+        final byte[] publicKey = Arrays.copyOf(key.credential(), LENGTH);
+        final Sealed sealed = derive(agree(privateKey, publicKey), publicKey, key.keyId(), key.participantId());
+        if (!MessageDigest.isEqual(sealed.credential, key.credential()))
+        {
+            throw new IllegalArgumentException("its secret was not sealed for this gateway's master key");
+        }
+        return sealed.secret;
+    }
+
+    private static Sealed derive(final byte[] shared, final byte[] publicKey, final String keyId, final int owner)
+    {
+        // HKDF (RFC 5869), one block for each of the two.
+        final byte[] extracted = hmac(publicKey, shared);
+        final String of = " of " + keyId + " of " + owner + "\1";
+        return new Sealed(HexFormat.of().formatHex(hmac(extracted, bytes("secret" + of))),
+            ByteBuffer.allocate(2 * LENGTH).put(publicKey).put(hmac(extracted, bytes("check" + of))).array());
+    }
+
+    private static byte[] agree(final byte[] scalar, final byte[] point)
+    {
+        final byte[] bigEndian = new byte[LENGTH];
+        for (int i = 0; i < LENGTH; i++)
+        {
+            bigEndian[i] = point[LENGTH - 1 - i];
+        }
+        try
+        {
+            final KeyFactory keys = KeyFactory.getInstance("X25519");
+            final KeyAgreement agreement = KeyAgreement.getInstance("X25519");
+            agreement.init(keys.generatePrivate(new XECPrivateKeySpec(NamedParameterSpec.X25519, scalar)));
+            agreement.doPhase(keys.generatePublic(
+                new XECPublicKeySpec(NamedParameterSpec.X25519, new BigInteger(1, bigEndian))), true);
+            return agreement.generateSecret();
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalArgumentException("not a key of X25519: " + e.getMessage(), e);
+        }
+    }
+
+    static byte[] hmac(final byte[] key, final byte[] text)
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return mac.doFinal(text);
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalStateException("every JDK has HmacSHA256", e);
+        }
+    }
+
+    static byte[] bytes(final String text)
+    {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,104 @@
+package io.gavel.trading.v1;
+
+import io.gavel.client.Account;
+import io.gavel.client.ExecutionReport;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.Movement;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.records.Terms;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** The JSON objects of the API. What is absent is left out; numbers that may exceed 2^53 are text. */
+final class Documents
+{
+    private Documents()
+    {
+    }
+
+    static Map<String, Object> order(final OrderRecord order)
+    {
+        final ExecutionReport last = order.last();
+        final Terms terms = order.terms();
+        return of("orderId", text(last.orderId()), "clOrdId", last.clOrdId(), "accountId", last.accountId(),
+            "symbol", last.symbol(), "side", last.side(), "ordType", last.ordType(), "timeInForce", last.timeInForce(),
+            "price", last.priceTicks() == 0 ? null : last.price(),
+            "stopPrice", last.stopPriceTicks() == 0 ? null : last.stopPrice(),
+            "orderQty", last.orderQty(), "cumQty", last.cumQty(), "leavesQty", last.leavesQty(),
+            "avgPx", order.averagePrice(), "cost", order.cost(), "fee", order.fee(),
+            "ordStatus", last.ordStatus(), "rejectReason", last.rejectReason(), "cancelReason", last.cancelReason(),
+            "placedNs", text(order.placedNs()), "timeNs", text(last.timeNs()), "eventSeq", last.eventSeq(),
+            "amount", terms.amount(), "stopLimitPrice", terms.stopLimitPrice(), "trail", terms.trail(),
+            "trailBps", terms.trailBps(), "displayQty", terms.displayQty(), "minQty", terms.minQty(),
+            "expireTime", terms.expireTime(), "postOnly", terms.postOnly(),
+            "takeProfitPrice", terms.takeProfitPrice(), "stopLossPrice", terms.stopLossPrice(),
+            "stopLossLimitPrice", terms.stopLossLimitPrice(), "parentOrderId", text(terms.parentOrderId()));
+    }
+
+    static Map<String, Object> execution(final Execution execution)
+    {
+        final ExecutionReport report = execution.report();
+        final Map<String, Object> document = of("eventSeq", report.eventSeq(), "timeNs", text(report.timeNs()),
+            "execType", report.execType(), "orderId", text(report.orderId()), "clOrdId", report.clOrdId(),
+            "accountId", report.accountId(), "symbol", report.symbol(), "side", report.side());
+        if (report.matchId() != 0)
+        {
+            document.putAll(of("matchId", report.matchId(), "lastPx", report.lastPx(), "lastQty", report.lastQty(),
+                "fee", report.fee(), "feeAsset", report.instrument().quote().symbol(), "liquidity", report.liquidity(),
+                "baseBalance", execution.baseBalance(), "quoteBalance", execution.quoteBalance()));
+        }
+        return document;
+    }
+
+    static Map<String, Object> transfer(final Movement movement)
+    {
+        return of("eventSeq", movement.eventSeq(), "timeNs", text(movement.timeNs()), "kind", movement.kind(),
+            "accountId", movement.accountId(), "asset", movement.asset().symbol(), "amount", movement.amount(),
+            "balance", movement.balance(),
+            "otherAccountId", movement.otherAccountId() == 0 ? null : movement.otherAccountId());
+    }
+
+    static Map<String, Object> account(final Account account)
+    {
+        return of("accountId", account.accountId(), "status", account.status(), "killed", account.isKilled(),
+            "balances", account.balances().stream().map(balance -> of("asset", balance.asset().symbol(),
+                "balance", balance.balance(), "held", balance.held(), "available", balance.available())).toList());
+    }
+
+    static Map<String, Object> key(final Key key, final String secret)
+    {
+        return of("keyId", key.keyId(), "kind", key.kind(), "rights", key.rights(), "expireTime", key.expireTime(),
+            "addresses", key.addresses(), "secret", secret);
+    }
+
+    static <T> Map<String, Object> page(
+        final String name, final RecordsReader.Page<T> page, final Function<T, ?> document)
+    {
+        return of(name, page.rows().stream().map(document).toList(), "next", Objects.toString(page.next(), null));
+    }
+
+    static String text(final long number)
+    {
+        return number == 0 ? null : Long.toString(number);
+    }
+
+    /** An object of names and values in turn. */
+    static Map<String, Object> of(final Object... fields)
+    {
+        final Map<String, Object> document = new LinkedHashMap<>(fields.length);
+        for (int i = 0; i < fields.length; i += 2)
+        {
+            final Object value = fields[i + 1];
+            if (value != null && !(value instanceof Enum<?> constant && "NULL_VAL".equals(constant.name())))
+            {
+                document.put((String)fields[i], value);
+            }
+        }
+        return document;
+    }
+}

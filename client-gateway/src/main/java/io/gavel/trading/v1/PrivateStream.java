@@ -1,0 +1,151 @@
+package io.gavel.trading.v1;
+
+import io.gavel.client.Account;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.KeyRights;
+import io.gavel.trading.AccountListener;
+import io.gavel.trading.TradingJson;
+import io.gavel.trading.TradingService;
+import io.gavel.trading.http.Errors;
+import io.gavel.trading.http.Peer;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.Movement;
+import io.gavel.trading.records.Update;
+import org.eclipse.jetty.websocket.api.StatusCode;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** One WebSocket that tells a participant of his orders, executions and balances. */
+final class PrivateStream implements Consumer<String>, AccountListener
+{
+    static final String PATH = "/v1/private";
+
+    private static final long CANCEL_MS_MIN = 5_000;
+    private static final long CANCEL_MS_MAX = 3_600_000;
+
+    private final TradingService service;
+    private final SignedRequests signed;
+    private final Peer peer;
+    private Logon logon;
+
+    /** The only message of a client; null is what he leaves out. */
+    record Logon(String op, String key, String time, String signature, Long afterSeq, Boolean balances,
+        Long cancelOnDisconnectMs)
+    {
+    }
+
+    PrivateStream(final TradingService service, final SignedRequests signed, final Peer peer)
+    {
+        this.service = service;
+        this.signed = signed;
+        this.peer = peer;
+        peer.expectLogon();
+    }
+
+    @Override
+    public void accept(final String message)
+    {
+        orFail(CompletableFuture.completedFuture(message).thenCompose(this::logOn));
+    }
+
+    private CompletableFuture<Void> logOn(final String message)
+    {
+        final Logon asked = TradingJson.read(message.getBytes(StandardCharsets.UTF_8), Logon.class);
+        if (logon != null || !"logon".equals(asked.op))
+        {
+            throw ApiException.invalidParameter("expected one message, with the op logon");
+        }
+        logon = asked;
+        final Key key = signed.check(new SignedRequests.Proof(asked.key, asked.time, asked.signature),
+            "GET\n" + PATH + "\n", new byte[0], peer.address(),
+            asked.cancelOnDisconnectMs == null ? KeyRights.READ : KeyRights.TRADE);
+        peer.bind(key);
+        return cancelOnDisconnect(key.participantId()).thenCompose(armed -> service.follow(key.participantId(),
+            asked.afterSeq == null ? TradingService.FROM_NOW : asked.afterSeq, this)).thenAccept(peer::onClose);
+    }
+
+    // The timer is the venue's: it also runs out where this gateway dies.
+    private CompletableFuture<?> cancelOnDisconnect(final int participantId)
+    {
+        if (logon.cancelOnDisconnectMs == null)
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (logon.cancelOnDisconnectMs < CANCEL_MS_MIN || logon.cancelOnDisconnectMs > CANCEL_MS_MAX)
+        {
+            throw ApiException.invalidParameter(
+                "cancelOnDisconnectMs: expected " + CANCEL_MS_MIN + " to " + CANCEL_MS_MAX);
+        }
+        final Duration timeout = Duration.ofMillis(logon.cancelOnDisconnectMs);
+        peer.whileAlive(timeout.dividedBy(5), () -> orFail(service.deadMansTimer(participantId, timeout)));
+        return service.deadMansTimer(participantId, timeout);
+    }
+
+    private void orFail(final CompletableFuture<?> step)
+    {
+        signed.requests().patiently(step).exceptionally(failure ->
+        {
+            onFailure(failure);
+            return null;
+        });
+    }
+
+    @Override
+    public void onBegin(final long afterSeq)
+    {
+        peer.send(Documents.of("type", "logon", "seq", afterSeq));
+    }
+
+    @Override
+    public void onUpdates(final List<Update> updates)
+    {
+        for (int i = 0; i < updates.size(); i++)
+        {
+            final Update update = updates.get(i);
+            if (update instanceof Execution execution)
+            {
+                peer.send(Documents.of("type", "execution", "seq", update.eventSeq(),
+                    "execution", Documents.execution(execution),
+                    "order", execution.order() == null ? null : Documents.order(execution.order())));
+            }
+            else if (i == 0 || updates.get(i - 1).eventSeq() != update.eventSeq())
+            {
+                // Both halves of a transfer are one message, so that no resume falls between them.
+                peer.send(Documents.of("type", "transfer", "seq", update.eventSeq(), "transfers",
+                    updates.stream().skip(i).takeWhile(half -> half.eventSeq() == update.eventSeq())
+                        .map(half -> Documents.transfer((Movement)half)).toList()));
+            }
+        }
+    }
+
+    @Override
+    public boolean wantsBalances()
+    {
+        return !Boolean.FALSE.equals(logon.balances);
+    }
+
+    @Override
+    public void onBalances(final Account account)
+    {
+        peer.send(Documents.of("type", "account", "account", Documents.account(account)));
+    }
+
+    @Override
+    public boolean isReady()
+    {
+        return peer.isReady();
+    }
+
+    @Override
+    public void onFailure(final Throwable failure)
+    {
+        final ApiException error = Errors.of(failure);
+        peer.send(Documents.of("type", "error", "code", error.code(), "detail", error.getMessage()));
+        peer.close(error.httpStatus() < 500 ? StatusCode.POLICY_VIOLATION : StatusCode.TRY_AGAIN_LATER, error.code());
+    }
+}

@@ -1,0 +1,44 @@
+package io.gavel.trading.v1;
+
+import io.gavel.trading.OrderChange;
+import io.gavel.trading.OrderRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The document has what the code has. {@link TradingRoutesTest} holds each answer against it. */
+class OpenApiTest
+{
+    @Test
+    void shouldListEveryRouteWithItsParametersAndNoOther()
+    {
+        final Set<String> documented = new TreeSet<>();
+        OpenApi.DOCUMENT.get("paths").properties().forEach(path -> path.getValue().properties().forEach(method ->
+            documented.add(method.getKey().toUpperCase(Locale.ROOT) + path.getKey() +
+                method.getValue().path("parameters").findValuesAsText("$ref").toString()
+                    .replace("#/components/parameters/", "") + method.getValue().has("security"))));
+
+        assertEquals(documented, new TradingRoutes(null, null).routes().stream()
+            .map(route -> route.method().name() + route.path() + route.parameters() + (route.needed() == null))
+            .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = { OrderRequest.class, OrderChange.class, TradingRoutes.TransferRequest.class,
+        TradingRoutes.KeyRequest.class, TradingRoutes.KillSwitch.class, TradingRoutes.DeadMansTimer.class })
+    void shouldListEveryFieldOfABody(final Class<?> body)
+    {
+        assertEquals(Arrays.stream(body.getDeclaredFields()).map(field -> field.getName()).sorted().toList(),
+            OpenApi.DOCUMENT.at("/components/schemas/" + body.getSimpleName() + "/properties").properties().stream()
+                .map(Map.Entry::getKey).sorted().toList());
+    }
+}

@@ -1,0 +1,81 @@
+package io.gavel.ops.cli;
+
+import io.gavel.gateway.Certificates;
+import io.gavel.gateway.GatewayConfigurationException;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.trading.http.WebServer;
+import io.gavel.trading.keys.Networks;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Where a web server listens, and what it lets a client take. A mixin. */
+public final class ServerOptions
+{
+    @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
+        description = "Address to serve on; use TLS for any but this machine's own (default: ${DEFAULT-VALUE}).")
+    private String host;
+
+    @Option(names = "--port", defaultValue = "0", paramLabel = "PORT",
+        description = "Port to serve on; 0 for any that is free (default: ${DEFAULT-VALUE}).")
+    private int port;
+
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve https with this PEM chain.")
+    private Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, PKCS #8, without a password.")
+    private Path key;
+
+    @Option(names = "--tls-self-signed", description = "Serve https beside http, with a self-signed certificate.")
+    private boolean isSelfSigned;
+
+    @Option(names = "--requests", defaultValue = "100", paramLabel = "N",
+        description = "Requests a second of one client; 0 for any number (default: ${DEFAULT-VALUE}).")
+    private int requests;
+
+    @Option(names = "--connections", defaultValue = "1000", paramLabel = "N",
+        description = "Connections of one address; 0 for any number (default: ${DEFAULT-VALUE}).")
+    private int connections;
+
+    @Option(names = "--trusted-proxies", split = ",", paramLabel = "NETWORK",
+        description = "Load balancers whose X-Forwarded-For and X-Forwarded-Proto are believed.")
+    private List<String> trustedProxies = List.of();
+
+    /**
+     * Checks the options, and sets them.
+     *
+     * @param directory that keeps a self-signed certificate.
+     */
+    public void applyTo(final WebServer.Settings settings, final Path directory, final Output output) throws IOException
+    {
+        output.checkRange("--port", port, 0, 65_535);
+        output.checkRange("--requests", requests, 0, 1_000_000);
+        output.checkRange("--connections", connections, 0, 1_000_000);
+        if (certificate == null != (key == null) || isSelfSigned && key != null)
+        {
+            throw output.wrongArgument("expected --tls-certificate together with --tls-key, or --tls-self-signed");
+        }
+        settings.host = host;
+        settings.port = port;
+        settings.requestsPerSecond = requests;
+        settings.connections = connections;
+        settings.isPlainToo = isSelfSigned;
+        try
+        {
+            settings.trustedProxies = new Networks(trustedProxies);
+            if (isSelfSigned || key != null)
+            {
+                settings.tls = Certificates.forJdk(key != null ? Certificates.ofFiles(certificate, key) :
+                    Certificates.selfSigned(Files.createDirectories(directory), host));
+            }
+        }
+        catch (final IllegalArgumentException | GatewayConfigurationException e)
+        {
+            throw output.wrongArgument(e.getMessage().replace(GatewayContext.TLS_CERTIFICATE, "--tls-certificate")
+                .replace(GatewayContext.TLS_KEY, "--tls-key"));
+        }
+    }
+}
