@@ -7,13 +7,34 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
 
-/** Reads passwords: never from the command line, where every user of the machine could see them. */
+/** Makes, keeps and reads secrets. None comes from the command line, where every user of the machine could see it. */
 public final class Secrets
 {
     private Secrets()
     {
+    }
+
+    /** A new password of 24 characters, which a URL may hold as they are. */
+    public static String random()
+    {
+        final byte[] secret = new byte[18];
+        new SecureRandom().nextBytes(secret);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    }
+
+    /** Makes or replaces a file in one step, readable by its owner only. */
+    public static void write(final Path file, final String text) throws IOException
+    {
+        final Path written = Files.createTempFile(file.toAbsolutePath().getParent(), ".secret", ".tmp",
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(written, text);
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /**

@@ -97,7 +97,7 @@ public final class VenueOptions
             {
                 throw output.wrongArgument("--venue and --members both name a venue: leave one out");
             }
-            return check(new VenueFile(members, gateway, Map.of(), null), "--members", output);
+            return check(new VenueFile(members, gateway, null, Map.of(), null), "--members", output);
         }
         final String environment = System.getenv("GAVEL_VENUE");
         if (venue != null)
@@ -157,7 +157,8 @@ public final class VenueOptions
             throw output.wrongArgument(name + ": " + e.getMessage());
         }
         return check(gateway == null ? read :
-            new VenueFile(read.members(), gateway, read.passwords(), read.defaultParticipant()), name, output);
+            new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant()),
+            name, output);
     }
 
     private static VenueFile check(final VenueFile file, final String name, final Output output)

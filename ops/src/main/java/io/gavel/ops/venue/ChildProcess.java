@@ -32,7 +32,7 @@ final class ChildProcess
      * Describes a process, without starting it.
      *
      * @param heap      the largest heap where the placement has none, as {@code -Xmx} takes it.
-     * @param kind      {@link VenueChild#NODE} or {@link VenueChild#GATEWAY}.
+     * @param kind      what {@link VenueChild} is to run.
      * @param log       where its output goes.
      * @param placement by and with what it is started, read at each start.
      * @param aotCache  ahead-of-time cache of its class path, or null.

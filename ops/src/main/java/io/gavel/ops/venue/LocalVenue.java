@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.client.GavelClient;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import java.io.IOException;
@@ -10,10 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A whole venue on this machine: node processes and a gateway process as children of this JVM, on free ports of the
+ * A whole venue on this machine: processes of nodes and gateways as children of this JVM, on free ports of the
  * loopback address unless a node is placed elsewhere, in a temporary directory. The children end with this object, with
  * this JVM and, by their standard input, when this JVM is killed.
  *
@@ -31,6 +33,7 @@ public final class LocalVenue implements AutoCloseable
     private final URI gatewayUri;
     private final VenueConfigurations configurations;
     private final VenueChildren children = new VenueChildren();
+    private final LocalClientGateway clientGateway;
     private volatile boolean isJvmEnding;
     private final Thread shutdownHook = new Thread(this::endWithJvm, "local-venue-shutdown");
     private boolean isClosed;
@@ -47,7 +50,11 @@ public final class LocalVenue implements AutoCloseable
         }
         members = new Members(addresses);
         gatewayUri = URI.create("http://" + HOST + ":" + (base + context.nodes * Members.PORTS_PER_NODE) + "/");
-        configurations = new VenueConfigurations(context, directory, members, gatewayUri);
+        final URI clientUri = context.clientGatewayOptions == null ? null :
+            URI.create("http://" + HOST + ":" + (gatewayUri.getPort() + 1));
+        clientGateway = clientUri == null ? null :
+            new LocalClientGateway(context, children, directory.path(), clientUri);
+        configurations = new VenueConfigurations(context, directory, members, gatewayUri, clientUri);
     }
 
     /**
@@ -112,6 +119,14 @@ public final class LocalVenue implements AutoCloseable
         {
             children.setGateway(configurations.gateway());
             children.launch(children.gateway());
+        }
+        if (hasClientGateway())
+        {
+            clientGateway.start(this);
+            clientGateway.awaitReady(context.startTimeout);
+        }
+        if (context.withGateway)
+        {
             awaitGateway(context.startTimeout);
         }
     }
@@ -196,6 +211,24 @@ public final class LocalVenue implements AutoCloseable
     public URI gatewayUri()
     {
         return gatewayUri;
+    }
+
+    public boolean hasClientGateway()
+    {
+        return clientGateway != null;
+    }
+
+    /** The client gateway of a venue that was started {@linkplain VenueContext#withClientGateway with one}. */
+    public LocalClientGateway clientGateway()
+    {
+        return Objects.requireNonNull(clientGateway, "the venue was started without a client gateway");
+    }
+
+    /** Logs on as the operator, on connection 0, which no command of a person uses. */
+    public GavelClient connectOperator()
+    {
+        return GavelClient.connect(new GavelClient.Context().members(members.toString())
+            .participant(VenueFile.OPERATOR).password(operatorPassword()).connectTimeout(context.startTimeout));
     }
 
     /** The operator's secret: a copy. */
@@ -285,7 +318,7 @@ public final class LocalVenue implements AutoCloseable
     /**
      * Why processes of the venue are not there.
      *
-     * @return one line for each that ended, by node id, the gateway last; empty where all run.
+     * @return one line for each that ended, by node id, the gateways last; empty where all run.
      */
     public List<String> obituaries()
     {

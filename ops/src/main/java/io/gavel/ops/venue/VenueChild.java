@@ -2,7 +2,9 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.NodeMain;
 import io.gavel.gateway.GatewayMain;
+import io.gavel.ops.Gavel;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -22,6 +24,9 @@ public final class VenueChild
     /** Runs a gateway. */
     static final String GATEWAY = "gateway";
 
+    /** Runs the command whose arguments are the lines of the configuration file. */
+    static final String COMMAND = "command";
+
     private VenueChild()
     {
     }
@@ -29,16 +34,17 @@ public final class VenueChild
     /**
      * Runs a node or a gateway.
      *
-     * @param args {@link #NODE} or {@link #GATEWAY}, then the configuration file.
+     * @param args {@link #NODE}, {@link #GATEWAY} or {@link #COMMAND}, then the configuration file.
      */
-    public static void main(final String[] args) throws InterruptedException
+    public static void main(final String[] args) throws IOException, InterruptedException
     {
         watchParent();
-        if (NODE.equals(args[0]))
+        switch (args[0])
         {
-            System.exit(NodeMain.run(Path.of(args[1]), System.err));
+            case NODE -> System.exit(NodeMain.run(Path.of(args[1]), System.err));
+            case COMMAND -> Gavel.main(Files.readAllLines(Path.of(args[1])).toArray(String[]::new));
+            default -> GatewayMain.main(new String[]{ args[1] });
         }
-        GatewayMain.main(new String[]{ args[1] });
     }
 
     /** From now on this process ends when its parent does, which holds the other end of its standard input. */

@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The processes of a local venue: nodes by node id, and the gateway where there is one. Any thread may call. */
+/** The processes of a local venue: nodes by node id, and the gateways that it has. Any thread may call. */
 final class VenueChildren
 {
     private final List<ChildProcess> nodes = new CopyOnWriteArrayList<>();
     private volatile ChildProcess gateway;
+    private volatile ChildProcess clientGateway;
     private boolean isEnding;
 
     /**
@@ -30,6 +31,11 @@ final class VenueChildren
     void setGateway(final ChildProcess process)
     {
         gateway = process;
+    }
+
+    void setClientGateway(final ChildProcess process)
+    {
+        clientGateway = process;
     }
 
     /** The nodes: by node id. */
@@ -58,7 +64,7 @@ final class VenueChildren
         child.start();
     }
 
-    /** The processes that are not there: one line for each, by node id, the gateway last. */
+    /** The processes that are not there: one line for each, by node id, the gateways last. */
     List<String> obituaries()
     {
         return all().stream().filter(child -> !child.isAlive()).map(ChildProcess::obituary).toList();
@@ -100,6 +106,10 @@ final class VenueChildren
         if (gateway != null)
         {
             children.add(gateway);
+        }
+        if (clientGateway != null)
+        {
+            children.add(clientGateway);
         }
         return children;
     }

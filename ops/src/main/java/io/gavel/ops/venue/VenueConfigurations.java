@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.ops.cli.Secrets;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -19,6 +19,7 @@ final class VenueConfigurations
     private final ProcessDirectory directory;
     private final Members members;
     private final URI gateway;
+    private final URI clientGateway;
     private final Map<String, String> passwords = new TreeMap<>();
     private final String operatorVerifier;
     private String defaultParticipant;
@@ -26,17 +27,23 @@ final class VenueConfigurations
     /**
      * Makes up the operator's password.
      *
-     * @param directory where the files go.
-     * @param gateway   where its gateway answers.
+     * @param directory     where the files go.
+     * @param gateway       where its gateway answers.
+     * @param clientGateway where its client gateway answers, or null.
      */
     VenueConfigurations(
-        final VenueContext context, final ProcessDirectory directory, final Members members, final URI gateway)
+        final VenueContext context,
+        final ProcessDirectory directory,
+        final Members members,
+        final URI gateway,
+        final URI clientGateway)
     {
         this.context = context;
         this.directory = directory;
         this.members = members;
         this.gateway = gateway;
-        final String password = Base64.getUrlEncoder().withoutPadding().encodeToString(randomBytes(18));
+        this.clientGateway = clientGateway;
+        final String password = Secrets.random();
         passwords.put(VenueFile.OPERATOR, password);
         operatorVerifier = ScramSha256.verifier(
             password.toCharArray(), randomBytes(ScramSha256.SALT_LENGTH), ScramSha256.ITERATIONS).format();
@@ -83,6 +90,13 @@ final class VenueConfigurations
         properties.setProperty("gavel.gateway.http.host", gateway.getHost());
         properties.setProperty("gavel.gateway.http.port", Integer.toString(gateway.getPort()));
         properties.setProperty("gavel.gateway.data.dir", directory.path().resolve("gateway").toString());
+        if (clientGateway != null)
+        {
+            // All clients come from the client gateway's address, and it has limited them already.
+            properties.setProperty("gavel.gateway.limit.connections", "0");
+            properties.setProperty("gavel.gateway.limit.requests", "0");
+            properties.setProperty("gavel.gateway.limit.messages", "0");
+        }
         context.gatewayProperties.forEach(properties::setProperty);
         final Path config = directory.path().resolve("gateway.properties");
         VenueFile.store(properties, config, "Gateway");
@@ -109,8 +123,8 @@ final class VenueConfigurations
     /** Writes the file by which commands find the venue. */
     synchronized void writeVenueFile() throws IOException
     {
-        new VenueFile(members.toString(), context.withGateway ? gateway : null, passwords, defaultParticipant)
-            .write(venueFile());
+        new VenueFile(members.toString(), context.withGateway ? gateway : null, clientGateway, passwords,
+            defaultParticipant).write(venueFile());
     }
 
     /** The file by which commands find the venue: absolute path. */

@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -26,6 +27,9 @@ public final class VenueContext
     String profile = "small";
     String nodeHeap = "512m";
     String gatewayHeap = "256m";
+    String clientGatewayHeap = "256m";
+    // Null where there is no client gateway.
+    List<String> clientGatewayOptions;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
     private Path aotCache = ofLauncher();
     int nodes = 3;
@@ -43,6 +47,20 @@ public final class VenueContext
     public VenueContext withGateway(final boolean isWanted)
     {
         withGateway = isWanted;
+        return this;
+    }
+
+    /** Adds a client gateway, with further options of {@code client-gateway serve}: by default there is none. */
+    public VenueContext withClientGateway(final String... options)
+    {
+        clientGatewayOptions = List.of(options);
+        return this;
+    }
+
+    /** The largest heap of the client gateway: as {@code -Xmx} takes it; the default is 256m. */
+    public VenueContext clientGatewayHeap(final String size)
+    {
+        clientGatewayHeap = size;
         return this;
     }
 

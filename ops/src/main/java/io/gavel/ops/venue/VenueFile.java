@@ -1,14 +1,13 @@
 package io.gavel.ops.venue;
 
+import io.gavel.ops.cli.Secrets;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -20,10 +19,12 @@ import java.util.TreeMap;
  *
  * @param members            of the venue, as {@link io.gavel.venue.Members} reads them.
  * @param gateway            address of the gateway, or null where there is none.
+ * @param clientGateway      address of the client gateway, or null where there is none.
  * @param passwords          by participant; the operator's is named {@link #OPERATOR}.
  * @param defaultParticipant who trades where a command names nobody, or null.
  */
-public record VenueFile(String members, URI gateway, Map<String, String> passwords, String defaultParticipant)
+public record VenueFile(
+    String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant)
 {
     /** The name of the participant that is there from the start. */
     public static final String OPERATOR = "operator";
@@ -33,6 +34,7 @@ public record VenueFile(String members, URI gateway, Map<String, String> passwor
 
     private static final String MEMBERS = "gavel.members";
     private static final String GATEWAY = "gavel.gateway.url";
+    private static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";
     private static final String PARTICIPANT = "gavel.participant";
     private static final String PASSWORD = ".password";
@@ -77,20 +79,20 @@ public record VenueFile(String members, URI gateway, Map<String, String> passwor
         }
         Optional.ofNullable(properties.getProperty(OPERATOR_PASSWORD))
             .ifPresent(password -> passwords.put(OPERATOR, password));
-        final String gateway = properties.getProperty(GATEWAY);
-        return new VenueFile(members, gateway == null ? null : gatewayUri(gateway), passwords,
+        return new VenueFile(members, uri(properties, GATEWAY), uri(properties, CLIENT_GATEWAY), passwords,
             properties.getProperty(PARTICIPANT));
     }
 
-    private static URI gatewayUri(final String text)
+    private static URI uri(final Properties properties, final String key)
     {
+        final String text = properties.getProperty(key);
         try
         {
-            return URI.create(text);
+            return text == null ? null : URI.create(text);
         }
         catch (final IllegalArgumentException e)
         {
-            throw new IllegalArgumentException(GATEWAY + "=" + text + ": expected http://host:port/", e);
+            throw new IllegalArgumentException(key + "=" + text + ": expected http://host:port/", e);
         }
     }
 
@@ -106,6 +108,10 @@ public record VenueFile(String members, URI gateway, Map<String, String> passwor
         if (gateway != null)
         {
             properties.setProperty(GATEWAY, gateway.toString());
+        }
+        if (clientGateway != null)
+        {
+            properties.setProperty(CLIENT_GATEWAY, clientGateway.toString());
         }
         if (defaultParticipant != null)
         {
@@ -128,12 +134,8 @@ public record VenueFile(String members, URI gateway, Map<String, String> passwor
      */
     static void store(final Properties properties, final Path file, final String comment) throws IOException
     {
-        final Path written = Files.createTempFile(file.toAbsolutePath().getParent(), ".venue", ".tmp",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (Writer writer = Files.newBufferedWriter(written, StandardCharsets.UTF_8))
-        {
-            properties.store(writer, comment);
-        }
-        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        final StringWriter text = new StringWriter();
+        properties.store(text, comment);
+        Secrets.write(file, text.toString());
     }
 }

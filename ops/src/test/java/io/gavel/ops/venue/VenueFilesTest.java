@@ -45,6 +45,7 @@ class VenueFilesTest
     {
         final Path path = temporary.resolve(VenueFile.NAME);
         final VenueFile written = new VenueFile("127.0.0.1:9000", URI.create("http://127.0.0.1:8080/"),
+            URI.create("http://127.0.0.1:8091"),
             Map.of(VenueFile.OPERATOR, "a=b:c\\d", "alice", " spaced "), "alice");
         written.write(path);
         assertEquals(written, VenueFile.read(path));

@@ -1,0 +1,146 @@
+package io.gavel.ops.venue;
+
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.KeyRights;
+import io.gavel.schema.Role;
+import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.keys.NewKey;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The client gateway of a {@link LocalVenue}: a process of {@code client-gateway serve}. Any thread may call. */
+public final class LocalClientGateway
+{
+    private static final String NAME = "client-gateway";
+    private static final long POLL_MS = 50;
+
+    private final VenueContext context;
+    private final VenueChildren children;
+    private final Path directory;
+    private final URI uri;
+    private final ChildProcess process;
+    private final String masterSecret = Secrets.random() + Secrets.random();
+    private volatile int participantId;
+
+    LocalClientGateway(final VenueContext context, final VenueChildren children, final Path directory, final URI uri)
+    {
+        this.context = context;
+        this.children = children;
+        this.directory = directory;
+        this.uri = uri;
+        process = new ChildProcess("client gateway", context.clientGatewayHeap, VenueChild.COMMAND,
+            file(".arguments"), file(".log"), new NodePlacement(), context.aotCache());
+    }
+
+    /** Adds the gateway's participant to a venue that has a leader, and starts the process. */
+    void start(final LocalVenue venue) throws IOException, InterruptedException
+    {
+        final String password = Secrets.random();
+        try (GavelClient client = venue.connectOperator())
+        {
+            participantId = (int)VenueOptions.done(
+                client.operator().because("local venue").addParticipant(NAME, password.toCharArray(), Role.GATEWAY));
+        }
+        Secrets.write(file(".password"), password);
+        Secrets.write(file(".master-key"), masterSecret);
+        final List<String> arguments = new ArrayList<>(List.of("client-gateway", "serve",
+            "--members=" + venue.members(), "--participant=" + NAME, "--password-file=" + file(".password"),
+            "--master-key-file=" + file(".master-key"), "--data=" + data(),
+            "--host=" + uri.getHost(), "--port=" + uri.getPort()));
+        if (context.withGateway)
+        {
+            arguments.add("--market-data=" + venue.gatewayUri());
+        }
+        arguments.addAll(context.clientGatewayOptions);
+        Secrets.write(file(".arguments"), String.join("\n", arguments));
+        children.setClientGateway(process);
+        children.launch(process);
+    }
+
+    private Path file(final String suffix)
+    {
+        return directory.resolve(NAME + suffix).toAbsolutePath();
+    }
+
+    /** {@code http://127.0.0.1:port}, without a slash at the end; the same after a restart. */
+    public String url()
+    {
+        return uri.toString();
+    }
+
+    /** The directory of its journal and its records. */
+    public Path data()
+    {
+        return file("");
+    }
+
+    /** As whom it logs on to the venue. */
+    public int participantId()
+    {
+        return participantId;
+    }
+
+    /** What {@link NewKey#hmac} seals a secret with, for this gateway to open. */
+    public String sealingKey()
+    {
+        return new MasterKey(masterSecret).sealingKey();
+    }
+
+    /** Gives a trader a key to trade with from anywhere. The gateway learns of it a moment later. */
+    public NewKey addKey(final GavelClient operator, final int traderId) throws InterruptedException
+    {
+        final NewKey key = NewKey.hmac(sealingKey(), traderId, KeyRights.TRADE, null, List.of());
+        VenueOptions.done(operator.addApiKey(key.key()));
+        return key;
+    }
+
+    /** The system's number of its newest process, also where that has ended. */
+    public long pid()
+    {
+        return process.pid();
+    }
+
+    public boolean isAlive()
+    {
+        return process.isAlive();
+    }
+
+    /** Kills it (SIGKILL), and returns when its process is gone. */
+    public void kill() throws InterruptedException
+    {
+        process.kill();
+    }
+
+    /**
+     * Starts it again, with what is in {@link #data()}. Returns at once.
+     *
+     * @throws IllegalStateException where it runs, or the venue is closed.
+     */
+    public void restart() throws IOException
+    {
+        children.launch(process);
+    }
+
+    /**
+     * Waits until it serves.
+     *
+     * @throws IllegalStateException where its process ends, or the time is over.
+     */
+    public void awaitReady(final Duration timeout) throws InterruptedException
+    {
+        new Patience(timeout, POLL_MS).await(() ->
+        {
+            if (!isAlive())
+            {
+                throw new IllegalStateException(process.obituary());
+            }
+            return NodeStatus.json(uri.resolve("/v1/health")).isPresent();
+        }, () -> new IllegalStateException("the client gateway was not ready in " + timeout.toSeconds() + " s"));
+    }
+}
