@@ -26,8 +26,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -64,9 +62,7 @@ public final class DropCopyServer implements AutoCloseable
 
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final DropCopyContext context;
-    private DriverDirectory driverDirectory;
     private FeedDriver driver;
-    private Aeron aeron;
     private AgentRunner runner;
     private DropCopyDesk desk;
     private Gatekeeper gatekeeper;
@@ -103,9 +99,8 @@ public final class DropCopyServer implements AutoCloseable
 
     private void start() throws IOException
     {
-        driverDirectory = DriverDirectory.create();
-        driver = new FeedDriver(driverDirectory, "gavel-drop-copy");
-        aeron = driver.aeron();
+        driver = new FeedDriver(DriverDirectory.create(), "gavel-drop-copy");
+        final Aeron aeron = driver.aeron();
         final Instruments instruments = new Instruments();
         gatekeeper = null != context.gatekeeper() ? context.gatekeeper() :
             new ClusterGatekeeper(aeron, context.members(), instruments);
@@ -117,7 +112,7 @@ public final class DropCopyServer implements AutoCloseable
             () -> new EventFeed.Context().aeron(aeron).members(context.members()).messageTimeoutNs(ARCHIVE_TIMEOUT_NS),
             search::find, worker, instruments, context.recentMax());
         runner = new AgentRunner(
-            idleStrategy(), (error) -> LOGGER.log(Level.ERROR, "drop copy", error), null, desk);
+            FeedDriver.idleStrategy(), (error) -> LOGGER.log(Level.ERROR, "drop copy", error), null, desk);
         listen();
         AgentRunner.startOnThread(runner);
     }
@@ -172,11 +167,6 @@ public final class DropCopyServer implements AutoCloseable
             new ReaderHandler(channel, desk, gatekeeper, logonThreads));
     }
 
-    private static IdleStrategy idleStrategy()
-    {
-        return new BackoffIdleStrategy(1, 1, TimeUnit.MICROSECONDS.toNanos(50), TimeUnit.MILLISECONDS.toNanos(1));
-    }
-
     /** Where it serves: {@code ws://host:port/path}. */
     public String url()
     {
@@ -204,7 +194,7 @@ public final class DropCopyServer implements AutoCloseable
         CloseHelper.quietClose(runner);
         end(logonThreads);
         end(worker);
-        CloseHelper.quietCloseAll(aeron, driver, driverDirectory);
+        CloseHelper.quietClose(driver);
     }
 
     private static void end(final ExecutorService threads)

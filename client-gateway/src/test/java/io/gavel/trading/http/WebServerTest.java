@@ -1,0 +1,231 @@
+package io.gavel.trading.http;
+
+import io.gavel.gateway.Certificates;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.keys.Networks;
+import io.javalin.config.RoutesConfig;
+import org.agrona.CloseHelper;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Hostile clients are refused, and the others don't notice. */
+@Timeout(120)
+class WebServerTest
+{
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final int MORE_THAN_THREADS = 40;
+    private static final String HANDSHAKE = "GET /socket HTTP/1.1\r\nHost: h\r\nConnection: Upgrade\r\n" +
+        "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
+
+    private final WebServer.Settings settings = new WebServer.Settings();
+    private final List<Socket> sockets = new ArrayList<>();
+    private final BlockingQueue<Peer> peers = new LinkedBlockingQueue<>();
+    private final AtomicInteger largeAnswers = new AtomicInteger();
+    private WebServer server;
+    private Requests requests;
+
+    private final class Mirror implements Dialect
+    {
+        Mirror(final Requests given)
+        {
+            requests = given;
+        }
+
+        @Override
+        public boolean serves(final String path)
+        {
+            return true;
+        }
+
+        @Override
+        public void addTo(final RoutesConfig routes)
+        {
+            final byte[] large = new byte[5 << 20];
+            routes.get("/", context -> context.result(requests.address(context) + " " + context.req().isSecure()));
+            routes.post("/", context -> context.result(requests.body(context)));
+            routes.get("/large", context -> context.result(large).header("N", "" + largeAnswers.incrementAndGet()));
+            requests.webSocket(routes, "/socket", peer ->
+            {
+                peers.add(peer);
+                return peer::send;
+            });
+        }
+    }
+
+    private void start() throws IOException
+    {
+        server = new WebServer(settings, id -> null, given -> List.of(new Mirror(given)));
+    }
+
+    @AfterEach
+    void close()
+    {
+        CloseHelper.closeAll(sockets);
+        CloseHelper.close(server);
+    }
+
+    private Socket send(final String text) throws IOException
+    {
+        final Socket socket = new Socket("127.0.0.1", URI.create(server.url()).getPort());
+        sockets.add(socket);
+        socket.setSoTimeout(20_000);
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+        return socket;
+    }
+
+    private String answer(final String request) throws IOException
+    {
+        try (Socket socket = send(request))
+        {
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    private String get(final String headers) throws IOException
+    {
+        return answer("GET / HTTP/1.0\r\n" + headers + "\r\n");
+    }
+
+    private static void assertHas(final String part, final String answer)
+    {
+        assertTrue(answer.contains(part), answer);
+    }
+
+    @Test
+    void shouldServeOthersBesideSlowSendersAndReaders() throws IOException
+    {
+        settings.idleTimeout = Duration.ofMinutes(5);
+        start();
+        for (int i = 0; i < MORE_THAN_THREADS; i++)
+        {
+            send("GET / HTTP/1.1\r\nHo");
+            for (final String type : List.of("", "Content-Type: application/x-www-form-urlencoded\r\n",
+                "Content-Type: text/plain\r\nExpect: 100-continue\r\n"))
+            {
+                send("POST / HTTP/1.1\r\nHost: h\r\n" + type + "Content-Length: 100\r\n\r\n{");
+                send("POST / HTTP/1.1\r\nHost: h\r\n" + type + "Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n");
+            }
+            send("GET /large HTTP/1.1\r\nHost: h\r\n\r\n");
+        }
+        Awaitility.await().atMost(LONG).until(() -> largeAnswers.get() == MORE_THAN_THREADS);
+        assertHas("200 OK", get(""));
+    }
+
+    @Test
+    void shouldCloseAConnectionThatTrickles() throws IOException
+    {
+        settings.idleTimeout = Duration.ofSeconds(1);
+        settings.patience = Duration.ofMillis(1);
+        start();
+        final Socket loris = send("GET / HTTP/1.1\r\nHost: ");
+        Awaitility.await().atMost(LONG)
+            .untilAsserted(() -> assertThrows(IOException.class, () -> loris.getOutputStream().write('h')));
+    }
+
+    @Test
+    void shouldRefuseWhatIsHugeOrBrokenWithAProblemDocument() throws IOException
+    {
+        start();
+        final String post = "POST / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n";
+        assertHas("\"status\":431", get("X: " + "x".repeat(17_000) + "\r\n"));
+        assertHas("\"status\":400", answer("\0\1\2 garbage\r\n\r\n"));
+        assertHas("\"status\":400", answer(post + "Transfer-Encoding: chunked\r\n\r\nzz\r\n"));
+        assertHas("\"status\":413", answer(post + "Content-Length: 9999999999\r\n\r\n" + "x".repeat(17_000)));
+        assertHas("\"status\":413", answer(post + "Transfer-Encoding: chunked\r\n\r\nfffff\r\n" + "x".repeat(17_000)));
+    }
+
+    @Test
+    void shouldLimitAFloodByTheAddressThatATrustedProxyTells() throws IOException
+    {
+        settings.requestsPerSecond = 1;
+        settings.trustedProxies = new Networks(List.of("127.0.0.1"));
+        start();
+        final AtomicInteger forged = new AtomicInteger();
+        assertHas("Retry-After: ", Awaitility.await().atMost(LONG).pollInterval(Duration.ofMillis(1)).until(
+            () -> get("X-Forwarded-For: 198.51.100." + forged.incrementAndGet() + ", 192.0.2.1\r\n"),
+            answer -> answer.contains(" 429 ")));
+        assertHas("/192.0.2.2 true", get("X-Forwarded-For: 192.0.2.2\r\nX-Forwarded-Proto: https\r\n"));
+    }
+
+    @Test
+    void shouldLimitTheConnectionsOfAnAddressAndNotBelieveItsHeaders() throws Exception
+    {
+        settings.connections = 1;
+        start();
+        final Socket first = send(HANDSHAKE);
+        peers.take();
+        assertEquals(-1, send("").getInputStream().read());
+        first.close();
+        Awaitility.await().atMost(LONG).ignoreExceptions().untilAsserted(
+            () -> assertHas("/127.0.0.1 false", get("X-Forwarded-For: 192.0.2.2\r\nX-Forwarded-Proto: https\r\n")));
+    }
+
+    @Test
+    void shouldDropAWebSocketThatDoesNotRead() throws Exception
+    {
+        start();
+        send(HANDSHAKE);
+        final Peer peer = peers.take();
+        for (int i = 0; i < 1_000; i++)
+        {
+            peer.sendBinary(new byte[50_000]);
+        }
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> requests.webSockets() == 0);
+    }
+
+    @Test
+    void shouldServeTls(@TempDir final Path directory) throws Exception
+    {
+        settings.tls = Certificates.forJdk(Certificates.selfSigned(directory, "127.0.0.1"));
+        start();
+        final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(KeyStore.getInstance(directory.resolve("self-signed.p12").toFile(), "gateway".toCharArray()));
+        final SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+
+        assertEquals("/127.0.0.1 true", HttpClient.newBuilder().sslContext(tls).build().send(
+            HttpRequest.newBuilder(URI.create(server.url())).build(), HttpResponse.BodyHandlers.ofString()).body());
+        assertFalse(get("").contains("200 OK"));
+    }
+
+    @Test
+    void shouldRememberASignatureUntilItEndsAndTakeNoneFromBeforeTheStart() throws IOException
+    {
+        final Replays replays = new Replays();
+        assertTrue(replays.isFirst("a", new byte[1], 10_999, 1_000));
+        assertTrue(replays.isFirst("b", new byte[1], 10_999, 1_000));
+        assertFalse(replays.isFirst("a", new byte[1], 10_999, 11_000));
+        assertTrue(replays.isFirst("a", new byte[1], 10_999, 12_000));
+
+        final long beforeMs = System.currentTimeMillis() - 1;
+        start();
+        assertEquals("NOT_READY",
+            assertThrows(ApiException.class, () -> requests.once(null, new byte[1], beforeMs, 5_000)).code());
+    }
+}
