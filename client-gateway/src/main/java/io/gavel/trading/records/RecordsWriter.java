@@ -1,7 +1,5 @@
 package io.gavel.trading.records;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.gateway.feed.Checkpoint;
@@ -19,11 +17,14 @@ import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
 import io.gavel.venue.Listing;
+import org.agrona.DirectBuffer;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,7 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Turns events into the rows of {@link Tables}, and writes those of a commit as one batch. For one thread. */
 final class RecordsWriter implements ProjectionWriter
@@ -177,9 +179,9 @@ final class RecordsWriter implements ProjectionWriter
     {
         final ExecType execType = report.execType();
         if (ExecType.ORDER_STATUS == execType || ExecType.CANCEL_REJECTED == execType ||
-            ExecType.REPLACE_REJECTED == execType)
+            ExecType.REPLACE_REJECTED == execType || RejectReason.DUPLICATE_CL_ORD_ID == report.rejectReason())
         {
-            // Nothing was executed, and the ids are what the sender said.
+            // Nothing was executed, and the ids are what the sender said. An order that is sent again is no second one.
             return;
         }
         if (ExecType.REJECTED != execType)
