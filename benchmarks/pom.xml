@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>client-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>ops</artifactId>
     </dependency>
     <dependency>

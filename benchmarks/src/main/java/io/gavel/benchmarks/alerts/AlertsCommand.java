@@ -2,6 +2,8 @@ package io.gavel.benchmarks.alerts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.ServerJvm;
+import io.gavel.client.Report;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
@@ -10,12 +12,10 @@ import io.gavel.ops.venue.Patience;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -183,12 +183,8 @@ public final class AlertsCommand extends Benchmark
 
     private Process start(final Path files) throws IOException
     {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-Xmx" + (1_024 + alerts / 8_000) + "m", "-XX:+UseSerialGC", "-cp",
-            System.getProperty("java.class.path"), AlertsServer.class.getName(), files.toString(),
+        final List<String> command = ServerJvm.command(AlertsServer.class, "-Xmx" + (1_024 + alerts / 8_000) + "m");
+        command.addAll(List.of(files.toString(),
             Integer.toString(alerts), Integer.toString(symbols), Integer.toString(clients), Integer.toString(rate)));
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }

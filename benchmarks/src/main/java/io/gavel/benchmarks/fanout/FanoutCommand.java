@@ -2,13 +2,14 @@ package io.gavel.benchmarks.fanout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.ServerJvm;
+import io.gavel.client.Report;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,12 +154,8 @@ public final class FanoutCommand extends Benchmark
 
     private Process start(final Side side) throws IOException
     {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of(HEAP, "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-            FanoutServer.class.getName(), Integer.toString(symbols), Integer.toString(rate)));
+        final List<String> command = ServerJvm.command(FanoutServer.class, HEAP);
+        command.addAll(List.of(Integer.toString(symbols), Integer.toString(rate)));
         if (Side.BROADCAST == side)
         {
             command.add(Integer.toString(Math.max(1, symbolsEach * rate / 10)));

@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.restart;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.benchmarks.ServerJvm;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.GatewayMain;
@@ -10,7 +11,6 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.venue.Members;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,7 +18,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A gateway in a process of its own, which can be killed. */
@@ -43,14 +42,9 @@ final class GatewayProcess implements AutoCloseable
     void start() throws IOException
     {
         Files.deleteIfExists(directory.resolve(Gateway.PORT_FILE_NAME));
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-Xmx1g", "-XX:+UseSerialGC", "-cp",
-            System.getProperty("java.class.path"), "-D" + GatewayContext.MEMBERS + "=" + members,
-            "-D" + GatewayContext.DATA_DIR + "=" + directory, "-D" + GatewayContext.HTTP_PORT + "=0",
-            GatewayMain.class.getName()));
+        final List<String> command = ServerJvm.command(GatewayMain.class, "-Xmx1g",
+            "-D" + GatewayContext.MEMBERS + "=" + members,
+            "-D" + GatewayContext.DATA_DIR + "=" + directory, "-D" + GatewayContext.HTTP_PORT + "=0");
         final File log = directory.resolveSibling(directory.getFileName() + ".log").toFile();
         process = new ProcessBuilder(command).redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log)).start();

@@ -101,6 +101,8 @@ public final class Examples
         bench gateway-restart --events 10000000
         bench growth
         bench recovery --orders 100000
+        bench rest
+        bench rest --traders 100 --warm-up 20
         bench warmup
         """;
 

@@ -8,10 +8,10 @@ import java.nio.file.Path;
  * Whether the system gives large pages of memory to whoever asks for them. The orders of a book lie anywhere in memory:
  * with small pages nearly each of them is waited for twice, for where it is and for itself.
  */
-final class HugePages
+public final class HugePages
 {
     /** The JVM flag that asks for them. Other systems than Linux do not know it. */
-    static final String FLAG = "-XX:+UseTransparentHugePages";
+    public static final String FLAG = "-XX:+UseTransparentHugePages";
 
     private static final Path ENABLED = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
@@ -19,7 +19,7 @@ final class HugePages
     {
     }
 
-    static boolean areThere()
+    public static boolean areThere()
     {
         return areThere(ENABLED);
     }
