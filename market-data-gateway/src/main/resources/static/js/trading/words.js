@@ -16,6 +16,9 @@ const ADVICE = {
     PRICE_OUTSIDE_COLLAR: 'The price is too far from the market. Choose one nearer to the last trade.',
     POST_ONLY_WOULD_TRADE: 'The order is post-only, and would trade at once. Move its price away from the other side.',
     INVALID_FOR_PHASE: 'The market does not take such an order in this phase. Choose another type or time in force.',
+    INVALID_PRICE: 'A price is out of range. A take profit lies above the limit of a buy, and below that of a sell.',
+    INVALID_STOP_PRICE: 'The stop is out of range, or on the wrong side: a stop that sells lies below the other prices, ' +
+        'and one that buys above them.',
     INVALID_EXPIRE_TIME: 'The order must expire in the future. The time is UTC.',
     NO_REFERENCE_PRICE: 'The market has no price yet to start from. Give the order a price.',
     QUANTITY_NOT_ABOVE_FILLED: 'The quantity includes what is filled, and must be above it.',
