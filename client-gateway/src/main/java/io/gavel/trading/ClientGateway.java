@@ -8,7 +8,6 @@ import io.gavel.trading.v1.TradingRoutes;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -27,8 +26,6 @@ public final class ClientGateway implements AutoCloseable
         public Path directory;
         /** The same for all gateways of a venue. */
         public MasterKey masterKey;
-        /** The market data gateway; null to serve no market data. */
-        public URI marketData;
         /** A PostgreSQL database that gateways share, as JDBC names it; null for a file in the directory. */
         public String recordsUrl;
         /** How long an order is kept after its end; 0 for ever. */

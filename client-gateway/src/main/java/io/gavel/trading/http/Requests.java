@@ -9,6 +9,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.websocket.WsContext;
 import io.netty.util.NetUtil;
+import org.eclipse.jetty.server.Request;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -64,6 +65,12 @@ public final class Requests
         final InetAddress remote = NetUtil.createInetAddressFromIpAddressString(context.req().getRemoteAddr());
         return settings.trustedProxies.test(remote) ?
             forwarded(remote, Collections.list(context.req().getHeaders(FORWARDED_FOR))) : remote;
+    }
+
+    InetAddress address(final Request request)
+    {
+        return forwarded(NetUtil.createInetAddressFromIpAddressString(Request.getRemoteAddr(request)),
+            request.getHeaders().getValuesList(FORWARDED_FOR));
     }
 
     // Each proxy appends whom it has the request from. What stands before the trusted ones is the client's own word.

@@ -5,6 +5,7 @@ import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Networks;
+import io.gavel.trading.market.MarketDataProxy;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -15,6 +16,7 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
@@ -22,6 +24,7 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -62,6 +65,8 @@ public final class WebServer implements AutoCloseable
         public String host = "127.0.0.1";
         /** 0 for any that is free. */
         public int port;
+        /** The market data gateway; null to serve no market data. */
+        public URI marketData;
         /** Null for none. */
         public SSLContext tls;
         /** Whether a port with TLS also takes clients without. */
@@ -127,7 +132,7 @@ public final class WebServer implements AutoCloseable
         config.jetty.modifyServer(jetty ->
         {
             // A request is looked at once its body is there, or more than a body may have.
-            jetty.setHandler(new EagerContentHandler(new BufferedAnswers(),
+            jetty.setHandler(new EagerContentHandler(withMarketData(new BufferedAnswers()),
                 new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
             jetty.setErrorHandler(WebServer::refuseMalformed);
         });
@@ -142,6 +147,19 @@ public final class WebServer implements AutoCloseable
         // Javalin handles its own unless there is a handler for them.
         config.routes.exception(HttpResponseException.class, this::refuse);
         config.routes.exception(Exception.class, this::refuse);
+    }
+
+    private Handler withMarketData(final Handler own)
+    {
+        if (settings.marketData == null)
+        {
+            return own;
+        }
+        final MarketDataProxy proxy = new MarketDataProxy(settings.marketData,
+            path -> dialects.stream().anyMatch(dialect -> dialect.serves(path)),
+            request -> limits.request(ClientLimits.client(requests.address(request))));
+        proxy.setHandler(own);
+        return proxy;
     }
 
     private void refuse(final Exception failure, final Context context)

@@ -29,7 +29,8 @@ public final class MarketDataProxy extends Handler.Wrapper
     private static final String STREAM = "/v1/stream";
     // Below the market data gateway's, so that no request is sent on a connection that it is just closing.
     private static final long IDLE_MS = 25_000;
-    private static final int CONNECTIONS_MAX = 1_024;
+    // Many times what one address may have: a slow reader holds one.
+    private static final int CONNECTIONS_MAX = 16_384;
 
     private final URI marketData;
     private final Predicate<String> isOwn;
