@@ -168,6 +168,13 @@ public final class OrderBook
         return result;
     }
 
+    /** The level at a price: one of 0 lots where no order rests there. */
+    public BookLevel level(final Side side, final long priceTicks)
+    {
+        final PriceLevel level = levels(side).get(priceTicks);
+        return null == level ? new BookLevel(priceTicks, 0, 0) : new BookLevel(priceTicks, level.lots, level.orders);
+    }
+
     /**
      * The side's orders.
      *

@@ -306,9 +306,23 @@ public final class HistoryReader
     public List<Trade> trades(final int instrumentId, final long fromSeconds, final long toSeconds,
         final long beforeMatchId, final int limit)
     {
-        final List<Trade> result = new ArrayList<>();
-        try (PreparedStatement query = trades(instrumentId, fromSeconds, toSeconds,
+        return listTrades(instrumentId, fromSeconds, toSeconds,
             " AND match_id < ? ORDER BY match_id DESC LIMIT ?", beforeMatchId, limit);
+    }
+
+    /** As {@link #trades(int, long, long, long, int)}, but the oldest behind a trade, and oldest first. */
+    public List<Trade> tradesAfter(final int instrumentId, final long fromSeconds, final long toSeconds,
+        final long afterMatchId, final int limit)
+    {
+        return listTrades(instrumentId, fromSeconds, toSeconds,
+            " AND match_id > ? ORDER BY match_id LIMIT ?", afterMatchId, limit);
+    }
+
+    private List<Trade> listTrades(final int instrumentId, final long fromSeconds, final long toSeconds,
+        final String more, final long... values)
+    {
+        final List<Trade> result = new ArrayList<>();
+        try (PreparedStatement query = trades(instrumentId, fromSeconds, toSeconds, more, values);
             ResultSet rows = query.executeQuery())
         {
             while (rows.next())

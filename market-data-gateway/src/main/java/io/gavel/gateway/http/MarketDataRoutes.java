@@ -3,6 +3,7 @@ package io.gavel.gateway.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.gavel.gateway.book.AuctionHistory;
 import io.gavel.gateway.book.BookOrder;
+import io.gavel.gateway.book.DayStatistics;
 import io.gavel.gateway.book.InstrumentState;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.Quote;
@@ -69,6 +70,11 @@ final class MarketDataRoutes
     private interface Fields<T>
     {
         void write(JsonGenerator json, Answer<T> answer) throws IOException;
+    }
+
+    /** A quote, and the figures of the day where they are asked for. */
+    private record QuoteRow(Republisher.QuoteAnswer quote, Answer<DayStatistics> day)
+    {
     }
 
     /** Both sides of a book. */
@@ -223,20 +229,29 @@ final class MarketDataRoutes
         final int limit = (int)request.number("limit", PAGE_MAX, 1, PAGE_MAX);
         final String cursor = request.text("cursor");
         final List<String> symbols = request.symbols();
+        final boolean hasDay = 1 == request.number("statistics", 0, 0, 1);
         return republisher.ask((desk) ->
         {
             desk.requireFresh(settings.staleMaxMs());
             final Stream<String> asked = symbols.isEmpty() ?
                 desk.markets().all().stream().map(MarketDataRoutes::symbol) : symbols.stream().distinct().sorted();
-            return Page.of(asked.dropWhile((symbol) -> symbol.compareTo(cursor) <= 0).map(desk::quote), limit,
-                Republisher.QuoteAnswer::symbol);
+            return Page.of(asked.dropWhile((symbol) -> symbol.compareTo(cursor) <= 0).map((symbol) -> new QuoteRow(
+                desk.quote(symbol), hasDay ? answer(desk, desk.market(symbol), Market::statistics) : null)),
+                limit, (row) -> row.quote().symbol());
         }).thenApplyAsync((page) -> Json.object((json) ->
         {
             json.writeArrayFieldStart("quotes");
-            for (final Republisher.QuoteAnswer answer : page.rows())
+            for (final QuoteRow row : page.rows())
             {
                 json.writeStartObject();
-                quote(json, answer);
+                quote(json, row.quote());
+                if (hasDay)
+                {
+                    json.writeObjectFieldStart("statistics");
+                    head(json, row.day());
+                    MarketJson.statistics(json, row.day().instrument(), row.day().what());
+                    json.writeEndObject();
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -328,6 +343,7 @@ final class MarketDataRoutes
         final String symbol = request.symbol();
         final int limit = (int)request.number("limit", TRADES_DEFAULT, 1, TradeHistory.CAPACITY);
         final long cursor = request.number("cursor", Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
+        final long after = request.number("after", -1, 0, Long.MAX_VALUE);
         final Times times = times(request);
         return republisher.ask(desk ->
         {
@@ -336,20 +352,29 @@ final class MarketDataRoutes
                 market.trades().newest(TradeHistory.CAPACITY), market.trades().isWhole()));
         }).thenCompose(newest ->
         {
-            final List<Trade> kept = newest.what().trades();
-            final List<Trade> found = new ArrayList<>(kept.stream()
-                .dropWhile(trade -> trade.matchId() >= cursor || seconds(trade) >= times.toSeconds())
-                .takeWhile(trade -> seconds(trade) >= times.fromSeconds()).limit(limit + 1L).toList());
-            final boolean isAll = newest.what().isAll() || found.size() > limit ||
-                !kept.isEmpty() && seconds(kept.get(kept.size() - 1)) < times.fromSeconds();
-            return (isAll ? CompletableFuture.completedFuture(page(found, limit)) :
-                older(newest, found, cursor, times, limit)).thenApplyAsync(page -> Json.object(json ->
-                {
-                    json.writeStringField("symbol", symbol);
-                    Json.rows(json, "trades", newest.instrument(), page.rows(), MarketJson::trade);
-                    json.writeStringField("next", page.next());
-                }), request.eventLoop());
+            final CompletableFuture<Page<Trade>> found = after < 0 ? newest(newest, cursor, times, limit) :
+                askHistory(newest.eventSeq(), reader -> page(reader.tradesAfter(newest.instrument().instrumentId(),
+                times.fromSeconds(), times.toSeconds(), after, limit + 1), limit));
+            return found.thenApplyAsync(page -> Json.object(json ->
+            {
+                json.writeStringField("symbol", symbol);
+                Json.rows(json, "trades", newest.instrument(), page.rows(), MarketJson::trade);
+                json.writeStringField("next", page.next());
+            }), request.eventLoop());
         });
+    }
+
+    private CompletableFuture<Page<Trade>> newest(
+        final Answer<NewestTrades> newest, final long cursor, final Times times, final int limit)
+    {
+        final List<Trade> kept = newest.what().trades();
+        final List<Trade> found = new ArrayList<>(kept.stream()
+            .dropWhile(trade -> trade.matchId() >= cursor || seconds(trade) >= times.toSeconds())
+            .takeWhile(trade -> seconds(trade) >= times.fromSeconds()).limit(limit + 1L).toList());
+        final boolean isAll = newest.what().isAll() || found.size() > limit ||
+            !kept.isEmpty() && seconds(kept.get(kept.size() - 1)) < times.fromSeconds();
+        return isAll ?
+            CompletableFuture.completedFuture(page(found, limit)) : older(newest, found, cursor, times, limit);
     }
 
     private static long seconds(final Trade trade)

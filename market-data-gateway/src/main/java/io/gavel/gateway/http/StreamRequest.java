@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param isSubscribe false for unsubscribe.
  * @param symbols     empty for all.
- * @param depth       one of {@link #DEPTHS}.
+ * @param depth       one of {@link #DEPTHS}, or 0 for all levels.
  * @param intervalMs  one of {@link StreamInterval#ALL_MS}.
  * @param epoch       of the message to go on behind, -1 for none.
  * @param seq         of that message.
@@ -47,8 +47,8 @@ record StreamRequest(
             throw new ApiException(400, "UNKNOWN_CHANNEL",
                 "channel '" + shortened(name) + "' is not known: expected " + StreamChannel.names());
         }
-        final int depth = (int)number(message, "depth", DEPTHS.get(0), 1, MarketDataRoutes.DEPTH_MAX);
-        if (!DEPTHS.contains(depth))
+        final int depth = (int)number(message, "depth", DEPTHS.get(0), 0, MarketDataRoutes.DEPTH_MAX);
+        if (0 != depth && !DEPTHS.contains(depth))
         {
             throw ApiException.invalidParameter("depth '" + depth + "' is not known: expected one of " + DEPTHS);
         }

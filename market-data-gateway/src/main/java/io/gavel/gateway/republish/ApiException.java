@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A request that gets an error for an answer.
  */
-public final class ApiException extends RuntimeException
+public class ApiException extends RuntimeException
 {
     /** Content type of {@link #problem()}. */
     public static final String PROBLEM_TYPE = "application/problem+json";

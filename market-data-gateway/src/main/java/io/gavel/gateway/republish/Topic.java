@@ -21,7 +21,7 @@ public abstract class Topic
     /**
      * What a client asks for.
      *
-     * @param depth      levels of each side; 0 where the channel has no depth.
+     * @param depth      levels of each side; 0 for all, and where the channel has no depth.
      * @param intervalMs least time between two messages; 0 where each change is told at once.
      */
     public record Key(StreamFormat format, StreamChannel channel, String symbol, int depth, int intervalMs)

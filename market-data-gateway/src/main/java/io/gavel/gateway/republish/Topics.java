@@ -242,7 +242,8 @@ final class Topics
         return switch (key.channel())
         {
             case BOOK_L1 -> new DocumentTopic<>(market, key, epoch, messages, BookText.Top::of, messages::top);
-            case BOOK_L2 -> new LevelsTopic(market, key, epoch, messages);
+            case BOOK_L2 -> 0 == key.depth() ?
+                new AllLevelsTopic(market, key, epoch, messages) : new LevelsTopic(market, key, epoch, messages);
             case BOOK_L3 -> new OrdersTopic(market, key, epoch, messages);
             case TRADES -> new EventsTopic(market, key, epoch, messages,
                 head -> messages.trades(head, market.trades().newest(NEWEST_TRADES)));

@@ -22,6 +22,9 @@ import java.util.zip.CRC32;
  */
 final class FollowedBook
 {
+    /** Whether it is also told of levels that came and went between two updates. */
+    boolean hasAllLevels;
+
     private final boolean hasOrders;
     // Rows by price, or where each is an order by its id: in the order in which they came.
     private final Map<String, JsonNode> bids = new LinkedHashMap<>();
@@ -69,7 +72,7 @@ final class FollowedBook
         final String key = row.get(hasOrders ? 2 : 0).asText();
         if (0 == new BigDecimal(row.get(1).asText()).signum())
         {
-            assertTrue(null != rows.remove(key), () -> row + " goes, but was not there");
+            assertTrue(null != rows.remove(key) || hasAllLevels, () -> row + " goes, but was not there");
         }
         else
         {

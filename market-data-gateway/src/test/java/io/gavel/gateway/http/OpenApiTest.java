@@ -80,7 +80,8 @@ class OpenApiTest
             {
                 return;
             }
-            final HttpResponse<String> answer = rig.get(path.getKey().replace("{symbol}", "AAPL") + "?symbol=AAPL",
+            final HttpResponse<String> answer = rig.get(
+                path.getKey().replace("{symbol}", "AAPL") + "?symbol=AAPL&statistics=1",
                 "Authorization", "Bearer " + GatewayRig.TOKEN);
             assertEquals(200, answer.statusCode(), answer.body());
             assertFits("/paths/" + path.getKey().replace("/", "~1") +

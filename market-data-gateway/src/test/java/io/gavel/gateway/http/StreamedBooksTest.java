@@ -32,6 +32,8 @@ import org.junit.jupiter.api.RepeatedTest;
 class StreamedBooksTest
 {
     private static final int STEPS = 400;
+    // Stands for all levels: the book never has as many.
+    private static final int ALL = 999;
     private static final int INSTRUMENT = 7;
     private static final int BURST_BATCHES = 120;
     private static final int BURST_EVENTS = 600;
@@ -57,15 +59,16 @@ class StreamedBooksTest
     {
         private final String subscription;
         private final int depth;
-        private final StreamFormat format = StreamFormat.values()[random.nextInt(2)];
+        private final StreamFormat format;
         private FollowedBook book;
         private EmbeddedStream stream;
 
         Client(final int depth, final int intervalMs)
         {
             this.depth = depth;
+            format = ALL == depth ? StreamFormat.JSON : StreamFormat.values()[random.nextInt(2)];
             subscription = "\"symbol\":\"AAPL\"," + (0 == depth ? "\"channel\":\"book.l3\"" :
-                "\"channel\":\"book.l2\",\"depth\":" + depth + ",\"intervalMs\":" + intervalMs);
+                "\"channel\":\"book.l2\",\"depth\":" + depth % ALL + ",\"intervalMs\":" + intervalMs);
             connect();
         }
 
@@ -75,6 +78,7 @@ class StreamedBooksTest
             final boolean isResumed = null != book && book.isComplete();
             stream.ask("{" + (isResumed ? book.resume() : "\"op\":\"subscribe\"") + "," + subscription + "}");
             book = isResumed ? book : new FollowedBook(0 == depth);
+            book.hasAllLevels = ALL == depth;
         }
 
         void read(final int writes)
@@ -125,7 +129,7 @@ class StreamedBooksTest
         events.instrument(INSTRUMENT, "AAPL", 1);
         publish();
         republisher.onStateChange(FeedState.LIVE, 0);
-        for (final int depth : new int[]{0, 0, 10, 25, 100})
+        for (final int depth : new int[]{0, 0, 10, 25, 100, ALL})
         {
             clients.add(new Client(depth, random.nextInt(1_001)));
         }
@@ -253,6 +257,7 @@ class StreamedBooksTest
         {
             levels.put(market.eventSeq() * 1_000 + depth, levels(market, depth));
         }
+        levels.put(market.eventSeq() * 1_000 + ALL, levels(market, ALL));
         singles.put(market.eventSeq(), singles(market));
     }
 

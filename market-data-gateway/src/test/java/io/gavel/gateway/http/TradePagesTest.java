@@ -67,6 +67,14 @@ class TradePagesTest
     }
 
     @Test
+    void shouldListOldestFirstBehindATrade()
+    {
+        final JsonNode page = served.json("/v1/marketdata/trades?symbol=AAPL&after=7&limit=3");
+        assertEquals(List.of("8", "9", "10"), page.findValuesAsText("matchId"));
+        assertEquals("10", page.get("next").asText());
+    }
+
+    @Test
     void shouldGoOnIntoTheHistory()
     {
         assertEquals(down(TRADES, 1), all("&limit=300"));
