@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
+import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.v1.TradingRoutes;
@@ -50,6 +51,8 @@ public final class ClientGateway implements AutoCloseable
         try
         {
             return new ClientGateway(service, new WebServer(settings, service.keys()::find, requests -> List.of(
+                new BinanceDialect(service, requests, settings.marketData,
+                peer -> text -> peer.close(1008, "Alpaca's stream is not served")),
                 new TradingRoutes(service, requests))));
         }
         catch (final IOException | RuntimeException e)

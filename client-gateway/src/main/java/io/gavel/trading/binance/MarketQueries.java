@@ -1,0 +1,219 @@
+package io.gavel.trading.binance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.venue.Listing;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static io.gavel.trading.binance.Wire.decimal;
+import static io.gavel.trading.binance.Wire.object;
+import static io.gavel.trading.binance.Wire.rows;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Answers questions about the market by asking the market data gateway. It keeps no state. */
+final class MarketQueries
+{
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final URI gateway;
+    private final Symbols symbols;
+
+    /** The gateway's address is null where there is none. */
+    MarketQueries(final URI gateway, final Symbols symbols)
+    {
+        this.gateway = gateway;
+        this.symbols = symbols;
+    }
+
+    CompletableFuture<?> depth(final Parameters request)
+    {
+        return get("orderBook/L2", symbols.of(request), "depth=" + request.limit(100))
+            .thenApply(book -> MarketAnswers.depth(fresh(book), rows(book.get("bids")), rows(book.get("asks"))));
+    }
+
+    CompletableFuture<?> trades(final Parameters request, final Function<JsonNode, ?> translation)
+    {
+        final boolean isForward = request.has("fromId") || request.has("startTime");
+        final long afterId = request.has("fromId") ? Math.max(0, request.number("fromId", 0, Long.MAX_VALUE) - 1) : 0;
+        final long startMs = request.startTimeMs();
+        final long endMs = request.endTimeMs();
+        final int limit = request.limit(500);
+        // The gateway selects by whole seconds, so it may send many trades that are not wanted.
+        final int pageSize = request.has("startTime") || request.has("endTime") ? 1_000 : limit;
+        final String path = path("trades", symbols.of(request), "limit=" + pageSize + "&startTime=" + startMs / 1_000 +
+            "&endTime=" + (endMs / 1_000 + 1) + (isForward ? "&after=" : "&cursor="));
+        final Predicate<JsonNode> isWanted = trade -> !trade.get("busted").asBoolean() &&
+            MarketAnswers.timeMs(trade) >= startMs && MarketAnswers.timeMs(trade) <= endMs;
+        return pages(path, Long.toString(isForward ? afterId : Long.MAX_VALUE), "trades", isWanted, limit)
+            .thenApply(trades -> trades.limit(limit).sorted(by("matchId")).map(translation).toList());
+    }
+
+    CompletableFuture<?> klines(final Parameters request)
+    {
+        final Listing instrument = symbols.of(request);
+        final Kline.Interval interval = Kline.Interval.of(request.text("interval"));
+        final int limit = request.limit(500);
+        request.option("timeZone", "0");
+        final long to = interval.endOf(request.endTimeMs() / 1_000);
+        if (!request.has("startTime"))
+        {
+            return candles(instrument, interval, 0, to, limit).thenApply(interval::join)
+                .thenApply(all -> all.stream().skip(Math.max(0, all.size() - limit)).map(Kline::row).toList());
+        }
+        final long from = Math.max(0, interval.endOf(Math.floorDiv(request.startTimeMs() - 1, 1_000)));
+        final LongFunction<CompletableFuture<List<JsonNode>>> beginningAt = start ->
+            candles(instrument, interval, start, Math.min(to, start + limit * interval.seconds()), limit + 1);
+        // Clients find the beginning of the history by a time long before it.
+        return beginningAt.apply(from).thenCompose(found -> !found.isEmpty() ? completedFuture(found) :
+            get("trades", instrument, "after=0&limit=1&startTime=" + from).thenCompose(first ->
+            first.get("trades").isEmpty() ? completedFuture(found) :
+            beginningAt.apply(interval.startOf(MarketAnswers.timeMs(first.get("trades").get(0)) / 1_000))))
+            .thenApply(found -> interval.join(found).stream().limit(limit).map(Kline::row).toList());
+    }
+
+    /** The newest candles of a time, enough for a number of klines, oldest first. */
+    CompletableFuture<List<JsonNode>> candles(final Listing instrument, final Kline.Interval interval,
+        final long fromSeconds, final long toSeconds, final int klines)
+    {
+        final int count = klines * interval.parts();
+        // Days are few, and a closed one has no candle: whole pages reach them all at once.
+        final int pageSize = interval.part().isOfDays() ? 1_000 : Math.min(1_000, count);
+        final String path = path("candles", instrument,
+            "interval=" + interval.part().text() + "&startTime=" + fromSeconds + "&limit=" + pageSize + "&cursor=");
+        return fromSeconds >= toSeconds ? completedFuture(List.of()) :
+            pages(path, Long.toString(toSeconds), "candles", candle -> true, count)
+            .thenApply(candles -> candles.sorted(by("time")).toList());
+    }
+
+    CompletableFuture<?> averagePrice(final Parameters request)
+    {
+        return get("averages", symbols.of(request), "window=5m&interval=1s&limit=1").thenApply(answer ->
+        {
+            final JsonNode average = answer.get("averages").path(0);
+            return object("mins", 5, "price", decimal(average, average.hasNonNull("vwap") ? "vwap" : "twap"),
+                "closeTime", average.path("time").asLong() * 1_000);
+        });
+    }
+
+    CompletableFuture<?> dayTickers(final Parameters request)
+    {
+        final boolean isMini = "MINI".equals(request.option("type", "FULL", "MINI"));
+        return tickers(request, (symbol, quote) -> isMini ? MarketAnswers.miniTicker(symbol, quote.get("statistics")) :
+            MarketAnswers.ticker(symbol, quote.get("statistics"), quote));
+    }
+
+    CompletableFuture<?> prices(final Parameters request)
+    {
+        return tickers(request, (symbol, quote) -> object("symbol", symbol, "price", decimal(quote, "last")));
+    }
+
+    /** One ticker where the request names a {@code symbol}, else a list. */
+    CompletableFuture<?> tickers(final Parameters request, final BiFunction<String, JsonNode, Object> translation)
+    {
+        final Map<String, String> names =
+            symbols.selected(request).stream().collect(Collectors.toMap(Listing::symbol, Symbols::name));
+        final String only = names.size() > 100 ? "" : "&symbols=" + encoded(String.join(",", names.keySet()));
+        final Function<JsonNode, String> name = quote -> names.get(quote.get("symbol").asText());
+        return pages("/v1/quotes?statistics=1" + only + "&cursor=", "", "quotes",
+            quote -> null != name.apply(quote), names.size())
+            .thenApply(quotes -> quotes.map(quote -> translation.apply(name.apply(quote), fresh(quote))).toList())
+            .thenApply(tickers -> request.has("symbol") ? tickers.get(0) : tickers);
+    }
+
+    CompletableFuture<WebSocket> openStream(final WebSocket.Listener listener)
+    {
+        final URI address = URI.create(address("/v1/stream").toString().replaceFirst("^http", "ws"));
+        return http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(address, listener);
+    }
+
+    static ApiException unavailable(final String why)
+    {
+        return new ApiException(503, "NOT_READY", "No market data: " + why).withHeader("Retry-After", 1);
+    }
+
+    /** Binance's answers cannot say that they are out of date. */
+    private static JsonNode fresh(final JsonNode answer)
+    {
+        if (answer.get("stale").asBoolean())
+        {
+            throw unavailable("it is behind the venue. Try again.");
+        }
+        return answer;
+    }
+
+    private static Comparator<JsonNode> by(final String field)
+    {
+        return Comparator.comparingLong(row -> row.get(field).asLong());
+    }
+
+    /** Follows a list's cursors, which go to the end of the path, until it has at least so many wanted rows. */
+    private CompletableFuture<Stream<JsonNode>> pages(
+        final String path, final String cursor, final String list, final Predicate<JsonNode> isWanted, final int count)
+    {
+        return get(path + encoded(cursor)).thenCompose(page ->
+        {
+            final List<JsonNode> found = rows(page.get(list)).filter(isWanted).toList();
+            return found.size() >= count || !page.hasNonNull("next") || page.get(list).isEmpty() ?
+                completedFuture(found.stream()) :
+                pages(path, page.get("next").asText(), list, isWanted, count - found.size())
+                .thenApply(rest -> Stream.concat(found.stream(), rest));
+        });
+    }
+
+    private CompletableFuture<JsonNode> get(final String what, final Listing instrument, final String query)
+    {
+        return get(path(what, instrument, query));
+    }
+
+    private CompletableFuture<JsonNode> get(final String path)
+    {
+        final HttpRequest request = HttpRequest.newBuilder(address(path)).timeout(TIMEOUT).build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).handle((answer, failure) ->
+        {
+            if (null != failure || 200 != answer.statusCode())
+            {
+                throw unavailable("its gateway " +
+                    (null != failure ? "does not answer" : "answers " + answer.statusCode()) + ". Try again.");
+            }
+            return Wire.parse(answer.body());
+        });
+    }
+
+    private URI address(final String path)
+    {
+        if (null == gateway)
+        {
+            throw unavailable("this gateway was started without --market-data.");
+        }
+        return gateway.resolve(path);
+    }
+
+    private static String path(final String what, final Listing instrument, final String query)
+    {
+        return "/v1/marketdata/" + what + "?symbol=" + encoded(instrument.symbol()) + "&" + query;
+    }
+
+    private static String encoded(final String text)
+    {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

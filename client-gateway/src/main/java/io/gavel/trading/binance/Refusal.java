@@ -1,0 +1,83 @@
+package io.gavel.trading.binance;
+
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.http.Errors;
+
+import java.util.Map;
+
+import static io.gavel.trading.binance.Wire.object;
+import static io.gavel.trading.binance.Wire.with;
+
+/** An error in Binance's terms. Clients tell errors apart by the code, and some by the exact message. */
+record Refusal(int status, int code, String message, Object data)
+{
+    private static final String OWN = "BINANCE";
+
+    /** An error that only this dialect has. */
+    private static final class Thrown extends ApiException
+    {
+        private static final long serialVersionUID = 1L;
+        private final transient Refusal refusal;
+
+        Thrown(final Refusal refusal)
+        {
+            super(refusal.status, OWN, refusal.message);
+            this.refusal = refusal;
+        }
+    }
+
+    Refusal(final int status, final int code, final String message)
+    {
+        this(status, code, message, null);
+    }
+
+    /** A bad request, to be thrown. */
+    static ApiException error(final int code, final String message)
+    {
+        return new Refusal(400, code, message).exception();
+    }
+
+    static Refusal of(final Throwable failure)
+    {
+        final ApiException error = Errors.of(failure);
+        final String detail = error.getMessage();
+        return switch (error.code())
+        {
+            case OWN -> ((Thrown)error).refusal;
+            case "UNKNOWN_KEY", "KEY_EXPIRED", "ADDRESS_NOT_ALLOWED", "NOT_PERMITTED" ->
+                new Refusal(401, -2015, "Invalid API-key, IP, or permissions for action: " + detail);
+            case "WRONG_SIGNATURE" -> new Refusal(400, -1022, "Signature for this request is not valid.");
+            case "REPLAYED" -> new Refusal(400, -1021, detail);
+            case "UNKNOWN_SYMBOL", "UNKNOWN_INSTRUMENT" -> new Refusal(400, -1121, "Invalid symbol.");
+            case "UNKNOWN_ORDER" -> new Refusal(400, -2011, "Unknown order sent.");
+            case "DUPLICATE_CL_ORD_ID" -> new Refusal(400, -2010, "Duplicate order sent.");
+            case "INSUFFICIENT_BALANCE" ->
+                new Refusal(400, -2010, "Account has insufficient balance for requested action.");
+            case "POST_ONLY_WOULD_TRADE" -> new Refusal(400, -2010, "Order would immediately match and take.");
+            case "MARKET_CLOSED", "INSTRUMENT_HALTED", "MARKET_KILLED" -> new Refusal(400, -1013, "Market is closed.");
+            case "PRICE_OUTSIDE_COLLAR" -> new Refusal(400, -1013, "Filter failure: PERCENT_PRICE");
+            case "RATE_EXCEEDED" -> new Refusal(429, -1015, detail);
+            default -> switch (error.httpStatus())
+            {
+                case 400, 413 -> new Refusal(error.httpStatus(), -1100, detail);
+                case 404, 405 -> new Refusal(error.httpStatus(), -1020, detail);
+                case 409, 422 -> new Refusal(400, -2010, detail);
+                case 429 -> new Refusal(429, -1003, detail);
+                case 503 -> new Refusal(503, -1001, detail);
+                case 504 -> new Refusal(504, -1007, detail);
+                default -> new Refusal(error.httpStatus(), -1000, detail);
+            };
+        };
+    }
+
+    ApiException exception()
+    {
+        return new Thrown(this);
+    }
+
+    Map<String, Object> json()
+    {
+        final Map<String, Object> json = object("code", code, "msg", message);
+        return null == data ? json : with(json, "data", data);
+    }
+}

@@ -1,0 +1,228 @@
+package io.gavel.trading.binance;
+
+import io.gavel.client.Account;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.TradingState;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.Liquidity;
+import io.gavel.schema.OrdStatus;
+import io.gavel.schema.OrdType;
+import io.gavel.schema.PostOnly;
+import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import static io.gavel.trading.binance.Wire.millis;
+import static io.gavel.trading.binance.Wire.object;
+import static io.gavel.trading.binance.Wire.with;
+
+/** Writes instruments, orders, trades and accounts as Binance does. */
+final class TradingAnswers
+{
+    private TradingAnswers()
+    {
+    }
+
+    static Object symbol(final TradingState state)
+    {
+        final Listing listing = state.instrument();
+        final int baseDecimals = listing.base().decimals();
+        final int quoteDecimals = listing.quote().decimals();
+        final Object[] lots =
+            {"minQty", listing.lot(), "maxQty", listing.quantity(OrderForm.ORDER_LOTS_MAX), "stepSize", listing.lot()};
+        final String status = switch (state.phase())
+        {
+            case HALTED -> "HALT";
+            case CLOSED, POST_CLOSE -> "BREAK";
+            default -> "TRADING";
+        };
+        final List<Object> filters = List.of(
+            object("filterType", "PRICE_FILTER", "minPrice", listing.tick(),
+                "maxPrice", listing.price(OrderForm.PRICE_TICKS_MAX), "tickSize", listing.tick()),
+            with(object("filterType", "LOT_SIZE"), lots),
+            with(object("filterType", "MARKET_LOT_SIZE"), lots),
+            object("filterType", "MIN_NOTIONAL", "minNotional", listing.tick().multiply(listing.lot()),
+                "applyToMarket", false, "avgPriceMins", 0));
+        return object("symbol", Symbols.name(listing), "status", status,
+            "baseAsset", listing.base().symbol(), "baseAssetPrecision", baseDecimals,
+            "quoteAsset", listing.quote().symbol(), "quotePrecision", quoteDecimals,
+            "quoteAssetPrecision", quoteDecimals, "baseCommissionPrecision", baseDecimals,
+            "quoteCommissionPrecision", quoteDecimals, "orderTypes", OrderForm.TYPES, "icebergAllowed", true,
+            "ocoAllowed", true, "otoAllowed", false, "quoteOrderQtyMarketAllowed", true, "allowTrailingStop", true,
+            "cancelReplaceAllowed", true, "amendAllowed", false, "isSpotTradingAllowed", true,
+            "isMarginTradingAllowed", false, "filters", filters, "permissions", List.of("SPOT"),
+            "permissionSets", List.of(List.of("SPOT")), "defaultSelfTradePreventionMode", "NONE",
+            "allowedSelfTradePreventionModes", OrderForm.SELF_TRADE_MODES);
+    }
+
+    static Object account(final Account account, final boolean omitsZeros)
+    {
+        return object("canTrade", AccountStatus.VERIFIED == account.status() && !account.isKilled(),
+            "canWithdraw", false, "canDeposit", false, "updateTime", System.currentTimeMillis(), "accountType", "SPOT",
+            "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
+            .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
+            .toList(), "permissions", List.of("SPOT"), "uid", account.accountId());
+    }
+
+    static Map<String, Object> acknowledgement(final ExecutionReport report)
+    {
+        return with(ids(report), "orderListId", listId(report), "transactTime", millis(report.timeNs()));
+    }
+
+    static Map<String, Object> order(final OrderRecord order)
+    {
+        final ExecutionReport last = order.last();
+        return with(acknowledgement(last), "price", last.price(), "origQty", last.orderQty(),
+            "executedQty", last.cumQty(), "cummulativeQuoteQty", order.cost(),
+            "origQuoteOrderQty", orZero(order.terms().amount()), "status", status(last),
+            "timeInForce", timeInForce(last), "type", type(order), "side", last.side(), "stopPrice", last.stopPrice(),
+            "icebergQty", orZero(order.terms().displayQty()), "time", millis(order.placedNs()),
+            "updateTime", millis(last.timeNs()), "isWorking", isWorking(last),
+            "workingTime", isWorking(last) ? millis(order.placedNs()) : -1);
+    }
+
+    static Map<String, Object> cancelled(final OrderRecord order)
+    {
+        return with(order(order), "origClientOrderId", order.last().clOrdId());
+    }
+
+    /** The venue's one order as a list of two with the same id. The first report has both legs' prices. */
+    static Object orderList(final ExecutionReport first, final OrderRecord order)
+    {
+        final BigDecimal stopLimit = order.terms().stopLimitPrice();
+        final Map<String, Object> stop = with(order(order), "type", null == stopLimit ? "STOP_LOSS" : "STOP_LOSS_LIMIT",
+            "price", orZero(stopLimit), "stopPrice", first.stopPrice(), "orderListId", listId(first));
+        final Map<String, Object> limit = with(order(order),
+            "type", "LIMIT_MAKER", "price", first.price(), "stopPrice", "0", "orderListId", listId(first));
+        // Fills are shown once, at the leg that is in force.
+        final boolean isTriggered = OrdType.ONE_CANCELS_OTHER != order.last().ordType();
+        final String idleStatus = isTriggered || OrdStatus.FILLED == order.last().ordStatus() ? "EXPIRED" :
+            order.isOpen() ? "NEW" : status(order.last());
+        with(isTriggered ? limit : stop,
+            "executedQty", "0", "cummulativeQuoteQty", "0", "status", idleStatus, "isWorking", false);
+        return object("orderListId", listId(first), "contingencyType", "OCO",
+            "listStatusType", order.isOpen() ? "EXEC_STARTED" : "ALL_DONE",
+            "listOrderStatus", order.isOpen() ? "EXECUTING" : "ALL_DONE", "listClientOrderId", first.clOrdId(),
+            "transactionTime", millis(order.last().timeNs()), "symbol", Symbols.name(first.instrument()),
+            "orders", List.of(ids(first), ids(first)), "orderReports", List.of(stop, limit));
+    }
+
+    static Object fill(final ExecutionReport trade)
+    {
+        return with(amounts(trade), "tradeId", trade.matchId());
+    }
+
+    static Object trade(final ExecutionReport trade)
+    {
+        return with(amounts(trade), "symbol", Symbols.name(trade.instrument()), "id", trade.matchId(),
+            "orderId", Wire.foldOrderId(trade.orderId()), "orderListId", listId(trade),
+            "quoteQty", trade.lastPx().multiply(trade.lastQty()), "time", millis(trade.timeNs()),
+            "isBuyer", Side.BUY == trade.side(), "isMaker", Liquidity.MAKER == trade.liquidity(), "isBestMatch", true);
+    }
+
+    /** The event of the user data stream; none for a report that Binance has no word for. */
+    static Optional<Object> executionReport(final Execution execution)
+    {
+        final ExecutionReport report = execution.report();
+        final String type = switch (report.execType())
+        {
+            case NEW, TRIGGERED -> "NEW";
+            case TRADE -> "TRADE";
+            case REPLACED, RESTATED -> "REPLACED";
+            case CANCELED, EXPIRED ->
+                CancelReason.SELF_TRADE == report.cancelReason() ? "TRADE_PREVENTION" : status(report);
+            default -> null;
+        };
+        if (null == type)
+        {
+            return Optional.empty();
+        }
+        final OrderRecord order = execution.order();
+        final boolean isTrade = ExecType.TRADE == report.execType();
+        final BigDecimal traded = isTrade ? report.lastQty() : BigDecimal.ZERO;
+        return Optional.of(object("e", "executionReport", "E", System.currentTimeMillis(),
+            "s", Symbols.name(report.instrument()), "c", report.clOrdId(), "S", report.side(), "o", type(order),
+            "f", timeInForce(report), "q", report.orderQty(), "p", report.price(), "P", report.stopPrice(),
+            "F", orZero(order.terms().displayQty()), "g", listId(report),
+            "C", "CANCELED".equals(type) ? report.clOrdId() : "", "x", type, "X", status(report), "r", "NONE",
+            "i", Wire.foldOrderId(report.orderId()), "l", traded, "z", report.cumQty(), "L", report.lastPx(),
+            "n", report.fee(), "N", isTrade ? report.instrument().quote().symbol() : null, "T", millis(report.timeNs()),
+            "t", isTrade ? report.matchId() : -1, "I", report.eventSeq(), "w", order.isOpen() && isWorking(report),
+            "m", Liquidity.MAKER == report.liquidity(), "M", isTrade, "O", millis(order.placedNs()), "Z", order.cost(),
+            "Y", traded.multiply(report.lastPx()), "Q", orZero(order.terms().amount())));
+    }
+
+    static Object accountPosition(final Account account)
+    {
+        final long nowMs = System.currentTimeMillis();
+        return object("e", "outboundAccountPosition", "E", nowMs, "u", nowMs, "B", account.balances().stream()
+            .map(each -> object("a", each.asset().symbol(), "f", each.available(), "l", each.held())).toList());
+    }
+
+    private static Map<String, Object> ids(final ExecutionReport report)
+    {
+        return object("symbol", Symbols.name(report.instrument()), "orderId", Wire.foldOrderId(report.orderId()),
+            "clientOrderId", report.clOrdId());
+    }
+
+    private static Map<String, Object> amounts(final ExecutionReport trade)
+    {
+        return object("price", trade.lastPx(), "qty", trade.lastQty(), "commission", trade.fee(),
+            "commissionAsset", trade.instrument().quote().symbol());
+    }
+
+    private static long listId(final ExecutionReport report)
+    {
+        return OrdType.ONE_CANCELS_OTHER == report.ordType() ? Wire.foldOrderId(report.orderId()) : -1;
+    }
+
+    /** Binance calls an order cancelled only where somebody asked for that. */
+    private static String status(final ExecutionReport report)
+    {
+        return OrdStatus.CANCELED != report.ordStatus() ? report.ordStatus().name() : switch (report.cancelReason())
+        {
+            case NONE, REQUESTED, MASS_CANCEL, KILL_SWITCH, DISCONNECTED, DEAD_MAN -> "CANCELED";
+            case SELF_TRADE -> "EXPIRED_IN_MATCH";
+            default -> "EXPIRED";
+        };
+    }
+
+    private static String type(final OrderRecord order)
+    {
+        final PostOnly postOnly = order.terms().postOnly();
+        return switch (order.last().ordType())
+        {
+            case MARKET -> "MARKET";
+            case STOP -> "STOP_LOSS";
+            case STOP_LIMIT -> "STOP_LOSS_LIMIT";
+            default -> PostOnly.REJECT == postOnly || PostOnly.REPRICE == postOnly ? "LIMIT_MAKER" : "LIMIT";
+        };
+    }
+
+    private static TimeInForce timeInForce(final ExecutionReport report)
+    {
+        final TimeInForce own = report.timeInForce();
+        return TimeInForce.IOC == own || TimeInForce.FOK == own ? own : TimeInForce.GTC;
+    }
+
+    /** False for a stop that waits. */
+    private static boolean isWorking(final ExecutionReport report)
+    {
+        return OrdType.STOP != report.ordType() && OrdType.STOP_LIMIT != report.ordType() ||
+            ExecType.TRIGGERED == report.execType() || report.cumQtyLots() > 0;
+    }
+
+    private static BigDecimal orZero(final BigDecimal value)
+    {
+        return null == value ? BigDecimal.ZERO : value;
+    }
+}

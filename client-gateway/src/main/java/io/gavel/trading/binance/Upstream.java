@@ -1,0 +1,230 @@
+package io.gavel.trading.binance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.Errors;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.net.http.WebSocket;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * The one WebSocket to the market data gateway that all clients' streams share. It is opened when a stream needs it.
+ * Whenever something may have been missed, the channels concerned fail: nothing is patched over. For one thread.
+ */
+final class Upstream implements AutoCloseable
+{
+    private final MarketQueries gateway;
+    private final Executor thread;
+    private final Map<List<String>, Channel> channels = new HashMap<>();
+    private Connection connection;
+
+    /** Follows a channel. */
+    interface Listener
+    {
+        void onMessage();
+
+        void onFailure(String why);
+    }
+
+    /** A channel of one symbol, and what it has told. */
+    static final class Channel
+    {
+        final Set<Listener> listeners = new HashSet<>();
+        final Map<BigDecimal, JsonNode> bids = new TreeMap<>(Comparator.reverseOrder());
+        final Map<BigDecimal, JsonNode> asks = new TreeMap<>();
+        /** Null until the snapshot has come. */
+        JsonNode message;
+        /** Of the message before. */
+        long previousEventSeq;
+
+        private void take(final JsonNode next)
+        {
+            previousEventSeq = null == message ? 0 : message.get("eventSeq").asLong();
+            message = next;
+            apply(next.path("bids"), bids);
+            apply(next.path("asks"), asks);
+            List.copyOf(listeners).forEach(Listener::onMessage);
+        }
+
+        private static void apply(final JsonNode levels, final Map<BigDecimal, JsonNode> side)
+        {
+            levels.forEach(level -> side.compute(
+                new BigDecimal(level.get(0).asText()), (price, old) -> 0 == level.get(2).asInt() ? null : level));
+        }
+
+        private void fail(final String why)
+        {
+            List.copyOf(listeners).forEach(listener -> listener.onFailure(why));
+        }
+    }
+
+    Upstream(final MarketQueries gateway, final ScheduledExecutorService thread)
+    {
+        this.gateway = gateway;
+        this.thread = thread;
+        final long periodMs = MarketQueries.TIMEOUT.toMillis();
+        thread.scheduleWithFixedDelay(this::sweep, periodMs, periodMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Subscribes to a channel, unless that is done. It lasts while it has listeners. */
+    Channel channel(final String name, final Listing instrument)
+    {
+        if (null == connection)
+        {
+            connection = new Connection();
+        }
+        return channels.computeIfAbsent(List.of(name, instrument.symbol()), key ->
+        {
+            connection.send("subscribe", key);
+            return new Channel();
+        });
+    }
+
+    @Override
+    public void close()
+    {
+        if (null != connection)
+        {
+            connection.fail("the gateway ends");
+        }
+    }
+
+    /** Channels are given up only here, so clients that come and go cannot flood the market data gateway. */
+    private void sweep()
+    {
+        drop(channel -> channel.listeners.isEmpty(), "nobody listens");
+        if (null != connection)
+        {
+            final boolean wasSilent = connection.isSilent;
+            connection.isSilent = true;
+            if (wasSilent)
+            {
+                connection.fail("its gateway is silent");
+            }
+        }
+    }
+
+    private void drop(final Predicate<Channel> isMeant, final String why)
+    {
+        Map.copyOf(channels).forEach((key, channel) ->
+        {
+            if (isMeant.test(channel))
+            {
+                channels.remove(key).fail(why);
+                connection.send("unsubscribe", key);
+            }
+        });
+    }
+
+    private void onMessage(final JsonNode message)
+    {
+        final String type = message.path("type").asText();
+        final Channel channel =
+            channels.get(List.of(message.path("channel").asText(), message.path("symbol").asText()));
+        if ("feed".equals(type) && !"LIVE".equals(message.get("state").asText()))
+        {
+            connection.fail("it is behind the venue");
+        }
+        else if ("error".equals(type) && !"NOT_SUBSCRIBED".equals(message.get("error").asText()))
+        {
+            // An error does not say which subscription it refuses.
+            drop(each -> null == each.message, "its gateway says " + message.get("error").asText());
+        }
+        else if (null != channel)
+        {
+            if (null != channel.message && ("snapshot".equals(type) || "gap".equals(type)))
+            {
+                drop(channel::equals, "messages were missed");
+            }
+            else if (null != channel.message || "snapshot".equals(type))
+            {
+                channel.take(message);
+            }
+        }
+    }
+
+    /** One attempt to follow the gateway. Its callbacks hand over to the thread. */
+    private final class Connection implements WebSocket.Listener
+    {
+        private final StringBuilder parts = new StringBuilder();
+        private final CompletableFuture<WebSocket> socket = gateway.openStream(this);
+        private CompletableFuture<WebSocket> lastSend = socket;
+        private boolean isSilent;
+
+        void send(final String op, final List<String> key)
+        {
+            final String request = TradingJson.MAPPER.createObjectNode()
+                .put("op", op).put("channel", key.get(0)).put("symbol", key.get(1)).put("depth", 0).toString();
+            lastSend = lastSend.thenCompose(open -> open.sendText(request, true));
+            lastSend.exceptionally(this::onFailure);
+        }
+
+        void fail(final String why)
+        {
+            if (this == connection)
+            {
+                connection = null;
+                socket.thenAccept(WebSocket::abort);
+                channels.values().forEach(channel -> channel.fail(why));
+                channels.clear();
+            }
+        }
+
+        @Override
+        public CompletionStage<?> onText(final WebSocket open, final CharSequence part, final boolean isLast)
+        {
+            parts.append(part);
+            if (!isLast)
+            {
+                open.request(1);
+                return null;
+            }
+            final JsonNode message = Wire.parse(parts.toString());
+            parts.setLength(0);
+            return CompletableFuture.runAsync(() ->
+            {
+                if (this == connection)
+                {
+                    isSilent = false;
+                    open.request(1);
+                    onMessage(message);
+                }
+            }, thread).exceptionally(bug -> onFailure(Errors.of(bug)));
+        }
+
+        @Override
+        public CompletionStage<?> onClose(final WebSocket open, final int status, final String reason)
+        {
+            thread.execute(() -> fail("its gateway has closed the stream"));
+            return null;
+        }
+
+        @Override
+        public void onError(final WebSocket open, final Throwable failure)
+        {
+            onFailure(failure);
+        }
+
+        private <T> T onFailure(final Throwable failure)
+        {
+            final Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            thread.execute(() -> fail("its stream failed with " + cause.getClass().getSimpleName()));
+            return null;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.gavel.trading.binance;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.gavel.trading.TradingJson;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** How Binance writes values. */
+final class Wire
+{
+    private Wire()
+    {
+    }
+
+    /** A JSON object of names and values in turn. Nulls are written. */
+    static Map<String, Object> object(final Object... namesAndValues)
+    {
+        return with(new LinkedHashMap<>(), namesAndValues);
+    }
+
+    /** Adds names and values to an object, and returns it. */
+    static Map<String, Object> with(final Map<String, Object> object, final Object... namesAndValues)
+    {
+        for (int i = 0; i < namesAndValues.length; i += 2)
+        {
+            object.put((String)namesAndValues[i], Objects.requireNonNullElse(namesAndValues[i + 1], NullNode.instance));
+        }
+        return object;
+    }
+
+    /** A price or quantity of the market data gateway. Binance writes 0 where there is none. */
+    static BigDecimal decimal(final JsonNode object, final String name)
+    {
+        return new BigDecimal(object.path(name).asText("0"));
+    }
+
+    static long millis(final long timeNs)
+    {
+        return TimeUnit.NANOSECONDS.toMillis(timeNs);
+    }
+
+    static Stream<JsonNode> rows(final JsonNode array)
+    {
+        return StreamSupport.stream(array.spliterator(), false);
+    }
+
+    /**
+     * Turns the venue's order id into Binance's, and back. JavaScript rounds numbers from 2^53 on, which the venue's
+     * ids reach after two million orders in one slot. Their bits 24 to 31 are always 0, so these change places with
+     * bits 53 to 60. An id below 2^53 stays as it is.
+     */
+    static long foldOrderId(final long id)
+    {
+        final long difference = (id >>> 53 ^ id >>> 24) & 0xFF;
+        return id ^ difference << 53 ^ difference << 24;
+    }
+
+    /** Parses a message of a WebSocket. */
+    static JsonNode parse(final String text)
+    {
+        try
+        {
+            return TradingJson.MAPPER.readTree(text);
+        }
+        catch (final JsonProcessingException ex)
+        {
+            throw Refusal.error(-1135, "Invalid JSON request: " + ex.getOriginalMessage());
+        }
+    }
+
+    /** The id that the answer to a message repeats: null unless it is a text or a whole number. */
+    static JsonNode id(final JsonNode message)
+    {
+        final JsonNode id = message.path("id");
+        return id.isTextual() || id.isIntegralNumber() ? id : null;
+    }
+}
