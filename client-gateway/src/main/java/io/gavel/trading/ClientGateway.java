@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
+import io.gavel.trading.alpaca.AlpacaDialect;
 import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
@@ -50,10 +51,12 @@ public final class ClientGateway implements AutoCloseable
         final TradingService service = new TradingService(settings);
         try
         {
-            return new ClientGateway(service, new WebServer(settings, service.keys()::find, requests -> List.of(
-                new BinanceDialect(service, requests, settings.marketData,
-                peer -> text -> peer.close(1008, "Alpaca's stream is not served")),
-                new TradingRoutes(service, requests))));
+            return new ClientGateway(service, new WebServer(settings, service.keys()::find, requests ->
+            {
+                final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
+                return List.of(new TradingRoutes(service, requests), alpaca,
+                    new BinanceDialect(service, requests, settings.marketData, alpaca::onStream));
+            }));
         }
         catch (final IOException | RuntimeException e)
         {

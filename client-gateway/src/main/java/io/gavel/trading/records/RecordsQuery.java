@@ -122,6 +122,12 @@ public final class RecordsQuery
         return this;
     }
 
+    /** Begins with the rows of an event, which it includes. Call it once the direction is set. */
+    public RecordsQuery from(final long timeNs, final long eventSeq)
+    {
+        return after(new Cursor(timeNs, isOldestFirst ? Tables.lastId(eventSeq - 1) : Tables.id(eventSeq + 1)));
+    }
+
     /** The first time that rows can have: behind a page that of its last row. */
     long beginNs()
     {

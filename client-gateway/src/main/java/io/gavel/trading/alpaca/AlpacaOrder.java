@@ -1,0 +1,106 @@
+package io.gavel.trading.alpaca;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.schema.Side;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.Terms;
+
+import java.math.BigDecimal;
+import java.util.Objects;
+
+import static io.gavel.trading.alpaca.AlpacaJson.decimal;
+import static io.gavel.trading.alpaca.AlpacaJson.name;
+import static io.gavel.trading.alpaca.AlpacaJson.quotient;
+import static io.gavel.trading.alpaca.AlpacaJson.time;
+
+/** One order as Alpaca counts them: a version of an order of the venue, or of one of its legs. */
+final class AlpacaOrder
+{
+    enum Status
+    {
+        HELD, NEW, PARTIALLY_FILLED, FILLED, CANCELED, EXPIRED, REPLACED, REJECTED
+    }
+
+    final AlpacaId id;
+    final long createdNs;
+    /** The venue's order behind this one. For a leg of a bracket that is the entry, until the exit is placed. */
+    OrderRecord record;
+    String clientOrderId;
+    Status status = Status.HELD;
+    long updatedNs;
+    BigDecimal qty;
+    BigDecimal limitPrice;
+    BigDecimal stopPrice;
+    BigDecimal filledQty = BigDecimal.ZERO;
+    BigDecimal cost = BigDecimal.ZERO;
+
+    AlpacaOrder(final AlpacaId id, final OrderRecord record, final BigDecimal limitPrice, final BigDecimal stopPrice)
+    {
+        this.id = id;
+        this.record = record;
+        this.limitPrice = null == limitPrice || 0 == limitPrice.signum() ? null : limitPrice;
+        this.stopPrice = null == stopPrice || 0 == stopPrice.signum() ? null : stopPrice;
+        clientOrderId = id.toString();
+        qty = record.last().orderQty();
+        createdNs = record.last().timeNs();
+        updatedNs = createdNs;
+    }
+
+    boolean isOpen()
+    {
+        return Status.HELD == status || Status.NEW == status || Status.PARTIALLY_FILLED == status;
+    }
+
+    /** Whether it is a leg whose exit the venue has not placed. */
+    boolean awaitsEntry()
+    {
+        return AlpacaId.Kind.ORDER != id.kind() &&
+            (null != record.terms().takeProfitPrice() || null != record.terms().stopLossPrice());
+    }
+
+    String side()
+    {
+        return Side.BUY == record.last().side() ^ awaitsEntry() ? "buy" : "sell";
+    }
+
+    String timeInForce()
+    {
+        return awaitsEntry() ? "gtc" : switch (record.last().timeInForce())
+        {
+            case AT_THE_OPEN -> "opg";
+            case AT_THE_CLOSE -> "cls";
+            case GTD -> "gtc";
+            default -> name(record.last().timeInForce());
+        };
+    }
+
+    ObjectNode json(final String orderClass)
+    {
+        final Terms terms = awaitsEntry() ? Terms.NONE : record.terms();
+        final String type = null != terms.trail() || null != terms.trailBps() ? "trailing_stop" :
+            null == stopPrice ? (null == limitPrice ? "market" : "limit") :
+            null == limitPrice ? "stop" : "stop_limit";
+        return Assets.reference(record.last().instrument())
+            .put("id", id.toString()).put("client_order_id", clientOrderId).put("status", name(status))
+            .put("created_at", time(createdNs)).put("submitted_at", time(record.placedNs()))
+            .put("updated_at", time(updatedNs)).put("filled_at", timeOf(Status.FILLED))
+            .put("expired_at", timeOf(Status.EXPIRED)).put("canceled_at", timeOf(Status.CANCELED))
+            .put("failed_at", timeOf(Status.REJECTED)).put("replaced_at", timeOf(Status.REPLACED))
+            .put("replaced_by", Status.REPLACED == status ? id.next().toString() : null)
+            .put("replaces",
+                0 == id.version() ? null : new AlpacaId(id.kind(), id.number(), id.version() - 1).toString())
+            .put("notional", decimal(terms.amount())).put("qty", null == terms.amount() ? decimal(qty) : null)
+            .put("filled_qty", decimal(filledQty)).put("filled_avg_price", quotient(cost, filledQty))
+            .put("order_class", orderClass).put("order_type", type).put("type", type).put("side", side())
+            .put("time_in_force", timeInForce()).put("expires_at", Objects.toString(terms.expireTime(), null))
+            .put("limit_price", decimal(limitPrice)).put("stop_price", decimal(stopPrice))
+            .put("trail_price", decimal(terms.trail()))
+            .put("trail_percent", null == terms.trailBps() ? null : decimal(BigDecimal.valueOf(terms.trailBps(), 2)))
+            .put("extended_hours", false).putNull("hwm").putNull("legs");
+    }
+
+    private String timeOf(final Status end)
+    {
+        return end == status ? time(updatedNs) : null;
+    }
+}

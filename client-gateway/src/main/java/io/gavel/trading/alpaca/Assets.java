@@ -1,0 +1,99 @@
+package io.gavel.trading.alpaca;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.TradingState;
+import io.gavel.trading.TradingService;
+import io.gavel.trading.alpaca.AlpacaId.Kind;
+import io.gavel.venue.Listing;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.trading.alpaca.AlpacaJson.decimal;
+import static io.gavel.trading.alpaca.AlpacaJson.notFound;
+import static io.gavel.trading.alpaca.AlpacaJson.object;
+
+/** The endpoints under {@code /v2/assets}. What Alpaca calls an asset is an instrument of the venue. */
+final class Assets
+{
+    private Assets()
+    {
+    }
+
+    static CompletableFuture<List<ObjectNode>> list(final Caller caller, final Parameters url)
+    {
+        return caller.service().tradingStates().thenApply(states -> states.instruments().stream().map(Assets::json)
+            .filter(asset -> !url.has("attributes") && fits(url.text("status"), asset.get("status")) &&
+                fits(url.text("asset_class"), asset.get("class")) && fits(url.text("exchange"), asset.get("exchange")))
+            .toList());
+    }
+
+    static CompletableFuture<ObjectNode> get(final Caller caller, final Parameters url)
+    {
+        return caller.service().tradingStates().thenApply(states -> find(caller.service(), url.text("symbol"))
+            .flatMap(wanted -> states.instruments().stream().filter(each -> wanted.equals(each.instrument())).findAny())
+            .map(Assets::json).orElseThrow(() -> notFound("asset not found: GET /v2/assets lists them")));
+    }
+
+    /** By its symbol, by its id, or by a pair's symbol without the slash. */
+    static Optional<Listing> find(final TradingService service, final String name)
+    {
+        final List<Listing> all = service.instruments();
+        final AlpacaId id = AlpacaId.parse(name).orElse(null);
+        return all.stream().filter(each -> name.equals(each.symbol())).findAny().or(() -> all.stream()
+            .filter(each -> name.equals(each.symbol().replace("/", "")) || idOf(each).equals(id)).findFirst());
+    }
+
+    /** The asset that counts as cash: USD, or the first instrument's quote asset where nothing trades for USD. */
+    static String currency(final TradingService service)
+    {
+        return service.instruments().stream().map(each -> each.quote().symbol())
+            .reduce((first, other) -> "USD".equals(other) ? other : first).orElse("USD");
+    }
+
+    static boolean isPair(final Listing instrument)
+    {
+        return instrument.symbol().contains("/");
+    }
+
+    static String classOf(final Listing instrument)
+    {
+        return isPair(instrument) ? "crypto" : "us_equity";
+    }
+
+    /** Clients refuse an exchange that they do not know, so the venue cannot give its own name. */
+    static String exchangeOf(final Listing instrument)
+    {
+        return isPair(instrument) ? "CRYPTO" : "OTC";
+    }
+
+    /** The fields by which an order or a position names its asset. */
+    static ObjectNode reference(final Listing instrument)
+    {
+        return object().put("asset_id", idOf(instrument).toString()).put("symbol", instrument.symbol())
+            .put("asset_class", classOf(instrument));
+    }
+
+    private static AlpacaId idOf(final Listing instrument)
+    {
+        return Kind.ASSET.of(instrument.instrumentId());
+    }
+
+    private static boolean fits(final String wanted, final JsonNode actual)
+    {
+        return null == wanted || wanted.equals(actual.asText());
+    }
+
+    private static ObjectNode json(final TradingState state)
+    {
+        final Listing instrument = state.instrument();
+        return object().put("id", idOf(instrument).toString()).put("class", classOf(instrument))
+            .put("exchange", exchangeOf(instrument)).put("symbol", instrument.symbol()).put("name", instrument.symbol())
+            .put("status", "active").put("tradable", !state.isHalted()).put("marginable", false)
+            .put("shortable", false).put("easy_to_borrow", false).put("fractionable", instrument.lot().scale() > 0)
+            .put("min_order_size", decimal(instrument.lot())).put("min_trade_increment", decimal(instrument.lot()))
+            .put("price_increment", decimal(instrument.tick())).putPOJO("attributes", List.of());
+    }
+}

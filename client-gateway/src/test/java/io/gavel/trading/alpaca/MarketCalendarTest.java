@@ -1,0 +1,49 @@
+package io.gavel.trading.alpaca;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.TradingHours;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class MarketCalendarTest
+{
+    private final MarketCalendar calendar = new MarketCalendar(false,
+        TradingHours.standard(ZoneId.of("America/New_York"))
+        .except(Set.of(LocalDate.of(2026, 12, 25)), Map.of(LocalDate.of(2026, 12, 24), LocalTime.of(13, 0))));
+
+    @Test
+    void shouldLeaveOutHolidaysAndWeekendsAndCloseHalfDaysEarly()
+    {
+        final Parameters week =
+            Parameters.ofJson("{\"start\":\"2026-12-24\",\"end\":\"2026-12-28\"}".getBytes(StandardCharsets.UTF_8));
+
+        assertEquals(List.of("2026-12-24 09:30 13:00 1305", "2026-12-28 09:30 16:00 1605"), calendar.days(week).stream()
+            .map(day -> fields(day, "date", "open", "close", "session_close")).toList());
+    }
+
+    @Test
+    void shouldTellTheNextOpenAndCloseInTheMarketsZone()
+    {
+        assertEquals("2026-12-28T09:30:00-05:00 2026-12-24T13:00:00-05:00",
+            fields(calendar.clock(Instant.parse("2026-12-24T14:30:00Z")), "next_open", "next_close"));
+        assertEquals("2026-03-06T16:00:00-05:00 2026-03-09T16:00:00-04:00",
+            fields(calendar.clock(Instant.parse("2026-03-06T21:00:00Z")), "timestamp", "next_close"));
+    }
+
+    private static String fields(final JsonNode json, final String... names)
+    {
+        return Stream.of(names).map(name -> json.get(name).asText()).collect(Collectors.joining(" "));
+    }
+}
