@@ -336,7 +336,7 @@ public final class TradingService implements AutoCloseable
     /** How an order stands, open or closed. It fails with {@code UNKNOWN_ORDER} where the participant has none such. */
     public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
     {
-        return read(reader -> id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
+        return read(participantId, reader -> id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
             reader.order(participantId, id.clOrdId()))
             .thenApply(order -> order.orElseThrow(() -> rejected(RejectReason.UNKNOWN_ORDER)));
     }
@@ -383,7 +383,17 @@ public final class TradingService implements AutoCloseable
         return client.onBehalfOf(participantId).deadMansTimer(timeout).thenApply(answer -> accepted(answer).resultId());
     }
 
-    /** Asks the records, once they have all that the venue has done or this gateway has taken before the call. */
+    /**
+     * Asks the records, once they have all that the venue has done or this gateway has taken before the call. A
+     * participant's questions are answered in turn, so that long lists of his hold up nobody else.
+     */
+    public <T> CompletableFuture<T> read(final int participantId, final Function<RecordsReader, T> question)
+    {
+        return newestSeq.ask()
+            .thenCompose(eventSeq -> records.askBehind(participantId, eventSeq, patienceNs, question));
+    }
+
+    /** The same out of turn: for the answer to a command, and for what takes no time. */
     public <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
     {
         return newestSeq.ask().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));

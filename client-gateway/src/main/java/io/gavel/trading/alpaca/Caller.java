@@ -29,6 +29,6 @@ record Caller(TradingService service, int participantId, long accountId)
 
     <T> CompletableFuture<T> readAsOf(final long eventSeq, final Function<History, T> question)
     {
-        return service.read(records -> question.apply(new History(records, this, eventSeq)));
+        return service.read(participantId(), records -> question.apply(new History(records, this, eventSeq)));
     }
 }

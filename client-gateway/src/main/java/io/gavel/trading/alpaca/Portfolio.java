@@ -161,7 +161,8 @@ final class Portfolio
 
     private static CompletableFuture<List<Position>> bought(final Caller caller)
     {
-        return caller.service().read(records -> records.positions(caller.participantId(), caller.accountId()));
+        return caller.service().read(
+            caller.participantId(), records -> records.positions(caller.participantId(), caller.accountId()));
     }
 
     private static CompletableFuture<Holding> holding(final Caller caller, final Parameters url)

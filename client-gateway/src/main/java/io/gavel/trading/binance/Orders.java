@@ -212,7 +212,7 @@ final class Orders
                     .flatMap(each -> records.executions(key.participantId(), each, 0, 1).stream())
                     .findFirst().orElseThrow(Orders::doesNotExist).report();
                 final long afterSeq = id == first.orderId() ? first.eventSeq() - 1 : first.eventSeq();
-                query.after(new RecordsQuery.Cursor(first.timeNs(), afterSeq));
+                query.after(RecordsQuery.Cursor.behind(first.timeNs(), afterSeq));
             }
             return collect(during(request, query), records::orders, order -> order.orderId() > 0, limit, isForward)
                 .stream().map(TradingAnswers::order).toList();
@@ -238,8 +238,9 @@ final class Orders
     private <T> CompletableFuture<T> read(
         final Key key, final int instrumentId, final BiFunction<RecordsReader, RecordsQuery, T> question)
     {
-        return service.mainAccountId(key.participantId()).thenCompose(accountId -> service.read(records ->
-            question.apply(records, new RecordsQuery(key.participantId(), accountId).instrument(instrumentId))));
+        final int participantId = key.participantId();
+        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
+            question.apply(records, new RecordsQuery(participantId, accountId).instrument(instrumentId))));
     }
 
     /** The oldest or the newest rows that are wanted. Binance lists both oldest first. */
@@ -267,7 +268,7 @@ final class Orders
     private CompletableFuture<Optional<OrderRecord>> find(final Key key, final Listing instrument, final OrderId id)
     {
         final int participantId = key.participantId();
-        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(records ->
+        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
             (null == id.clOrdId() ?
             records.order(participantId, id.orderId()) : records.order(participantId, id.clOrdId()))
             .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&

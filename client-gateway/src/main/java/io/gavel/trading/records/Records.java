@@ -38,8 +38,7 @@ public final class Records extends Projection<RecordsReader>
 
     private final Database database;
     private final int retentionDays;
-    private final IntFunction<Listing> instruments;
-    private final IntFunction<Asset> assets;
+    private final Catalog catalog;
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
 
@@ -49,8 +48,7 @@ public final class Records extends Projection<RecordsReader>
         super("records", database, Tables.REACHED, COMMIT_INTERVAL_NS, streams);
         this.database = database;
         this.retentionDays = retentionDays;
-        this.instruments = instruments;
-        this.assets = assets;
+        catalog = new Catalog(instruments, assets);
         start();
     }
 
@@ -58,7 +56,7 @@ public final class Records extends Projection<RecordsReader>
      * Opens the file of a directory, or begins one, and follows the venue.
      *
      * @param retentionDays that an order is kept for after its end; 0 for ever.
-     * @param instruments   by their ids; null where one is not known.
+     * @param instruments   by their ids; null only where the venue has none such. It may wait, or fail.
      * @param assets        likewise.
      * @param streams       begins behind a place in the events.
      * @throws IOException where the file cannot be used.
@@ -174,18 +172,13 @@ public final class Records extends Projection<RecordsReader>
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        return new RecordsWriter(database, connection, catalog(connection), retentionDays);
+        return new RecordsWriter(database, connection, catalog, retentionDays);
     }
 
     @Override
     protected RecordsReader reader(final Connection connection)
     {
-        return new RecordsReader(catalog(connection));
-    }
-
-    private Catalog catalog(final Connection connection)
-    {
-        return new Catalog(new Statements(connection), instruments, assets);
+        return new RecordsReader(connection, catalog);
     }
 
     Connection connect() throws SQLException

@@ -29,10 +29,10 @@ public final class RecordsQuery
      */
     public record Cursor(long timeNs, long id)
     {
-        /** The place of an execution in a list of trades. That of an order is the place of its first execution. */
-        public static Cursor of(final Execution execution)
+        /** Where a list that is oldest first goes on behind an event, which happened at a log time. */
+        public static Cursor behind(final long timeNs, final long eventSeq)
         {
-            return new Cursor(execution.report().timeNs(), Tables.id(execution.eventSeq()));
+            return new Cursor(timeNs, Tables.lastId(eventSeq));
         }
 
         /** What {@link #toString()} gave; an IllegalArgumentException says where it is something else. */
@@ -63,6 +63,11 @@ public final class RecordsQuery
     {
         this.participantId = participantId;
         this.accountId = accountId;
+    }
+
+    public int participantId()
+    {
+        return participantId;
     }
 
     /** Of one instrument only. */

@@ -1,11 +1,13 @@
 package io.gavel.trading.records;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.OrdStatus;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Listing;
-
 import java.math.BigDecimal;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Looks orders and executions up, all of one question as of the same commit. Each is found for the participant whose it
@@ -60,10 +60,10 @@ public final class RecordsReader
         }
     }
 
-    RecordsReader(final Catalog catalog)
+    RecordsReader(final Connection connection, final Catalog catalog)
     {
         this.catalog = catalog;
-        sql = catalog.sql();
+        sql = new Statements(connection);
     }
 
     /** An order by the venue's id. */
@@ -221,7 +221,7 @@ public final class RecordsReader
 
     private Position position(final ResultSet row) throws SQLException
     {
-        final Listing instrument = catalog.traded(row.getInt(1));
+        final Listing instrument = catalog.instrument(row.getInt(1));
         return new Position(instrument, instrument.quantity(row.getLong(2)),
             OrderRecord.averagePrice(instrument, new BigDecimal(row.getString(3))));
     }

@@ -1,5 +1,7 @@
 package io.gavel.trading.records;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.gateway.feed.Checkpoint;
@@ -9,12 +11,10 @@ import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.ApiKeyAddedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
-import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
-import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.RejectReason;
@@ -23,8 +23,6 @@ import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
 import io.gavel.venue.Listing;
-import org.agrona.DirectBuffer;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,8 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.agrona.DirectBuffer;
 
 /** Turns events into the rows of {@link Tables}, and writes those of a commit as one batch. For one thread. */
 final class RecordsWriter implements ProjectionWriter
@@ -87,7 +84,7 @@ final class RecordsWriter implements ProjectionWriter
     /**
      * Goes on with what is there.
      *
-     * @param connection    that has the right to write, and that the catalog uses.
+     * @param connection    that has the right to write.
      * @param retentionDays that an order is kept for after its end; 0 for ever.
      */
     RecordsWriter(final Database database, final Connection connection, final Catalog catalog, final int retentionDays)
@@ -96,7 +93,7 @@ final class RecordsWriter implements ProjectionWriter
         this.database = database;
         this.connection = connection;
         this.catalog = catalog;
-        sql = catalog.sql();
+        sql = new Statements(connection);
         retentionNs = TimeUnit.DAYS.toNanos(retentionDays);
         load();
     }
@@ -128,10 +125,6 @@ final class RecordsWriter implements ProjectionWriter
                 MessageAdapter.report(decoder.wrapAndApplyHeader(buffer, offset, header), null),
                 decoder.instrumentId(), copy(buffer, offset, length));
             case OrderTermsDecoder.TEMPLATE_ID -> nextTerms = copy(buffer, offset, length);
-            case AssetAddedDecoder.TEMPLATE_ID ->
-                catalog.add(new AssetAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case InstrumentAddedDecoder.TEMPLATE_ID ->
-                catalog.add(new InstrumentAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountAddedDecoder.TEMPLATE_ID ->
                 onAccount(new AccountAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case FeeAccountSetDecoder.TEMPLATE_ID -> holdings.onFeeAccount(
@@ -188,7 +181,7 @@ final class RecordsWriter implements ProjectionWriter
         {
             holdings.onOwner(report.accountId(), report.participantId(), false);
         }
-        final Listing traded = 0 == report.matchId() ? null : catalog.traded(instrumentId);
+        final Listing traded = 0 == report.matchId() ? null : catalog.instrument(instrumentId);
         if (ExecType.TRADE == execType)
         {
             holdings.onTrade(report, traded);
@@ -293,7 +286,7 @@ final class RecordsWriter implements ProjectionWriter
 
     private void onReversed(final TradeReversedDecoder event)
     {
-        holdings.onReversed(event, reversal, catalog.traded(event.instrumentId()));
+        holdings.onReversed(event, reversal, catalog.instrument(event.instrumentId()));
     }
 
     private void onKeyChange(final int participantId)

@@ -72,9 +72,6 @@ final class Tables
             table + "updates_state" + id + "rewrites BIGINT NOT NULL, forgotten_seq BIGINT NOT NULL, " +
                 "fee_account_id BIGINT NOT NULL, next_terms BYTEA)",
             "INSERT INTO updates_state SELECT 1, 0, 0, 0, NULL WHERE NOT EXISTS (SELECT 1 FROM updates_state)",
-            table + "assets" + id + "symbol TEXT NOT NULL, decimals INTEGER NOT NULL)",
-            table + "listings" + id + "symbol TEXT NOT NULL, base_id INTEGER NOT NULL, quote_id INTEGER NOT NULL, " +
-                "tick_size BIGINT NOT NULL, lot_size BIGINT NOT NULL)",
             table + "accounts" + id + "participant_id INTEGER NOT NULL, is_complete INTEGER NOT NULL)",
             table + "balances (account_id BIGINT, asset_id INTEGER, minor BIGINT NOT NULL, " +
                 "PRIMARY KEY (account_id, asset_id))",
@@ -86,8 +83,7 @@ final class Tables
     /** Deletes everything, and counts that it did. */
     static void clear(final Database database, final Connection connection) throws SQLException
     {
-        database.clear(
-            connection, REACHED.table(), "updates", "assets", "listings", "accounts", "balances", "positions");
+        database.clear(connection, REACHED.table(), "updates", "accounts", "balances", "positions");
         Sql.update(connection, "UPDATE updates_state SET " +
             "rewrites = rewrites + 1, forgotten_seq = 0, fee_account_id = 0, next_terms = NULL");
     }

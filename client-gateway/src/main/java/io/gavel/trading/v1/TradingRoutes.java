@@ -224,7 +224,7 @@ public final class TradingRoutes implements Dialect
     private <T> CompletableFuture<?> page(final String name, final RecordsQuery query,
         final BiFunction<RecordsReader, RecordsQuery, RecordsReader.Page<T>> rows, final Function<T, ?> document)
     {
-        return service.read(reader -> Documents.page(name, rows.apply(reader, query), document));
+        return service.read(query.participantId(), reader -> Documents.page(name, rows.apply(reader, query), document));
     }
 
     private static <T> CompletableFuture<?> list(

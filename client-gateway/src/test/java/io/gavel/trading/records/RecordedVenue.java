@@ -1,18 +1,17 @@
 package io.gavel.trading.records;
 
-import io.aeron.Aeron;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
-import io.gavel.gateway.feed.EventFeed;
+import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.Listing;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,9 +30,7 @@ final class RecordedVenue implements AutoCloseable
     final List<Long> accounts = new ArrayList<>();
     private final TestCluster cluster = TestCluster.launch(1);
     private final GavelClient admin = connect("operator");
-    private final MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
-        .dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true));
-    private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+    private final FeedDriver driver = new FeedDriver(DriverDirectory.create(), "records");
 
     RecordedVenue()
     {
@@ -69,9 +66,9 @@ final class RecordedVenue implements AutoCloseable
     /** Starts records that know only the database and the events, and asks them behind the newest event. */
     <T> T read(final Database database, final Function<RecordsReader, T> question)
     {
-        try (Records records = Records.launch(database, 0, id -> null, id -> null, (from, listener) ->
-            Projection.Stream.of(new EventFeed(
-                new EventFeed.Context().aeron(aeron).members(cluster.members()).listener(listener).from(from)))))
+        final Listing listing = trader.instrument(SYMBOL);
+        try (Records records = Records.launch(database, 0, id -> listing,
+            id -> 1 == id ? listing.quote() : listing.base(), Projection.Stream.of(driver.aeron(), cluster.members())))
         {
             return records.askBehind(trader.self().join().eventSeq(), TimeUnit.MINUTES.toNanos(2), question).join();
         }
@@ -80,6 +77,6 @@ final class RecordedVenue implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(trader, admin, aeron, driver, cluster);
+        CloseHelper.closeAll(trader, admin, driver, cluster);
     }
 }

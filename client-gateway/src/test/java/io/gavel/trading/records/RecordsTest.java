@@ -147,7 +147,7 @@ class RecordsTest
         {
             assertTrue(Tables.claim(database, connection));
             final RecordsWriter writer = new RecordsWriter(
-                database, connection, new Catalog(new Statements(connection), id -> SHARE, id -> SHARE.quote()), 0);
+                database, connection, new Catalog(id -> SHARE, id -> SHARE.quote()), 0);
             final ReplayedBatches stream =
                 new ReplayedBatches(batches, Tables.REACHED.read(connection), new EventListener()
                 {
@@ -491,6 +491,21 @@ class RecordsTest
             assertEquals(List.of("10 89.99", "null null", "null 289.99"),
                 read(records, reader -> reader.trades(new RecordsQuery(0, 1).oldestFirst())).rows().stream()
                     .map(each -> each.baseBalance() + " " + each.quoteBalance()).toList());
+        }
+    }
+
+    @Test
+    void shouldListBehindAnOrderAmongOthersOfTheSameTime()
+    {
+        final List<ReportedOrders.Order> placed =
+            Stream.of("a", "b", "c").map(id -> orders.place(0, 0, 1, id, 1)).toList();
+        happen();
+        try (Records records = launch(0))
+        {
+            final RecordsQuery query = new RecordsQuery(0, 0).oldestFirst()
+                .after(Cursor.behind(placed.get(1).placedNs, placed.get(1).lastSeq));
+            assertEquals(List.of(placed.get(2).orderId),
+                read(records, reader -> reader.orders(query)).rows().stream().map(OrderRecord::orderId).toList());
         }
     }
 
