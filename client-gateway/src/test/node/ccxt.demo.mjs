@@ -6,7 +6,12 @@ import { retrying, seen, tradeInRounds } from './binance-rounds.mjs';
 
 const AAPL = 'AAPL/USD';
 const gavel = await pointedHere(ccxt);
-const retry = retrying(error => error instanceof ccxt.OperationFailed && !(error instanceof ccxt.ChecksumError));
+const isPassing = error => error instanceof ccxt.OperationFailed && !(error instanceof ccxt.ChecksumError);
+const retry = retrying(isPassing);
+// When a logon fails, ccxt tells its caller, and also rejects a promise of its own that nobody awaits.
+process.on('unhandledRejection', error => {
+  if (!isPassing(error)) throw error;
+});
 await retry(() => gavel.loadMarkets(true));
 
 async function watchBook() {

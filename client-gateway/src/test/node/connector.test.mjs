@@ -1,7 +1,7 @@
 // Binance's own connector trades AAPL with another trader.
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
-import { apiSocket, eventually, has, spot, streamSocket } from './binance.mjs';
+import { apiSocket, eventually, has, spot, streamSocket, wsUrl } from './binance.mjs';
 
 const AAPL = 'AAPLUSD';
 const { OTHER_KEY, OTHER_SECRET, ED25519_KEY, ED25519_PEM } = process.env;
@@ -74,6 +74,14 @@ test('subscribes by message, and tells of a level that came and went within one 
   const prices = ['301.00', '302.00', '303.00', '304.00'];
   for (const price of prices) await rest.cancelOrder(AAPL, { orderId: (await limit(rest, 'BUY', 1, price)).orderId });
   for (const price of prices) await find(messages, each => each.data?.b.some(level => String(level) === `${price},0`));
+});
+
+test('shares /stream with Alpaca', async t => {
+  const messages = [];
+  const socket = streamSocket({ open: () => socket.bookTicker(AAPL), message: each => messages.push(each) });
+  t.after(() => socket.disconnect());
+  socket.initConnect(`${wsUrl}/stream`);
+  await find(messages, each => each.stream === 'aaplusd@bookTicker');
 });
 
 test('pages through orders and trades', async () => {
