@@ -7,7 +7,8 @@ export const streamUrl = url.replace(/^http/, 'ws') + '/stream';
 
 export function connect(keyId = process.env.GAVEL_KEY, secret = process.env.GAVEL_SECRET) {
   const fetchApi = (address, request) => fetch(url + address.replace(/^https:\/\/[^/]+/, ''), request);
-  return new Alpaca({ keyId, secret, fetchApi, rateLimit: false, retry: false }).trading;
+  // The SDK's timer outlives an answer without a body, and would keep a finished script alive for 30 seconds.
+  return new Alpaca({ keyId, secret, fetchApi, rateLimit: false, retry: false, timeoutMs: 0 }).trading;
 }
 
 /** Collects trade_updates. `session` counts the times that the stream was listened to, and is 0 while it is down. */
