@@ -121,7 +121,8 @@ final class Listings
     {
         if (id > instruments.size() && id <= ID_MAX)
         {
-            patiently(askStates()).join();
+            // A rejected order may name any id: a trader must not cause a question for each of his rows.
+            states.get().join();
         }
         return byId(instruments, id);
     }

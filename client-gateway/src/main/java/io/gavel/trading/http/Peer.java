@@ -29,12 +29,15 @@ public final class Peer
     private static final long LOGON_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long READY_BYTES = 64 * 1024;
     private static final long UNSENT_BYTES_MAX = 2 * 1024 * 1024;
+    // While so much waits for all readers together, whoever is not ready is dropped.
+    private static final long ALL_UNSENT_BYTES_MAX = 64 * 1024 * 1024;
 
     private final WsContext context;
     private final ClientLimits limits;
     private final InetAddress address;
     private final long openedNs = System.nanoTime();
     private final AtomicLong unsentBytes = new AtomicLong();
+    private final AtomicLong allUnsentBytes;
     private final Queue<AutoCloseable> resources = new ConcurrentLinkedQueue<>();
     private final Set<Key> keys = ConcurrentHashMap.newKeySet(1);
     private final AtomicBoolean isPinged = new AtomicBoolean();
@@ -46,10 +49,11 @@ public final class Peer
     private volatile boolean isClosed;
     private long pingedNs = openedNs;
 
-    Peer(final WsContext context, final ClientLimits limits, final InetAddress address)
+    Peer(final WsContext context, final ClientLimits limits, final AtomicLong allUnsentBytes, final InetAddress address)
     {
         this.context = context;
         this.limits = limits;
+        this.allUnsentBytes = allUnsentBytes;
         this.address = address;
     }
 
@@ -83,12 +87,24 @@ public final class Peer
         {
             return;
         }
-        if (unsentBytes.getAndAdd(bytes) > UNSENT_BYTES_MAX)
+        if (unsentBytes.getAndAdd(bytes) > (allUnsentBytes.get() > ALL_UNSENT_BYTES_MAX ? READY_BYTES :
+            UNSENT_BYTES_MAX))
         {
             drop();
             return;
         }
-        write.accept(Callback.from(() -> unsentBytes.addAndGet(-bytes), failure -> drop()));
+        allUnsentBytes.addAndGet(bytes);
+        write.accept(Callback.from(() -> onGone(bytes), failure ->
+        {
+            onGone(bytes);
+            drop();
+        }));
+    }
+
+    private void onGone(final int bytes)
+    {
+        unsentBytes.addAndGet(-bytes);
+        allUnsentBytes.addAndGet(-bytes);
     }
 
     /** Whether it has read nearly all that it was sent. */

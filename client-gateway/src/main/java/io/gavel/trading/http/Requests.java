@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,6 +43,7 @@ public final class Requests
     private final Executor executor;
     private final Replays replays = new Replays();
     private final Map<WsContext, Peer> peers = new ConcurrentHashMap<>();
+    private final AtomicLong unsentBytes = new AtomicLong();
     private final long startedMs = System.currentTimeMillis();
 
     Requests(final WebServer.Settings settings, final Function<String, Key> keys, final ClientLimits limits,
@@ -197,7 +199,7 @@ public final class Requests
             {
                 if (context.session.getRemoteSocketAddress() instanceof InetSocketAddress remote)
                 {
-                    final Peer peer = new Peer(context, limits, forwarded(
+                    final Peer peer = new Peer(context, limits, unsentBytes, forwarded(
                         remote.getAddress(), context.session.getUpgradeRequest().getHeaders(FORWARDED_FOR)));
                     peers.put(context, peer);
                     peer.open(onConnect);

@@ -181,6 +181,10 @@ public final class TradingRoutes implements Dialect
             {
                 throw ApiException.invalidParameter("unknown parameter " + name + ": expected " + route.parameters);
             }
+            if (route.method == DELETE && pair.length() <= name.length() + 1)
+            {
+                throw ApiException.invalidParameter(name + " is empty: give it a value, or leave it out");
+            }
             URLDecoder.decode(pair, StandardCharsets.UTF_8);
         }
     }

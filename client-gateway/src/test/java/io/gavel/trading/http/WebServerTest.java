@@ -200,6 +200,29 @@ class WebServerTest
     }
 
     @Test
+    void shouldBoundWhatWaitsForAllWebSocketsTogether() throws Exception
+    {
+        start();
+        final byte[] message = new byte[50_000];
+        for (int i = 0; i < 50; i++)
+        {
+            send(HANDSHAKE);
+            final Peer peer = peers.take();
+            while (peer.isReady())
+            {
+                peer.sendBinary(message);
+            }
+            // Less than one alone may have.
+            for (int more = 0; more < 38; more++)
+            {
+                peer.sendBinary(message);
+            }
+        }
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> requests.webSockets() < 50);
+        assertHas("200 OK", get(""));
+    }
+
+    @Test
     void shouldServeTls(@TempDir final Path directory) throws Exception
     {
         settings.tls = Certificates.forJdk(Certificates.selfSigned(directory, "127.0.0.1"));

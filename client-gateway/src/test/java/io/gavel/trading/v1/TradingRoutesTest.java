@@ -242,6 +242,7 @@ class TradingRoutesTest
             order("c", "`side`:`BUY`"), "ordType is missing",
             buy("c d", 1, "1"), "without spaces",
             "POST /v1/order {}", "clOrdId is missing",
+            "DELETE /v1/orders?symbol=", "symbol is empty",
             "DELETE /v1/orders?symbl=AAPL", "unknown parameter symbl").entrySet())
         {
             final Answer answer = send(alice, wrong.getKey());
