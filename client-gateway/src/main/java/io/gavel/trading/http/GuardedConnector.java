@@ -122,6 +122,15 @@ final class GuardedConnector extends ServerConnector
         super.onEndPointClosed(endPoint);
     }
 
+    /** A request that is under way may still be executed. Javalin would answer it with 499, which says it was not. */
+    @Override
+    protected void doStop() throws Exception
+    {
+        setAccepting(false);
+        progress.keySet().forEach(connection -> connection.getEndPoint().close());
+        super.doStop();
+    }
+
     /** A byte now and then keeps a connection from being idle. So each has to get to its next answer in time. */
     void closeStalled()
     {

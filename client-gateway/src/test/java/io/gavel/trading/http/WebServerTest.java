@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
@@ -47,6 +48,7 @@ class WebServerTest
     private final List<Socket> sockets = new ArrayList<>();
     private final BlockingQueue<Peer> peers = new LinkedBlockingQueue<>();
     private final AtomicInteger largeAnswers = new AtomicInteger();
+    private final CompletableFuture<Object> never = new CompletableFuture<>();
     private WebServer server;
     private Requests requests;
 
@@ -70,6 +72,7 @@ class WebServerTest
             routes.get("/", context -> context.result(requests.address(context) + " " + context.req().isSecure()));
             routes.post("/", context -> context.result(requests.body(context)));
             routes.get("/large", context -> context.result(large).header("N", "" + largeAnswers.incrementAndGet()));
+            routes.get("/waiting", context -> requests.answer(context, never));
             requests.webSocket(routes, "/socket", peer ->
             {
                 peers.add(peer);
@@ -135,6 +138,23 @@ class WebServerTest
         }
         Awaitility.await().atMost(LONG).until(() -> largeAnswers.get() == MORE_THAN_THREADS);
         assertHas("200 OK", get(""));
+    }
+
+    @Test
+    void shouldNotRefuseWhatIsUnderWayWhenItStops() throws IOException
+    {
+        settings.patience = LONG;
+        start();
+        for (int i = 0; i < MORE_THAN_THREADS; i++)
+        {
+            send("GET /waiting HTTP/1.1\r\nHost: h\r\n\r\n");
+        }
+        Awaitility.await().atMost(LONG).until(() -> never.getNumberOfDependents() == MORE_THAN_THREADS);
+        server.close();
+        for (final Socket socket : sockets)
+        {
+            assertEquals("", new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1));
+        }
     }
 
     @Test
