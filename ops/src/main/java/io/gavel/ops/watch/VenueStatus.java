@@ -7,13 +7,14 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Members;
+
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What every part of a venue told about itself, one after the other.
+ * What every part of a venue told about itself.
  *
  * @param nodes   by node id, nothing where a node does not answer.
  * @param gateway what the gateway told, or nothing.
@@ -28,13 +29,16 @@ public record VenueStatus(
      */
     public static VenueStatus ask(final Members members, final URI gateway) throws InterruptedException
     {
+        final Question ofGateway = new Question(gateway, "/v1/status");
+        final List<Question> ofNodes = members.nodes().stream()
+            .map(node -> new Question(URI.create("http://" + node.host() + ":" + node.statusPort()), "/status"))
+            .toList();
         final List<Optional<NodeStatus>> nodes = new ArrayList<>();
-        for (final Members.Node node : members.nodes())
+        for (final Question question : ofNodes)
         {
-            nodes.add(NodeStatus.of(node));
+            nodes.add(question.answer().map(NodeStatus::new));
         }
-        return new VenueStatus(members, nodes,
-            gateway == null ? Optional.empty() : NodeStatus.json(gateway.resolve("/v1/status")), gateway != null);
+        return new VenueStatus(members, nodes, ofGateway.answer(), gateway != null);
     }
 
     /** Who leads: the leader of the newest term, as the nodes say. */

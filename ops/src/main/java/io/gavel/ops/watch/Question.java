@@ -1,0 +1,43 @@
+package io.gavel.ops.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.venue.NodeStatus;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+
+/** A request for a status that runs beside others, so that silent processes don't add up their timeouts. */
+final class Question
+{
+    private static final Executor THREADS = Executors.newCachedThreadPool(task ->
+    {
+        final Thread thread = new Thread(task, "status-question");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final FutureTask<Optional<JsonNode>> answer;
+
+    /** Asks at once, unless the server is null. */
+    Question(final URI server, final String path)
+    {
+        answer = new FutureTask<>(() -> server == null ? Optional.empty() : NodeStatus.json(server.resolve(path)));
+        THREADS.execute(answer);
+    }
+
+    Optional<JsonNode> answer() throws InterruptedException
+    {
+        try
+        {
+            return answer.get();
+        }
+        catch (final ExecutionException e)
+        {
+            throw new IllegalArgumentException("can't ask for a status: " + e.getCause().getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.gavel.ops.watch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.NodeStatus;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One look at a venue, with what follows from the looks before it.
+ *
+ * @param timeMs   since the epoch.
+ * @param status   as the nodes and the market data gateway told it.
+ * @param nodes    by node id.
+ * @param gateways those that the venue's file names.
+ */
+public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gateway> gateways, Rates rates)
+{
+    private static final long LAG_MS_MAX = 3_000;
+
+    // A first look can't tell the age of a lag. These are more than a busy venue makes while it is asked.
+    private static final long LAG_BYTES_MAX = 64L << 20;
+    private static final long LAG_EVENTS_MAX = 1_000_000;
+
+    /**
+     * A node.
+     *
+     * @param status       null where it does not answer.
+     * @param lagBytes     of the committed log that it lacks.
+     * @param lagMs        for how long, at least, another node has had something that it lacks.
+     * @param diskFullInMs at the rate of the last minutes; -1 where the disk is not seen to fill.
+     * @param newErrors    of the last five minutes, or since the first look; at the first look, all.
+     */
+    public record Node(int nodeId, NodeStatus status, long lagBytes, long lagMs, long diskFullInMs, long newErrors)
+    {
+        /** Whether it answered. */
+        public boolean isReachable()
+        {
+            return status != null;
+        }
+
+        /** Whether it lacks more than what is on its way. */
+        public boolean isBehind()
+        {
+            return lagMs > LAG_MS_MAX || lagBytes > LAG_BYTES_MAX;
+        }
+    }
+
+    /**
+     * A gateway.
+     *
+     * @param name  "market data gateway" or "client gateway".
+     * @param state LIVE, UNREACHABLE, or what else it says of itself.
+     * @param lagMs for how long, at least, a node has had an event that it lacks.
+     */
+    public record Gateway(String name, String state, long eventSeq, long lagEvents, long lagMs)
+    {
+        /** The state of one that follows the events. */
+        public static final String LIVE = "LIVE";
+
+        /** The state of one that does not answer. */
+        public static final String UNREACHABLE = "UNREACHABLE";
+
+        /** Whether what it serves is out of date. */
+        public boolean isStale()
+        {
+            return !LIVE.equals(state) || lagMs > LAG_MS_MAX || lagEvents > LAG_EVENTS_MAX;
+        }
+    }
+
+    /** What the leader executed a second since the look before; 0 at the first look, and without a leader. */
+    public record Rates(double commands, double orders, double trades, double rejects)
+    {
+    }
+
+    /** What it all means. */
+    public Verdict verdict()
+    {
+        return Verdict.of(this);
+    }
+
+    /** The leader of the newest term. */
+    public Optional<NodeStatus> leader()
+    {
+        return status.leader().map(nodeId -> nodes.get(nodeId).status());
+    }
+
+    /** How many nodes the venue needs. */
+    public int quorum()
+    {
+        return nodes.size() / 2 + 1;
+    }
+
+    /** Whether a node leads or follows in the leader's term. */
+    public boolean hasJoined(final Node node)
+    {
+        return node.isReachable() && !"CANDIDATE".equals(node.status().role()) &&
+            leader().filter(leader -> leader.leadershipTermId() == node.status().leadershipTermId()).isPresent();
+    }
+
+    /** Whether a node has joined and is not behind. */
+    public boolean hasCaughtUp(final Node node)
+    {
+        return hasJoined(node) && !node.isBehind();
+    }
+
+    /** {@link VenueStatus#document()} with the verdict, the rates and the lags. */
+    public ObjectNode document()
+    {
+        final ObjectNode document = status.document().put("timeMs", timeMs);
+        document.set("verdict", Output.JSON.valueToTree(verdict()));
+        document.set("rates", Output.JSON.valueToTree(rates));
+        document.set("gateways", Output.JSON.valueToTree(gateways));
+        for (final Node node : nodes)
+        {
+            ((ObjectNode)document.get("nodes").get(node.nodeId())).put("caughtUp", hasCaughtUp(node))
+                .put("lagBytes", node.lagBytes()).put("lagMs", node.lagMs())
+                .put("diskFullInMs", node.diskFullInMs()).put("newErrors", node.newErrors());
+        }
+        return document;
+    }
+}

@@ -1,0 +1,155 @@
+package io.gavel.ops.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.venue.Members;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/**
+ * Looks at a venue again and again, and works out what takes more than one look: rates, the age of a lag, when a disk
+ * will be full. It needs no logon and no quorum. Used by one thread.
+ */
+public final class VenueWatch
+{
+    private static final long MEMORY_MS = TimeUnit.MINUTES.toMillis(5);
+
+    // Over less time, one snapshot or one new segment would look like a trend.
+    private static final long DISK_TREND_MS_MIN = TimeUnit.MINUTES.toMillis(2);
+
+    private final VenueFile venue;
+    private final Members members;
+    private final Deque<Sample> past = new ArrayDeque<>();
+    private final long startMs = System.currentTimeMillis();
+    private final long startNs = System.nanoTime();
+
+    /** Watches the nodes and gateways that the file names. */
+    public VenueWatch(final VenueFile venue)
+    {
+        this.venue = venue;
+        members = Members.parse(venue.members());
+    }
+
+    /** Asks all parts at once, so it takes about two seconds however many of them are silent. */
+    public Sample poll() throws InterruptedException
+    {
+        final Question clientGateway = new Question(venue.clientGateway(), "/v1/health");
+        final long timeMs = startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        return see(timeMs, VenueStatus.ask(members, venue.gateway()), clientGateway.answer());
+    }
+
+    Sample see(final long timeMs, final VenueStatus status, final Optional<JsonNode> clientGateway)
+    {
+        while (past.size() > 1 && past.getFirst().timeMs() < timeMs - MEMORY_MS)
+        {
+            past.removeFirst();
+        }
+        final List<Sample.Node> nodes = new ArrayList<>();
+        for (final Optional<NodeStatus> node : status.nodes())
+        {
+            nodes.add(node.isEmpty() ?
+                new Sample.Node(nodes.size(), null, 0, 0, -1, 0) : node(timeMs, status, nodes.size(), node.get()));
+        }
+        final List<Sample.Gateway> gateways = new ArrayList<>();
+        if (status.hasGateway())
+        {
+            gateways.add(gateway(timeMs, status, "market data gateway", status.gateway(), "eventSeq"));
+        }
+        if (venue.clientGateway() != null)
+        {
+            gateways.add(gateway(timeMs, status, "client gateway", clientGateway, "recordsEventSeq"));
+        }
+        past.addLast(new Sample(timeMs, status, nodes, gateways, rates(timeMs, status)));
+        return past.getLast();
+    }
+
+    private Sample.Node node(final long timeMs, final VenueStatus status, final int nodeId, final NodeStatus now)
+    {
+        final long lagBytes = highest(status, NodeStatus::commitPosition) - now.commitPosition();
+        final long lagMs = Math.max(lagMs(timeMs, NodeStatus::commitPosition, now.commitPosition()),
+            lagMs(timeMs, NodeStatus::eventSeq, now.eventSeq()));
+        for (final Sample oldest : past)
+        {
+            final NodeStatus then = oldest.nodes().get(nodeId).status();
+            if (isSameProcess(then, now))
+            {
+                final long spanMs = timeMs - oldest.timeMs();
+                final long filledBytes = -growth(then, now, "diskFreeBytes");
+                final long fullInMs = spanMs < DISK_TREND_MS_MIN || filledBytes <= 0 ? -1 :
+                    (long)(now.document().path("diskFreeBytes").asDouble() / filledBytes * spanMs);
+                return new Sample.Node(nodeId, now, lagBytes, lagMs, fullInMs, now.errors() - then.errors());
+            }
+        }
+        return new Sample.Node(nodeId, now, lagBytes, lagMs, -1, now.errors());
+    }
+
+    private Sample.Gateway gateway(final long timeMs, final VenueStatus status, final String name,
+        final Optional<JsonNode> answer, final String eventSeqField)
+    {
+        if (answer.isEmpty())
+        {
+            return new Sample.Gateway(name, Sample.Gateway.UNREACHABLE, 0, 0, 0);
+        }
+        final long eventSeq = answer.get().path(eventSeqField).asLong();
+        return new Sample.Gateway(name, answer.get().path("state").asText(Sample.Gateway.LIVE), eventSeq,
+            Math.max(0, highest(status, NodeStatus::eventSeq) - eventSeq),
+            lagMs(timeMs, NodeStatus::eventSeq, eventSeq));
+    }
+
+    private Sample.Rates rates(final long timeMs, final VenueStatus status)
+    {
+        if (!past.isEmpty() && status.leader().isPresent())
+        {
+            final int leader = status.leader().get();
+            final NodeStatus then = past.getLast().nodes().get(leader).status();
+            final NodeStatus now = status.nodes().get(leader).orElseThrow();
+            final double seconds = Math.max(1, timeMs - past.getLast().timeMs()) / 1000.0;
+            // A node that has not joined yet counts the commands of its log again.
+            if (isSameProcess(then, now) && !"CANDIDATE".equals(then.role()))
+            {
+                return new Sample.Rates(growth(then, now, "commands") / seconds, growth(then, now, "orders") / seconds,
+                    growth(then, now, "trades") / seconds, growth(then, now, "rejects") / seconds);
+            }
+        }
+        return new Sample.Rates(0, 0, 0, 0);
+    }
+
+    private long lagMs(final long timeMs, final ToLongFunction<NodeStatus> progress, final long reached)
+    {
+        long lagMs = 0;
+        for (final Iterator<Sample> newestFirst = past.descendingIterator(); newestFirst.hasNext();)
+        {
+            final Sample sample = newestFirst.next();
+            if (highest(sample.status(), progress) <= reached)
+            {
+                break;
+            }
+            lagMs = timeMs - sample.timeMs();
+        }
+        return lagMs;
+    }
+
+    private static long highest(final VenueStatus status, final ToLongFunction<NodeStatus> progress)
+    {
+        return status.nodes().stream().flatMap(Optional::stream).mapToLong(progress).max().orElse(0);
+    }
+
+    // In a container each start has the same pid.
+    private static boolean isSameProcess(final NodeStatus then, final NodeStatus now)
+    {
+        return then != null && then.pid() == now.pid() && growth(then, now, "uptimeMs") >= 0;
+    }
+
+    private static long growth(final NodeStatus then, final NodeStatus now, final String field)
+    {
+        return now.document().path(field).asLong() - then.document().path(field).asLong();
+    }
+}

@@ -1,0 +1,176 @@
+package io.gavel.ops.watch;
+
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.venue.Members;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How a venue is, for somebody who has just been woken up.
+ *
+ * @param sentence the worst that was found, or that all is well.
+ * @param reasons  what was seen, the worst first.
+ * @param nextStep what is safe to do about the worst.
+ */
+public record Verdict(Level level, String sentence, List<String> reasons, String nextStep)
+{
+    private static final double DISK_FREE_SHARE_MIN = 0.05;
+    private static final long DISK_FULL_IN_MS_MIN = TimeUnit.HOURS.toMillis(2);
+
+    /** How urgent it is. */
+    public enum Level
+    {
+        /** Nothing is to be done. */
+        OK,
+        /** The venue trades, and something needs a person. */
+        WARNING,
+        /** The venue does not trade, or should not. */
+        CRITICAL
+    }
+
+    static Verdict of(final Sample sample)
+    {
+        // In the order of their urgency.
+        final List<Verdict> findings = Stream.of(divergence(sample), leadership(sample), deadNodes(sample),
+            disks(sample), lags(sample), gateways(sample), errors(sample), builds(sample))
+            .flatMap(found -> found).toList();
+        if (findings.isEmpty())
+        {
+            return new Verdict(Level.OK, "The venue is healthy.", List.of(
+                "Node " + sample.status().leader().orElseThrow() + " leads" +
+                (sample.nodes().size() > 1 ? ", and all other nodes have caught up." : ". It is the only node.")),
+                "Nothing needs doing.");
+        }
+        final Verdict worst = findings.get(0);
+        return new Verdict(worst.level, worst.sentence,
+            findings.stream().flatMap(finding -> finding.reasons.stream()).toList(), worst.nextStep);
+    }
+
+    private static Stream<Verdict> divergence(final Sample sample)
+    {
+        return reachable(sample).map(Sample.Node::status).filter(node -> !node.stateHash().isEmpty())
+            .collect(Collectors.groupingBy(
+                NodeStatus::stateHashLogPosition, Collectors.mapping(NodeStatus::stateHash, Collectors.toSet())))
+            .entrySet().stream().filter(hashes -> hashes.getValue().size() > 1)
+            .map(hashes -> critical("The nodes do not hold the same state.",
+                "Their state hashes differ at log position " + hashes.getKey() + ".",
+                "Halt the market, and keep the data directories of all nodes. Restart nothing."));
+    }
+
+    private static Stream<Verdict> leadership(final Sample sample)
+    {
+        final long answering = reachable(sample).count();
+        final String count = "The venue needs " + sample.quorum() + " of its " + sample.nodes().size() +
+            " nodes, and " + answering + (answering == 1 ? " answers." : " answer.");
+        if (answering == 0)
+        {
+            return Stream.of(critical("No node answers: the venue is down, or can't be reached from here.", count,
+                "Check this machine's network. Then start all nodes, in any order. Delete nothing."));
+        }
+        if (answering < sample.quorum())
+        {
+            return Stream.of(critical("The venue has lost its quorum and does not trade.", count,
+                "Start " + dead(sample) + ", or mend the network. Delete and restore nothing: " +
+                "every answered command is safe."));
+        }
+        return sample.leader().isPresent() ? Stream.empty() :
+            Stream.of(critical("No node leads, so the venue does not trade.", count,
+                "Give the election a few seconds. If it goes on, check the network between the nodes and their load."));
+    }
+
+    private static Stream<Verdict> deadNodes(final Sample sample)
+    {
+        final boolean hasSpare = reachable(sample).count() > sample.quorum();
+        return sample.nodes().stream().filter(node -> !node.isReachable()).map(node -> warning(
+            "Node " + node.nodeId() + " is down: the venue trades" +
+            (hasSpare ? " without it." : ", but one more failure stops it."),
+            "Node " + node.nodeId() + " does not answer at " + address(sample, node) + ".",
+            "Start " + dead(sample) + ". Leave the other nodes running."));
+    }
+
+    private static Stream<Verdict> disks(final Sample sample)
+    {
+        return reachable(sample).flatMap(node ->
+        {
+            final long freeBytes = node.status().document().path("diskFreeBytes").asLong();
+            final long totalBytes = node.status().document().path("diskTotalBytes").asLong();
+            final boolean isSoon = node.diskFullInMs() >= 0 && node.diskFullInMs() < DISK_FULL_IN_MS_MIN;
+            return !isSoon && freeBytes >= totalBytes * DISK_FREE_SHARE_MIN ? Stream.empty() : Stream.of(warning(
+                "The disk of node " + node.nodeId() + (isSoon ? " will be full in about " +
+                Math.max(1, TimeUnit.MILLISECONDS.toMinutes(node.diskFullInMs())) + " min." : " is nearly full."),
+                "Node " + node.nodeId() + " has " + (freeBytes >> 20) + " of " + (totalBytes >> 20) + " MiB free.",
+                "Free space on it: take a snapshot, then purge the log with ./gavel purge."));
+        });
+    }
+
+    private static Stream<Verdict> lags(final Sample sample)
+    {
+        return reachable(sample).filter(node -> sample.leader().isPresent() && !sample.hasCaughtUp(node))
+            .map(node -> warning(
+                "Node " + node.nodeId() + (sample.hasJoined(node) ? " is behind." : " has not joined the leader yet."),
+                "Node " + node.nodeId() + " is " + node.status().role() + " in term " +
+                node.status().leadershipTermId() + ", " + node.lagBytes() + " bytes of the log and " +
+                node.lagMs() / 1000 + " s behind.",
+                "Let it catch up, and leave the other nodes running. If it doesn't, check its disk, network and log."));
+    }
+
+    // Without a leader the gateways have nothing to follow, which is not their fault.
+    private static Stream<Verdict> gateways(final Sample sample)
+    {
+        return sample.gateways().stream().filter(gateway -> sample.leader().isPresent() && gateway.isStale())
+            .map(gateway -> Sample.Gateway.UNREACHABLE.equals(gateway.state()) ?
+                warning("The " + gateway.name() + " is down: the venue trades, but not for its clients.",
+                    "The " + gateway.name() + " does not answer.", "Start it. It catches up from the events.") :
+                warning("The " + gateway.name() + " serves stale data.",
+                    "The " + gateway.name() + " is " + gateway.state() + ", " + gateway.lagEvents() + " events behind.",
+                    "Let it catch up. If its lag grows, check its load and its network; restarting it is safe."));
+    }
+
+    private static Stream<Verdict> errors(final Sample sample)
+    {
+        return reachable(sample).filter(node -> node.newErrors() > 0).map(node -> warning(
+            "Node " + node.nodeId() + " reports errors.",
+            "Node " + node.nodeId() + " has counted " + node.newErrors() + "; the last error was: " +
+            node.status().document().path("lastError").asText(),
+            "Read the log of node " + node.nodeId() + "."));
+    }
+
+    private static Stream<Verdict> builds(final Sample sample)
+    {
+        return reachable(sample).map(node -> node.status().build()).distinct().count() < 2 ? Stream.empty() :
+            Stream.of(warning("The nodes run different builds.",
+                reachable(sample).map(node -> node.status().build() + " on node " + node.nodeId())
+                    .collect(Collectors.joining(", ", "The builds are ", ".")),
+                "Finish the rolling upgrade, or take it back. Activate no new behaviour before that."));
+    }
+
+    private static Stream<Sample.Node> reachable(final Sample sample)
+    {
+        return sample.nodes().stream().filter(Sample.Node::isReachable);
+    }
+
+    private static String dead(final Sample sample)
+    {
+        return sample.nodes().stream().filter(node -> !node.isReachable()).map(node -> "node " + node.nodeId())
+            .collect(Collectors.joining(" and "));
+    }
+
+    private static String address(final Sample sample, final Sample.Node node)
+    {
+        final Members.Node member = sample.status().members().nodes().get(node.nodeId());
+        return member.host() + ":" + member.statusPort();
+    }
+
+    private static Verdict warning(final String sentence, final String reason, final String nextStep)
+    {
+        return new Verdict(Level.WARNING, sentence, List.of(reason), nextStep);
+    }
+
+    private static Verdict critical(final String sentence, final String reason, final String nextStep)
+    {
+        return new Verdict(Level.CRITICAL, sentence, List.of(reason), nextStep);
+    }
+}

@@ -1,0 +1,151 @@
+package io.gavel.ops.watch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.watch.Verdict.Level;
+import io.gavel.venue.Members;
+import org.junit.jupiter.api.Test;
+
+import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class VenueWatchTest
+{
+    private static final String MEMBERS = "a:9000,b:9000,c:9000";
+    private static final String HEALTHY = "The venue is healthy.";
+
+    private final VenueWatch watch = new VenueWatch(
+        new VenueFile(MEMBERS, URI.create("http://d/"), URI.create("http://e/"), Map.of(), null));
+    private final ObjectNode[] nodes = { node("LEADER"), node("FOLLOWER"), node("FOLLOWER") };
+    private final ObjectNode gateway = Output.object().put("state", "LIVE").put("eventSeq", 10);
+    private ObjectNode clientGateway = Output.object().put("recordsEventSeq", 10);
+
+    @Test
+    void shouldNameADeadFollowerBeforeLesserTroubles()
+    {
+        assertVerdict(0, Level.OK, HEALTHY);
+        nodes[2] = null;
+        nodes[1].put("build", "new");
+        final Verdict verdict =
+            assertVerdict(1, Level.WARNING, "Node 2 is down: the venue trades, but one more failure stops it.");
+        assertEquals(List.of("Node 2 does not answer at c:9006.", "The builds are old on node 0, new on node 1."),
+            verdict.reasons());
+        assertEquals("Start node 2. Leave the other nodes running.", verdict.nextStep());
+    }
+
+    @Test
+    void shouldNotBelieveALeaderWithoutAQuorum()
+    {
+        nodes[1] = null;
+        nodes[2] = null;
+        assertTrue(assertVerdict(0, Level.CRITICAL, "The venue has lost its quorum and does not trade.")
+            .nextStep().startsWith("Start node 1 and node 2"));
+        nodes[0] = null;
+        assertVerdict(1, Level.CRITICAL, "No node answers: the venue is down, or can't be reached from here.");
+    }
+
+    @Test
+    void shouldTellAnElectionFromALeaderThatWasLeftBehind()
+    {
+        nodes[0].put("role", "CANDIDATE");
+        assertVerdict(0, Level.CRITICAL, "No node leads, so the venue does not trade.");
+        nodes[0].put("role", "LEADER");
+        nodes[1].put("role", "LEADER").put("leadershipTermId", 2);
+        nodes[2].put("leadershipTermId", 2);
+        assertVerdict(1, Level.WARNING, "Node 0 has not joined the leader yet.");
+    }
+
+    @Test
+    void shouldWarnOfALagOnlyWhenItLasts()
+    {
+        nodes[0].put("commitPosition", 2000);
+        assertVerdict(0, Level.OK, HEALTHY);
+        nodes[0].put("commitPosition", 3000);
+        nodes[1].put("commitPosition", 2900);
+        assertEquals(List.of("Node 2 is FOLLOWER in term 1, 2000 bytes of the log and 5 s behind."),
+            assertVerdict(5, Level.WARNING, "Node 2 is behind.").reasons());
+    }
+
+    @Test
+    void shouldSayWhenADiskWillBeFull()
+    {
+        nodes[2].put("diskFreeBytes", 40);
+        assertVerdict(0, Level.WARNING, "The disk of node 2 is nearly full.");
+        nodes[2].put("diskFreeBytes", 550);
+        nodes[1].put("diskFreeBytes", 500);
+        assertVerdict(1, Level.OK, HEALTHY);
+        assertVerdict(180, Level.WARNING, "The disk of node 1 will be full in about 30 min.");
+    }
+
+    @Test
+    void shouldWarnOfErrorsForFiveMinutes()
+    {
+        at(0);
+        nodes[1].put("errors", 2).put("lastError", "too large");
+        assertEquals(List.of("Node 1 has counted 2; the last error was: too large"),
+            assertVerdict(10, Level.WARNING, "Node 1 reports errors.").reasons());
+        assertVerdict(305, Level.OK, HEALTHY);
+    }
+
+    @Test
+    void shouldNameMixedBuildsAndStatesThatDiffer()
+    {
+        nodes[0].put("build", "new").put("stateHash", "aa").put("stateHashLogPosition", 64);
+        nodes[1].put("stateHash", "bb").put("stateHashLogPosition", 32);
+        assertVerdict(0, Level.WARNING, "The nodes run different builds.");
+        nodes[1].put("stateHashLogPosition", 64);
+        assertVerdict(1, Level.CRITICAL, "The nodes do not hold the same state.");
+    }
+
+    @Test
+    void shouldNameGatewaysThatAreStaleOrDown()
+    {
+        gateway.put("eventSeq", 4);
+        assertVerdict(0, Level.OK, HEALTHY);
+        assertVerdict(5, Level.WARNING, "The market data gateway serves stale data.");
+        gateway.put("eventSeq", 10);
+        clientGateway = null;
+        assertVerdict(6, Level.WARNING, "The client gateway is down: the venue trades, but not for its clients.");
+    }
+
+    @Test
+    void shouldCountRatesWithinOneProcess()
+    {
+        at(0);
+        nodes[0].put("commands", 80).put("orders", 60).put("trades", 20).put("rejects", 1);
+        assertEquals(new Sample.Rates(40, 30, 10, 0.5), at(2).rates());
+        nodes[0].put("orders", 5).put("uptimeMs", 1);
+        assertEquals(0, at(3).document().at("/rates/orders").asInt(-1));
+    }
+
+    private Verdict assertVerdict(final int second, final Level level, final String sentence)
+    {
+        final Verdict verdict = at(second).verdict();
+        assertEquals(sentence, verdict.sentence());
+        assertEquals(level, verdict.level());
+        return verdict;
+    }
+
+    private Sample at(final int second)
+    {
+        final List<Optional<NodeStatus>> answers = Arrays.stream(nodes)
+            .map(node -> Optional.ofNullable(node).map(answer -> new NodeStatus(answer.deepCopy()))).toList();
+        return watch.see(second * 1000L, new VenueStatus(Members.parse(MEMBERS), answers, Optional.of(gateway), true),
+            Optional.ofNullable(clientGateway));
+    }
+
+    private static ObjectNode node(final String role)
+    {
+        return Output.object().put("role", role).put("leadershipTermId", 1).put("commitPosition", 1000)
+            .put("eventSeq", 10).put("errors", 0).put("build", "old").put("pid", 1).put("uptimeMs", 9000)
+            .put("diskFreeBytes", 550).put("diskTotalBytes", 1000);
+    }
+}
