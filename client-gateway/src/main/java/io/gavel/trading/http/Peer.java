@@ -151,12 +151,12 @@ public final class Peer
 
     void open(final Function<Peer, Consumer<String>> onConnect)
     {
-        serve(() -> receiver = onConnect.apply(this));
+        serve(true, () -> receiver = onConnect.apply(this));
     }
 
     void receive(final String message)
     {
-        serve(() -> receiver.accept(message));
+        serve(true, () -> receiver.accept(message));
     }
 
     void onPong()
@@ -164,18 +164,22 @@ public final class Peer
         heardNs = System.nanoTime();
         if (isPinged.getAndSet(false) && onAlive != null)
         {
-            serve(onAlive);
+            // We asked for it: a flood from the same address must not make the peer look dead.
+            serve(false, onAlive);
         }
     }
 
-    private void serve(final Runnable request)
+    private void serve(final boolean isCounted, final Runnable request)
     {
         try
         {
             if (!isClosed)
             {
                 heardNs = System.nanoTime();
-                limits.request(ClientLimits.client(address));
+                if (isCounted)
+                {
+                    limits.request(ClientLimits.client(address));
+                }
                 request.run();
             }
         }
