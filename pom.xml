@@ -47,6 +47,7 @@
     <jetty.version>12.1.15</jetty.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
+    <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>5.12.2</junit.version>
@@ -118,6 +119,11 @@
         <groupId>io.gavel</groupId>
         <artifactId>ops</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.aeron</groupId>
@@ -335,6 +341,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <!-- For those who build on a module. Bound to install, so that no other build waits for them. -->
         <plugin>

@@ -18,13 +18,15 @@ import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.warmup.WarmUp;
+import io.gavel.monitoring.MonitorServer;
 import io.gavel.venue.DriverDirectory;
+import org.agrona.CloseHelper;
+
 import java.io.PrintStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
 
 /**
  * One node of the venue: media driver, archive, consensus module and matching service in this process, and the status
@@ -49,7 +51,8 @@ public final class GavelNode implements AutoCloseable
     private DriverDirectory driverDirectory;
     private ClusteredMediaDriver driver;
     private ClusteredServiceContainer container;
-    private StatusServer statusServer;
+    private NodeStatus status;
+    private MonitorServer statusServer;
     private boolean closed;
 
     private GavelNode(
@@ -146,8 +149,9 @@ public final class GavelNode implements AutoCloseable
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
         driver = recovery.launch(() -> ClusteredMediaDriver.launch(
             contexts.driver(), contexts.archive(), contexts.consensusModule(authenticator)));
-        statusServer = StatusServer.start(
-            context.node(), new NodeStatus(context, directory, build, driver, figures, sessions, errors));
+        figures.timeCommandsBy(contexts.clock());
+        status = new NodeStatus(context, directory, build, driver, figures, sessions, errors);
+        statusServer = new NodeMonitor(context, status, figures, sessions, errors).serve();
         awaitWarmUp(warmUp, out);
         container = ClusteredServiceContainer.launch(contexts.service(services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers()))));
@@ -263,6 +267,6 @@ public final class GavelNode implements AutoCloseable
         final Archive archive = null == driver ? null : driver.archive();
         final MediaDriver mediaDriver = null == driver ? null : driver.mediaDriver();
         CloseHelper.closeAll(
-            statusServer, consensusModule, container, archive, mediaDriver, driverDirectory, directory);
+            status, statusServer, consensusModule, container, archive, mediaDriver, driverDirectory, directory);
     }
 }

@@ -1,5 +1,6 @@
 package io.gavel.cluster;
 
+import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
@@ -14,13 +15,16 @@ import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.VenueAuthenticator;
+import io.gavel.cluster.metrics.CommandTimes;
+import io.gavel.cluster.metrics.SlowCommands;
 import io.gavel.engine.Exchange;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.CountersReader;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Drives the exchange with what the replicated log says, and carries its effects out: events to the event stream,
@@ -36,6 +40,8 @@ final class MatchingService implements ClusteredService
     private final NodeStats figures;
     private final NodeErrors errors;
     private final EventPeers peers;
+    private final CommandTimes commandTimes;
+    private final SlowCommands slowCommands = new SlowCommands();
     // Null once the service has begun.
     private VenueState loaded;
     private Cluster cluster;
@@ -43,6 +49,7 @@ final class MatchingService implements ClusteredService
     private EventPublisher events;
     private ServiceOutput output;
     private long lastCheckNs;
+    private long matchIdAtStart;
     private boolean isLogBegun;
 
     /** A service. */
@@ -54,6 +61,7 @@ final class MatchingService implements ClusteredService
         figures = parts.figures();
         errors = parts.errors();
         peers = parts.peers();
+        commandTimes = figures.commandTimes();
     }
 
     @Override
@@ -64,6 +72,7 @@ final class MatchingService implements ClusteredService
             this.cluster = cluster;
             figures.startTimes().end(StartTimes.Phase.PARTS);
             final long eventPosition = load(snapshotImage);
+            matchIdAtStart = exchange.venue().matchId();
             figures.startTimes().end(StartTimes.Phase.STATE);
             for (final ClientSession session : cluster.clientSessions())
             {
@@ -148,7 +157,11 @@ final class MatchingService implements ClusteredService
         {
             if (null != session)
             {
+                commandTimes.begin(timestamp);
+                slowCommands.begin(exchange.eventSeq());
                 exchange.onMessage(session.id(), buffer, offset, length, timestamp);
+                slowCommands.end(session.id(), cluster.logPosition(), exchange.eventSeq());
+                commandTimes.end();
                 figures.commandExecuted();
             }
             applied();
@@ -164,7 +177,9 @@ final class MatchingService implements ClusteredService
     {
         try
         {
+            slowCommands.begin(exchange.eventSeq());
             exchange.onTimer(correlationId, timestamp);
+            slowCommands.end(Aeron.NULL_VALUE, cluster.logPosition(), exchange.eventSeq());
             applied();
         }
         catch (final RuntimeException | Error e)
@@ -230,6 +245,7 @@ final class MatchingService implements ClusteredService
     {
         try
         {
+            commandTimes.onRoleChange(Cluster.Role.LEADER == newRole);
             if (Cluster.Role.LEADER == newRole)
             {
                 events.checkLeader();
@@ -255,7 +271,9 @@ final class MatchingService implements ClusteredService
             events.checkRecording();
             figures.eventRecordedPosition(events.recordedPosition());
             figures.sessions(cluster.clientSessions().size());
-            figures.holds(exchange.venue().orders().openCount(), exchange.venue().accounts().count());
+            figures.tables().look(exchange.venue());
+            figures.trades(exchange.venue().matchId() - matchIdAtStart);
+            slowCommands.poll();
             checkStart();
             return 1;
         }

@@ -2,6 +2,8 @@ package io.gavel.cluster;
 
 import io.gavel.engine.Behaviour;
 import io.gavel.schema.NewOrderSingleDecoder;
+import org.agrona.SemanticVersion;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,13 +17,13 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Enumeration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import org.agrona.SemanticVersion;
 
 /**
  * What the code that a node runs is to other builds: nodes of different builds may run side by side, and have to know
@@ -124,6 +126,12 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
     static int behaviourVersionMax(final int appVersion)
     {
         return SemanticVersion.minor(appVersion);
+    }
+
+    /** The release, as the jar names it. */
+    static String version()
+    {
+        return Objects.requireNonNullElse(NodeBuild.class.getPackage().getImplementationVersion(), "development");
     }
 
     /** For a person. */

@@ -4,6 +4,9 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.AeronException;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentTerminationException;
+
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,8 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import org.agrona.ErrorHandler;
-import org.agrona.concurrent.AgentTerminationException;
 
 /**
  * Where the errors of every thread of a node end: counted, told in one line each, and, where the node cannot go on,
@@ -39,6 +40,7 @@ public final class NodeErrors implements ErrorHandler
     // What was told in this minute, numbers left out, and how often it came again.
     private final Map<String, Long> repeats = new LinkedHashMap<>();
     private volatile Throwable failure;
+    private volatile String lastError = "";
     private volatile boolean closing;
     private long minuteNs = System.nanoTime();
 
@@ -90,12 +92,13 @@ public final class NodeErrors implements ErrorHandler
         }
         else if (isWarning(error))
         {
-            sayWithinBounds("warning", error);
+            sayWithinBounds(line("warning", error));
         }
         else
         {
             count.incrementAndGet();
-            sayWithinBounds("error", error);
+            lastError = line("error", error);
+            sayWithinBounds(lastError);
         }
     }
 
@@ -110,7 +113,8 @@ public final class NodeErrors implements ErrorHandler
         {
             count.incrementAndGet();
             failure = error;
-            out.println(name + " " + line("failed, stopping", error));
+            lastError = line("failed, stopping", error);
+            out.println(name + " " + lastError);
         }
         onTermination.run();
     }
@@ -142,6 +146,12 @@ public final class NodeErrors implements ErrorHandler
         return count.get();
     }
 
+    /** Empty where there was none. */
+    String lastError()
+    {
+        return lastError;
+    }
+
     /** Why the node ended: null where nothing failed. */
     Throwable failure()
     {
@@ -154,13 +164,12 @@ public final class NodeErrors implements ErrorHandler
             error instanceof AeronException aeron && AeronException.Category.WARN == aeron.category();
     }
 
-    private synchronized void sayWithinBounds(final String kind, final Throwable error)
+    private synchronized void sayWithinBounds(final String line)
     {
         if (System.nanoTime() - minuteNs > MINUTE_NS)
         {
             tellRepeats();
         }
-        final String line = line(kind, error);
         final String what = NUMBER.matcher(line).replaceAll("#");
         if (repeats.containsKey(what) || repeats.size() >= TOLD_MAX)
         {

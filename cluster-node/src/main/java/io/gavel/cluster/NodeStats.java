@@ -1,7 +1,12 @@
 package io.gavel.cluster;
 
 import io.gavel.cluster.logon.FailedLogons;
+import io.gavel.cluster.metrics.CommandCounts;
+import io.gavel.cluster.metrics.CommandTimes;
+import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.warmup.WarmUp;
+import io.gavel.venue.SteadyClock;
+
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -21,6 +26,8 @@ final class NodeStats
     private final AtomicLong egressDropped = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
     private final SnapshotTimes snapshotTimes = new SnapshotTimes();
+    private final CommandCounts results = new CommandCounts();
+    private final TableUse tables = new TableUse();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
     private final AtomicLong eventSeq = new AtomicLong();
@@ -28,8 +35,8 @@ final class NodeStats
     private final AtomicLong eventRecordedPosition = new AtomicLong();
     private final AtomicInteger behaviourVersion = new AtomicInteger();
     private volatile int sessions;
-    private volatile int openOrders;
-    private volatile int accounts;
+    private volatile long trades;
+    private volatile CommandTimes commandTimes;
     private volatile StateHash stateHash;
     private volatile WarmUp.Result warmUp = WarmUp.Result.NONE;
 
@@ -82,21 +89,35 @@ final class NodeStats
         return commands.get();
     }
 
-    /** What the venue holds. */
-    void holds(final int orders, final int accountCount)
+    CommandCounts results()
     {
-        openOrders = orders;
-        accounts = accountCount;
+        return results;
     }
 
-    int openOrders()
+    TableUse tables()
     {
-        return openOrders;
+        return tables;
     }
 
-    int accounts()
+    /** Gives the clock of the log, before status and service start. */
+    void timeCommandsBy(final SteadyClock clock)
     {
-        return accounts;
+        commandTimes = new CommandTimes(clock::timeNs);
+    }
+
+    CommandTimes commandTimes()
+    {
+        return commandTimes;
+    }
+
+    void trades(final long sinceStart)
+    {
+        trades = sinceStart;
+    }
+
+    long trades()
+    {
+        return trades;
     }
 
     void warmUp(final WarmUp.Result result)

@@ -13,9 +13,13 @@ import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.metrics.CommandTimes;
+import io.gavel.cluster.metrics.TableUse;
+import io.gavel.monitoring.LogFormat;
+import org.agrona.concurrent.status.CountersReader;
+
 import java.io.File;
 import java.lang.management.ManagementFactory;
-import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Reads a node's status from the driver's counters, the recording log and the service's figures. Has to be closed
@@ -84,8 +88,8 @@ final class NodeStatus implements AutoCloseable
             .append(",\"snapshots\":").append(snapshots.json())
             .append(",\"logRecordingId\":").append(logRecordingId)
             .append(",\"commands\":").append(figures.commandCount())
-            .append(",\"openOrders\":").append(figures.openOrders())
-            .append(",\"accounts\":").append(figures.accounts())
+            .append(",\"openOrders\":").append(figures.tables().rows(TableUse.Table.ORDERS))
+            .append(",\"accounts\":").append(figures.tables().rows(TableUse.Table.ACCOUNTS))
             .append(",\"eventSeq\":").append(figures.eventSeq())
             .append(",\"eventPosition\":").append(figures.eventPosition())
             .append(",\"eventRecordedPosition\":").append(figures.eventRecordedPosition())
@@ -100,6 +104,7 @@ final class NodeStatus implements AutoCloseable
             .append(",\"behaviourVersion\":").append(figures.behaviourVersion())
             .append(",\"behaviourVersionMax\":").append(build.behaviourVersionMax())
             .append(",\"durability\":\"").append(context.sizes().durability().text()).append('"');
+        appendCondition(json);
         figures.snapshotTimes().appendTo(json);
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
@@ -109,6 +114,40 @@ final class NodeStatus implements AutoCloseable
             .append(",\"pid\":").append(ProcessHandle.current().pid())
             .append(",\"uptimeMs\":").append(ManagementFactory.getRuntimeMXBean().getUptime())
             .append('}').toString();
+    }
+
+    private void appendCondition(final StringBuilder json)
+    {
+        final CommandTimes.Durations answers = figures.commandTimes().durations(CommandTimes.Stage.ANSWER);
+        json.append(",\"electionState\":\"")
+            .append(ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0))).append('"')
+            .append(",\"elections\":").append(counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0))
+            .append(",\"snapshotAgeMs\":").append(snapshots.ageMs())
+            .append(",\"diskFreeBytes\":").append(context.dataDir().getUsableSpace())
+            .append(",\"diskTotalBytes\":").append(context.dataDir().getTotalSpace())
+            .append(",\"version\":").append(LogFormat.quote(NodeBuild.version()))
+            .append(",\"lastError\":").append(LogFormat.quote(errors.lastError()))
+            .append(",\"orders\":").append(figures.results().orders())
+            .append(",\"trades\":").append(figures.trades())
+            .append(",\"rejects\":").append(figures.results().rejects())
+            .append(",\"answerUs\":{\"p50\":").append(answers.quantileUs(0.5))
+            .append(",\"p99\":").append(answers.quantileUs(0.99))
+            .append(",\"p999\":").append(answers.quantileUs(0.999))
+            .append(",\"max\":").append(answers.quantileUs(1)).append('}');
+    }
+
+    /** Bytes of log that the node has, committed or not. */
+    synchronized long logPosition()
+    {
+        readRecordingLog(counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, 0));
+        return Math.max(logRecorded(), counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID, 0));
+    }
+
+    /** Of the newest snapshot; -1 where there is none. */
+    synchronized long snapshotAgeMs()
+    {
+        readRecordingLog(counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, 0));
+        return snapshots.ageMs();
     }
 
     private String logon()
@@ -126,25 +165,13 @@ final class NodeStatus implements AutoCloseable
             ",\"egressDropped\":" + figures.egressDroppedCount() + "}";
     }
 
-    /** Whether the node takes part in a cluster that has a leader: null once closed. */
-    synchronized String health()
+    /** Whether the node takes part in a cluster that has a leader. */
+    boolean isElected()
     {
-        if (closed)
-        {
-            return null;
-        }
-        final boolean up = null == errors.failure() && isElected();
-        return "{\"status\":\"" + (up ? "UP" : "DOWN") + "\",\"failedLogons\":" + figures.failedLogons().count() +
-            ",\"egressDropped\":" + figures.egressDroppedCount() + ",\"errors\":" + errors.count() + "}";
+        return ELECTION_CLOSED == counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, Aeron.NULL_VALUE);
     }
 
-    private boolean isElected()
-    {
-        final int id = find(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
-        return CountersReader.NULL_COUNTER_ID != id && ELECTION_CLOSED == counters.getCounterValue(id);
-    }
-
-    private String role()
+    String role()
     {
         if (!isElected())
         {
@@ -156,7 +183,7 @@ final class NodeStatus implements AutoCloseable
 
     private long logRecorded()
     {
-        if (Aeron.NULL_VALUE == logRecordingId)
+        if (closed || Aeron.NULL_VALUE == logRecordingId)
         {
             return 0;
         }
@@ -166,7 +193,7 @@ final class NodeStatus implements AutoCloseable
 
     private void readRecordingLog(final long snapshotCount)
     {
-        if (snapshotCount == snapshotCountSeen && Aeron.NULL_VALUE != logRecordingId)
+        if (closed || snapshotCount == snapshotCountSeen && Aeron.NULL_VALUE != logRecordingId)
         {
             return;
         }
@@ -186,10 +213,14 @@ final class NodeStatus implements AutoCloseable
         }
     }
 
-    private long counter(final int typeId, final long absent)
+    /** The first counter of a type. Has a lock of its own, so that no probe waits while a snapshot is read. */
+    long counter(final int typeId, final long absent)
     {
-        final int id = find(typeId);
-        return CountersReader.NULL_COUNTER_ID == id ? absent : counters.getCounterValue(id);
+        synchronized (counters)
+        {
+            final int id = closed ? CountersReader.NULL_COUNTER_ID : find(typeId);
+            return CountersReader.NULL_COUNTER_ID == id ? absent : counters.getCounterValue(id);
+        }
     }
 
     private int find(final int typeId)
@@ -212,6 +243,9 @@ final class NodeStatus implements AutoCloseable
     @Override
     public synchronized void close()
     {
-        closed = true;
+        synchronized (counters)
+        {
+            closed = true;
+        }
     }
 }

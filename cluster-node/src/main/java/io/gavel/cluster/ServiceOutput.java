@@ -9,14 +9,16 @@ import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.StateHashedDecoder;
 import io.gavel.venue.EventStream;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.IntPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.status.AtomicCounter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Carries out what the exchange decided. Events must get through; a message to a session is tried a bounded number of
@@ -108,6 +110,12 @@ final class ServiceOutput implements EngineOutput
             }
             cluster.idleStrategy().idle();
         }
+    }
+
+    @Override
+    public void onCommandResult(final boolean isAdmin, final int templateId, final RejectReason reason)
+    {
+        figures.results().add(isAdmin, templateId, reason);
     }
 
     /** A session is gone. */

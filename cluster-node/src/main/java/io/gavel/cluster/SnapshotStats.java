@@ -5,10 +5,12 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.SnapshotSummary;
 import io.gavel.cluster.storage.StorageException;
+
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The snapshots that a running node has, each read once to its end. Used by the status's thread. */
 final class SnapshotStats
@@ -18,6 +20,7 @@ final class SnapshotStats
     private final Map<Long, SnapshotSummary> byRecording = new HashMap<>();
     private final NodeFiles files;
     private String json = "[]";
+    private long newestMs;
 
     /**
      * Nothing read yet.
@@ -48,6 +51,7 @@ final class SnapshotStats
             final RecordingLogFile.Snapshot snapshot = snapshots.get(i);
             final SnapshotSummary summary = byRecording.computeIfAbsent(
                 snapshot.consensusModule().recordingId(), (id) -> SnapshotSummary.of(storage, snapshot));
+            newestMs = Math.max(newestMs, TimeUnit.NANOSECONDS.toMillis(summary.timestampNs()));
             text.append(text.length() > 1 ? "," : "")
                 .append("{\"logPosition\":").append(summary.logPosition())
                 .append(",\"leadershipTermId\":").append(summary.leadershipTermId())
@@ -59,6 +63,12 @@ final class SnapshotStats
         }
         json = text.append(']').toString();
         return true;
+    }
+
+    /** Of the newest one; -1 where there is none. */
+    long ageMs()
+    {
+        return 0 == newestMs ? -1 : Math.max(0, System.currentTimeMillis() - newestMs);
     }
 
     /** The newest ones: a JSON array, newest first. */

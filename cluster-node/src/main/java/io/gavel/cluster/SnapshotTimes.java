@@ -47,6 +47,12 @@ final class SnapshotTimes
         loadMs = durationMs;
     }
 
+    /** Of the newest snapshot; -1 before the first. */
+    long pauseMs()
+    {
+        return pauseMs;
+    }
+
     /** Appends fields to a JSON object. */
     void appendTo(final StringBuilder json)
     {

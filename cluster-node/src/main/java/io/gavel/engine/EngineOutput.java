@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 
 /**
@@ -30,6 +31,11 @@ public interface EngineOutput
      * @param timerId &gt; 0, never used before.
      */
     default void onTimerWanted(long timerId, long deadlineNs)
+    {
+    }
+
+    /** A command of the admin or the order entry schema is decided; not told again where it is sent again. */
+    default void onCommandResult(final boolean isAdmin, final int templateId, final RejectReason reason)
     {
     }
 

@@ -229,6 +229,7 @@ public final class Exchange
         if (RejectReason.NONE != reason)
         {
             replies.commandRejected(sessionId, clientSeq, expected, reason);
+            output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), reason);
         }
         else if (clientSeq < expected)
         {
@@ -238,6 +239,7 @@ public final class Exchange
         {
             execute(buffer, participant, connection);
             connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
+            output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
             trading.orderEntry.placeExits();
         }
     }

@@ -17,6 +17,7 @@ import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.engine.Limits;
 import io.gavel.venue.Members;
 import io.gavel.venue.SteadyClock;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,6 +53,12 @@ public final class NodeContexts
         this.errors = errors;
         this.onTermination = onTermination;
         clock = new SteadyClock(errors::warn);
+    }
+
+    /** The clock of all parts, and of the log. */
+    public SteadyClock clock()
+    {
+        return clock;
     }
 
     public MediaDriver.Context driver()

@@ -1,0 +1,142 @@
+package io.gavel.cluster;
+
+import io.aeron.AeronCounters;
+import io.aeron.cluster.service.Cluster;
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.monitoring.Meters;
+import io.gavel.monitoring.MonitorServer;
+import io.gavel.monitoring.MonitorServer.Page;
+import io.gavel.monitoring.Monitored;
+import io.gavel.venue.Members;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+
+/** A node's status, health and metrics over HTTP. Reads only, and never waits for the service. */
+record NodeMonitor(NodeContext context, NodeStatus status, NodeStats figures, OpenSessions sessions, NodeErrors errors)
+    implements Monitored
+{
+    MonitorServer serve()
+    {
+        final Members.Node node = context.node();
+        try
+        {
+            return new MonitorServer(new InetSocketAddress(node.host(), node.statusPort()), "node", this, Map.of(
+                "/status", this::statusPage,
+                "/health", this::healthPage,
+                "/health/leader", () -> Page.health(isReady() && "LEADER".equals(status.role()))));
+        }
+        catch (final IOException e)
+        {
+            throw new NodeException("TCP port " + node.statusPort() + " (status of node " + node.nodeId() +
+                ") cannot be bound (" + e.getMessage() + "): stop what uses it, or change " +
+                NodeSetting.MEMBERS.key(), e);
+        }
+    }
+
+    private Page statusPage()
+    {
+        final String json = status.json();
+        return null == json ? Page.error(503, "STOPPING", "the node is stopping") : Page.json(200, json);
+    }
+
+    private Page healthPage()
+    {
+        final boolean isUp = isReady();
+        return Page.json(isUp ? 200 : 503, "{\"status\":\"" + (isUp ? "UP" : "DOWN") + "\",\"failedLogons\":" +
+            figures.failedLogons().count() + ",\"egressDropped\":" + figures.egressDroppedCount() + ",\"errors\":" +
+            errors.count() + "}");
+    }
+
+    @Override
+    public boolean isLive()
+    {
+        return null == errors.failure();
+    }
+
+    @Override
+    public boolean isReady()
+    {
+        return isLive() && status.isElected();
+    }
+
+    @Override
+    public void register(final Meters meters)
+    {
+        registerCluster(meters);
+        registerStorage(meters);
+        registerSessions(meters);
+        figures.results().register(meters);
+        figures.tables().register(meters);
+        figures.commandTimes().register(meters);
+        meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);
+        meters.counter("gavel_engine_trades_total", "Trades.", figures::trades);
+        meters.gauge("gavel_engine_event_seq", "Number of the last event.", figures::eventSeq);
+        meters.gauge("gavel_engine_behaviour_version", "Which rules hold.", figures::behaviourVersion);
+        meters.counter("gavel_node_errors_total", "Errors of any thread.", errors::count);
+        meters.gauge("gavel_node_id", "The node's id.", context.node()::nodeId, "version", NodeBuild.version());
+    }
+
+    private void registerCluster(final Meters meters)
+    {
+        final Supplier<String> current = meters.perScrape(status::role);
+        for (final Cluster.Role role : Cluster.Role.values())
+        {
+            meters.flag("gavel_cluster_role", "1 for the role that the node has.",
+                () -> role.name().equals(current.get()), "role", Meters.label(role));
+        }
+        meters.gauge("gavel_cluster_term", "Leadership term.",
+            counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID));
+        meters.counter("gavel_cluster_elections_total", "Elections that the node took part in.",
+            counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID));
+        meters.gauge("gavel_cluster_log_position_bytes", "Log that the node has.", status::logPosition);
+        meters.gauge("gavel_cluster_commit_position_bytes", "Log that a majority has.",
+            counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID));
+        meters.gauge("gavel_cluster_service_position_bytes", "Log that is executed.", figures::serviceLogPosition);
+    }
+
+    private void registerStorage(final Meters meters)
+    {
+        meters.disk(context.dataDir());
+        meters.counter("gavel_snapshots_total", "Snapshots taken.",
+            counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID));
+        meters.gauge("gavel_snapshot_age_seconds", "Age of the newest snapshot.",
+            () -> seconds(status.snapshotAgeMs()));
+        meters.gauge("gavel_snapshot_pause_seconds", "How long the newest snapshot held the service up.",
+            () -> seconds(figures.snapshotTimes().pauseMs()));
+        meters.counter("gavel_archive_written_bytes_total", "Log, events and snapshots written.",
+            counter(AeronCounters.ARCHIVE_RECORDER_TOTAL_WRITE_BYTES_TYPE_ID));
+        meters.counter("gavel_archive_write_seconds_total", "Time that writing took.",
+            () -> status.counter(AeronCounters.ARCHIVE_RECORDER_TOTAL_WRITE_TIME_TYPE_ID, 0) / 1e9);
+        meters.gauge("gavel_archive_replays", "Replays that run, for gateways, backups and other nodes.",
+            counter(AeronCounters.ARCHIVE_REPLAY_SESSION_COUNT_TYPE_ID));
+        meters.gauge("gavel_archive_event_position_bytes", "Events recorded.", figures::eventRecordedPosition);
+    }
+
+    private void registerSessions(final Meters meters)
+    {
+        meters.gauge("gavel_sessions", "Open sessions.", figures::sessions);
+        meters.gauge("gavel_sessions_capacity", "Sessions at most.", context.sizes()::sessionsMax);
+        meters.counter("gavel_sessions_ended_total", "Sessions closed as they sent garbage.",
+            figures::sessionsEndedCount);
+        meters.counter("gavel_logons_failed_total", "Wrong names or passwords.", figures.failedLogons()::count);
+        meters.counter("gavel_logons_without_place_total", "Logons refused for lack of a place.", sessions::refused);
+        meters.counter("gavel_egress_dropped_total", "Messages that a client did not take in time.",
+            figures::egressDroppedCount);
+    }
+
+    private DoubleSupplier counter(final int typeId)
+    {
+        return () -> status.counter(typeId, 0);
+    }
+
+    private static double seconds(final long durationMs)
+    {
+        return durationMs < 0 ? Double.NaN : durationMs / 1e3;
+    }
+}

@@ -1,0 +1,17 @@
+package io.gavel.monitoring;
+
+/** A server as a {@link MonitorServer} sees it. Any thread may ask, and no answer waits for the server's own work. */
+public interface Monitored
+{
+    /** Whether it can do its work now. A load balancer sends clients elsewhere while it cannot. */
+    boolean isReady();
+
+    /** False where only a restart helps. A venue that is out of reach is no such case. */
+    default boolean isLive()
+    {
+        return true;
+    }
+
+    /** Names its figures. Called once, at the first scrape. */
+    void register(Meters meters);
+}
