@@ -13,6 +13,7 @@ import io.gavel.ops.cli.ModuleCommand;
 import io.gavel.ops.cli.TestCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.clientgateway.ClientGatewayCommand;
+import io.gavel.ops.console.ConsoleCommand;
 import io.gavel.ops.demo.DemoCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.market.BustCommand;
@@ -47,16 +48,17 @@ import io.gavel.ops.watch.HashCommand;
 import io.gavel.ops.watch.SnapshotCommand;
 import io.gavel.ops.watch.StatusCommand;
 import io.gavel.ops.watch.TradesCommand;
-import java.io.PrintWriter;
-import java.math.BigDecimal;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine;
+
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The command line of the exchange. Every command prints for a person, or with {@code --json} one JSON document, on
@@ -76,6 +78,7 @@ import picocli.CommandLine;
         GatewayCommand.class,
         DropCopyCommand.class,
         ClientGatewayCommand.class,
+        ConsoleCommand.class,
         StatusCommand.class,
         HashCommand.class,
         SnapshotCommand.class,

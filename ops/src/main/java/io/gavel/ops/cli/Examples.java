@@ -17,6 +17,7 @@ public final class Examples
         drop-copy serve --port 8090
         drop-copy read --url ws://127.0.0.1:8090/v1/drop-copy --participant alice-copy --from 1
         client-gateway serve --participant web --master-key-file master.key --data data --port 8091
+        console --port 8092
         status
         status --members 10.0.0.1:9000,10.0.0.2:9000,10.0.0.3:9000 --json
         hash

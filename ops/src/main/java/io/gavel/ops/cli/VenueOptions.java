@@ -232,19 +232,25 @@ public final class VenueOptions
         return connector.connect(context(output, name, CONNECTION_ID).executionListener(listener));
     }
 
-    private GavelClient.Context context(final Output output, final String name, final int otherwise)
-        throws IOException
+    /** That of {@code --connection}, or else the given one. */
+    public int connectionId(final Output output, final int otherwise)
     {
         final int connection = connectionId == null ? otherwise : connectionId;
         if (connection < 0 || connection > CONNECTION_ID)
         {
             throw output.wrongArgument("--connection " + connection + ": expected 0 to " + CONNECTION_ID);
         }
+        return connection;
+    }
+
+    private GavelClient.Context context(final Output output, final String name, final int otherwise)
+        throws IOException
+    {
         return new GavelClient.Context()
             .members(venue(output).members())
             .participant(name)
             .password(password(output, name))
-            .connectionId(connection)
+            .connectionId(connectionId(output, otherwise))
             .errorHandler(error -> output.progress("client: " + Errors.describe(error)))
             .connectTimeout(Duration.ofSeconds(10));
     }

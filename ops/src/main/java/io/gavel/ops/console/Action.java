@@ -1,0 +1,45 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.gavel.schema.Role;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Something that changes the venue. The frame checks the role, shows the plan, asks for a reason and writes the audit
+ * trail. It plans again right before it carries the action out.
+ *
+ * @param name   in the address, as "halt".
+ * @param role   OPERATOR, or RISK_OFFICER where both may.
+ * @param fields what the person fills in. A button may preset them, and pass further arguments.
+ */
+record Action(String name, String title, Role role, List<Field> fields, @JsonIgnore Planner planner)
+{
+    /** Checks the arguments and looks at the venue. It changes nothing. */
+    interface Planner
+    {
+        Plan plan(Call call) throws IOException, InterruptedException;
+    }
+
+    /** Carries a plan out, looks at the result, and says in a sentence what it saw. It throws where it failed. */
+    interface Step
+    {
+        String run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * What an action will do.
+     *
+     * @param reach        what it will touch, a sentence each.
+     * @param confirmation what the person has to type, where it is grave; else null.
+     */
+    record Plan(String sentence, List<String> reach, String confirmation, @JsonIgnore Step step)
+    {
+    }
+
+    boolean isAllowed(final Role actual)
+    {
+        return actual == Role.OPERATOR || actual == role;
+    }
+}

@@ -1,0 +1,182 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.AdminReport;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Progress;
+import io.gavel.gateway.projection.Sql;
+import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.ops.cli.CommandFailure;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Who did what, when, why and with which result, in an SQLite file. For any thread. */
+final class AuditTrail implements AutoCloseable
+{
+    /** Stands for whoever is not logged on. No participant can have this name. */
+    static final String NOBODY = "(not logged on)";
+
+    // Strangers must not fill the disk, nor push out what people did.
+    private static final int ROWS_OF_NOBODY_MAX = 10_000;
+    private static final int TEXT_LENGTH_MAX = 500;
+    private static final Progress REACHED = new Progress("reached");
+
+    private final Connection connection;
+
+    /** BEGUN stays where the console ended before the action did. */
+    enum Outcome
+    {
+        BEGUN, DONE, REFUSED, FAILED
+    }
+
+    /** The eventSeq is that of the venue's answer; 0 where there is none. */
+    record Entry(long timeNs, String who, String source, String action, String detail, String why, Outcome outcome,
+        String result, long eventSeq)
+    {
+    }
+
+    private interface Work<T>
+    {
+        T run() throws SQLException;
+    }
+
+    AuditTrail(final Path file) throws IOException
+    {
+        try
+        {
+            final SqliteDatabase database = new SqliteDatabase(file);
+            connection = database.connect();
+            database.claim(connection, "audit", REACHED.definition(),
+                "CREATE TABLE IF NOT EXISTS audit (id INTEGER PRIMARY KEY, time_ns BIGINT, who TEXT, source TEXT, " +
+                "action TEXT, detail TEXT, why TEXT, outcome TEXT, result TEXT, event_seq BIGINT)",
+                // A command of the console comes by the events too. The console's row knows more, and stays.
+                "CREATE UNIQUE INDEX IF NOT EXISTS audit_event ON audit (event_seq, time_ns) WHERE event_seq > 0",
+                "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
+                "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)");
+            connection.setAutoCommit(true);
+            update("PRAGMA synchronous = FULL");
+            connection.setAutoCommit(false);
+        }
+        catch (final SQLException e)
+        {
+            throw new IOException(file + " cannot be opened as an audit trail: " + e.getMessage(), e);
+        }
+    }
+
+    /** Writes what the console was asked, before it is done. Gives the row's id. */
+    long begin(final String who, final String address, final String action, final String detail, final String why)
+    {
+        return transaction(() ->
+        {
+            insert(new Entry(ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()), who, "console, " + address,
+                action, detail, why, Outcome.BEGUN, "", 0));
+            update("DELETE FROM audit WHERE id IN (SELECT id FROM audit WHERE who = ? ORDER BY id DESC " +
+                "LIMIT -1 OFFSET ?)", NOBODY, ROWS_OF_NOBODY_MAX);
+            return Sql.numbers(connection, "SELECT last_insert_rowid()").get(0);
+        });
+    }
+
+    /** The report is null where the venue gave none. */
+    void end(final long id, final Outcome outcome, final String result, final AdminReport report)
+    {
+        transaction(() -> update("UPDATE OR REPLACE audit SET outcome = ?, result = ?, event_seq = ?, " +
+            "time_ns = coalesce(?, time_ns) WHERE id = ?", outcome.name(), result,
+            report == null ? 0 : report.eventSeq(), report == null ? null : report.timeNs(), id));
+    }
+
+    /** Adds what the venue's events say, together with the place where they end. */
+    void add(final List<Entry> entries, final Checkpoint reached)
+    {
+        transaction(() ->
+        {
+            for (final Entry entry : entries)
+            {
+                insert(entry);
+            }
+            REACHED.commit(connection, reached);
+            return null;
+        });
+    }
+
+    Checkpoint reached()
+    {
+        return transaction(() -> REACHED.read(connection));
+    }
+
+    /** The newest entries that have a text anywhere, in upper or lower case. */
+    List<Entry> find(final String text, final long skipped, final int limit)
+    {
+        return transaction(() ->
+        {
+            try (PreparedStatement query = prepare("SELECT * FROM audit WHERE instr(lower(concat_ws(' ', who, " +
+                "source, action, detail, why, outcome, result)), lower(?)) ORDER BY time_ns DESC, id DESC " +
+                "LIMIT ? OFFSET ?", text, limit, skipped);
+                ResultSet row = query.executeQuery())
+            {
+                final List<Entry> entries = new ArrayList<>();
+                while (row.next())
+                {
+                    entries.add(new Entry(row.getLong("time_ns"), row.getString("who"), row.getString("source"),
+                        row.getString("action"), row.getString("detail"), row.getString("why"),
+                        Outcome.valueOf(row.getString("outcome")), row.getString("result"), row.getLong("event_seq")));
+                }
+                return entries;
+            }
+        });
+    }
+
+    private void insert(final Entry entry) throws SQLException
+    {
+        update("INSERT OR IGNORE INTO audit VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?)", entry.timeNs, entry.who,
+            entry.source, entry.action, entry.detail, entry.why, entry.outcome.name(), entry.result, entry.eventSeq);
+    }
+
+    private int update(final String sql, final Object... values) throws SQLException
+    {
+        try (PreparedStatement statement = prepare(sql, values))
+        {
+            return statement.executeUpdate();
+        }
+    }
+
+    private PreparedStatement prepare(final String sql, final Object... values) throws SQLException
+    {
+        final PreparedStatement statement = connection.prepareStatement(sql);
+        for (int i = 0; i < values.length; i++)
+        {
+            statement.setObject(i + 1, values[i] instanceof String text ?
+                text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)).replaceAll("\\p{C}", "?") : values[i]);
+        }
+        return statement;
+    }
+
+    private synchronized <T> T transaction(final Work<T> work)
+    {
+        try
+        {
+            final T result = work.run();
+            connection.commit();
+            return result;
+        }
+        catch (final SQLException e)
+        {
+            CloseHelper.close(e::addSuppressed, connection::rollback);
+            throw new CommandFailure("the audit trail fails, so use the command line: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public synchronized void close()
+    {
+        CloseHelper.close(connection);
+    }
+}

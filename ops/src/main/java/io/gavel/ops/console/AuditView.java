@@ -1,0 +1,54 @@
+package io.gavel.ops.console;
+
+import io.gavel.ops.console.Cell.Tone;
+
+import java.time.Instant;
+import java.util.List;
+
+/** Every action of an operator, newest first. */
+final class AuditView implements View
+{
+    private static final int ROWS = 100;
+
+    private final AuditTrail audit;
+
+    AuditView(final AuditTrail audit)
+    {
+        this.audit = audit;
+    }
+
+    @Override
+    public String title()
+    {
+        return "Audit";
+    }
+
+    @Override
+    public Page page(final Call call)
+    {
+        final String text = call.has("text") ? call.text("text") : "";
+        final long skipped = call.has("skip") ? call.number("skip", 0, Integer.MAX_VALUE) : 0;
+        final Page page = new Page(title(), 10);
+        final Page.Panel panel = page.panel("Actions")
+            .search(Field.text("text", "Text", "a name, a symbol, a reason, refused"))
+            .columns("Time (UTC)", "Who", "From", "Action", "On", "Why", "Outcome", "Result");
+        final List<AuditTrail.Entry> entries = audit.find(text, skipped, ROWS + 1);
+        entries.stream().limit(ROWS).forEach(entry -> panel.row(Instant.EPOCH.plusNanos(entry.timeNs()), entry.who(),
+            entry.source(), entry.action(), entry.detail(), entry.why(), badge(entry.outcome()), entry.result()));
+        if (entries.size() > ROWS)
+        {
+            panel.buttons(Cell.link("Older", "audit", "text", text, "skip", skipped + ROWS));
+        }
+        return page;
+    }
+
+    private static Cell badge(final AuditTrail.Outcome outcome)
+    {
+        return Cell.badge(outcome, switch (outcome)
+        {
+            case DONE -> Tone.GOOD;
+            case BEGUN -> Tone.WARN;
+            case REFUSED, FAILED -> Tone.BAD;
+        });
+    }
+}

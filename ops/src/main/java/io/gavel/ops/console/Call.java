@@ -1,0 +1,127 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Rejections;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.trading.TradingJson;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A request of somebody who is logged on. A wrong argument is an {@link ApiException} that names it. */
+final class Call
+{
+    private static final int ARGUMENT_LENGTH_MAX = 200;
+    private static final int QUERY_SECONDS = 10;
+
+    private final Person person;
+    private final Map<String, String> arguments;
+    private final String why;
+    private AdminReport report;
+
+    Call(final Person person, final Map<String, String> arguments, final String why)
+    {
+        this.person = person;
+        this.arguments = arguments;
+        this.why = why;
+    }
+
+    Person person()
+    {
+        return person;
+    }
+
+    /** The person's own session. It throws at once where the venue is out of reach. */
+    GavelClient client()
+    {
+        return person.client();
+    }
+
+    /** Sends commands under the person's name and reason. For an action's step only. */
+    GavelOperator operator()
+    {
+        return client().operator().because(why);
+    }
+
+    boolean has(final String name)
+    {
+        return arguments.get(name) != null && !arguments.get(name).isBlank();
+    }
+
+    String text(final String name)
+    {
+        final String text = has(name) ? arguments.get(name).strip() : "";
+        if (text.isEmpty() || text.length() > ARGUMENT_LENGTH_MAX || text.chars().anyMatch(Character::isISOControl))
+        {
+            throw ApiException.invalidParameter(name + ": expected 1 to " + ARGUMENT_LENGTH_MAX + " characters");
+        }
+        return text;
+    }
+
+    long number(final String name, final long min, final long max)
+    {
+        final BigInteger number = has(name) && text(name).matches("-?\\d+") ? new BigInteger(text(name)) : null;
+        if (number == null || number.bitLength() >= Long.SIZE || number.longValue() < min || number.longValue() > max)
+        {
+            throw ApiException.invalidParameter(
+                name + ": expected a whole number from " + min + (max == Long.MAX_VALUE ? " on" : " to " + max));
+        }
+        return number.longValue();
+    }
+
+    BigDecimal decimal(final String name)
+    {
+        return TradingJson.decimal(name, has(name) ? text(name) : null);
+    }
+
+    <E extends Enum<E>> E choice(final String name, final Class<E> type)
+    {
+        final List<String> choices = Field.choice(name, name, (Object[])type.getEnumConstants()).choices();
+        if (!choices.contains(text(name)))
+        {
+            throw ApiException.invalidParameter(name + ": expected one of " + choices);
+        }
+        return Enum.valueOf(type, text(name));
+    }
+
+    /** Waits for the answer to a query. */
+    static <T> T await(final CompletableFuture<T> answer)
+    {
+        return answer.copy().orTimeout(QUERY_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    /** Waits for a command's result, and ties the audit trail's row to its event. It throws where it was refused. */
+    long done(final CompletableFuture<AdminReport> answer) throws InterruptedException
+    {
+        report = VenueOptions.await(answer);
+        if (report.isRejected())
+        {
+            throw new ApiException(422, report.rejectReason().name(), Rejections.sentence(report.rejectReason()));
+        }
+        return report.resultId();
+    }
+
+    /** Of the last command; null before the first. */
+    AdminReport report()
+    {
+        return report;
+    }
+
+    /** Gives the sentence where the venue shows that it is true. */
+    static String verified(final boolean isSo, final String sentence)
+    {
+        if (!isSo)
+        {
+            throw new CommandFailure("the venue took the command, but does not show this: " + sentence);
+        }
+        return sentence;
+    }
+}

@@ -1,0 +1,109 @@
+package io.gavel.ops.console;
+
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.trading.http.WebServer;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** A running console. It has no session of its own with the venue, and starts whether the venue answers or not. */
+public final class Console implements AutoCloseable
+{
+    private static final System.Logger LOGGER = System.getLogger(Console.class.getName());
+
+    private final ScheduledExecutorService chores =
+        Executors.newScheduledThreadPool(2, task -> new Thread(task, "console-chores"));
+    private final List<View> views = new ArrayList<>();
+    private final Sessions sessions;
+    private final AuditTrail audit;
+    private final WebServer server;
+
+    /** How a console runs. Venue and directory have no default. Settings serve one console. */
+    public static final class Settings extends WebServer.Settings
+    {
+        public VenueFile venue;
+        /** Of the audit trail; made where it is not there. */
+        public Path directory;
+        /** The connection that the console takes of each person who logs on. */
+        public int connectionId = 13;
+        /** How long a logon waits for the venue. */
+        public Duration logonTimeout = Duration.ofSeconds(5);
+        /** A session ends when nobody has used it for so long. */
+        public Duration sessionIdle = Duration.ofMinutes(30);
+        /** A session ends after this time in any case. */
+        public Duration sessionMax = Duration.ofHours(12);
+        InstantSource clock = InstantSource.system();
+    }
+
+    /**
+     * Begins to serve.
+     *
+     * @throws IOException where the directory or the port can't be had.
+     */
+    public Console(final Settings settings) throws IOException
+    {
+        Files.createDirectories(settings.directory,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        sessions = new Sessions(settings);
+        audit = new AuditTrail(settings.directory.resolve("audit.db"));
+        try
+        {
+            addViews(settings);
+            // The routes count people apart from their address, so that a flood from there does not stop them.
+            final int requestsPerSecond = settings.requestsPerSecond;
+            settings.requestsPerSecond = 0;
+            server = new WebServer(settings, keyId -> null,
+                requests -> List.of(new ConsoleRoutes(requests, requestsPerSecond, sessions, audit, views)));
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            close();
+            throw e;
+        }
+        every(1, sessions::tend);
+    }
+
+    /** In the order of the navigation. */
+    private void addViews(final Settings settings)
+    {
+        views.add(new AuditView(audit));
+    }
+
+    private void every(final int seconds, final Runnable chore)
+    {
+        chores.scheduleWithFixedDelay(() ->
+        {
+            try
+            {
+                chore.run();
+            }
+            catch (final RuntimeException e)
+            {
+                LOGGER.log(System.Logger.Level.WARNING, "console: " + e);
+            }
+        }, seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    /** Where it listens, without a slash at the end. */
+    public String url()
+    {
+        return server.url();
+    }
+
+    @Override
+    public void close()
+    {
+        chores.shutdownNow();
+        CloseHelper.closeAll(server, () -> CloseHelper.closeAll(views), sessions, audit);
+    }
+}

@@ -1,0 +1,78 @@
+package io.gavel.ops.console;
+
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.DurationConverter;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ServerOptions;
+import io.gavel.ops.cli.VenueOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/** Runs a console in the foreground, until it is asked to end. */
+@Command(name = "console", description = "Serve the web application for operators and risk officers.")
+public final class ConsoleCommand implements Callable<Integer>
+{
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private VenueOptions venue;
+
+    @Mixin
+    private ServerOptions server;
+
+    @Option(names = "--data", paramLabel = "DIR",
+        description = "Directory of the audit trail (default: one for this venue in ~/.local/state/gavel).")
+    private Path data;
+
+    @Option(names = "--session-idle", defaultValue = "30m", paramLabel = "DURATION",
+        converter = DurationConverter.class,
+        description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
+    private Duration sessionIdle;
+
+    @Option(names = "--for", paramLabel = "DURATION", converter = DurationConverter.class,
+        description = "End after this time.")
+    private Duration duration;
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        try (Console console = new Console(settings()))
+        {
+            Runtime.getRuntime().addShutdownHook(new Thread(console::close, "console-shutdown"));
+            output.print(Output.object().put("url", console.url()), "console listening on " + console.url());
+            Thread.sleep(duration == null ? Long.MAX_VALUE : duration.toMillis());
+            return 0;
+        }
+        catch (final IOException e)
+        {
+            throw new CommandFailure(Errors.describe(e), e);
+        }
+    }
+
+    private Console.Settings settings() throws IOException
+    {
+        final Console.Settings settings = new Console.Settings();
+        settings.venue = venue.venue(output);
+        settings.directory = data != null ? data : Path.of(System.getProperty("user.home"), ".local", "state", "gavel",
+            "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
+        settings.connectionId = venue.connectionId(output, settings.connectionId);
+        settings.sessionIdle = sessionIdle;
+        server.applyTo(settings, settings.directory, output);
+        // Passwords must not be sent without TLS by mistake.
+        settings.isPlainToo = false;
+        if (settings.tls == null && !InetAddress.getByName(settings.host).isLoopbackAddress())
+        {
+            output.progress("warning: passwords cross the network unencrypted: give --tls-certificate and --tls-key");
+        }
+        return settings;
+    }
+}

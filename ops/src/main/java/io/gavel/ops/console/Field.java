@@ -1,0 +1,24 @@
+package io.gavel.ops.console;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * An input of a form.
+ *
+ * @param hint    an example, shown while it is empty.
+ * @param choices none for free text.
+ */
+record Field(String name, String label, String hint, List<String> choices)
+{
+    static Field text(final String name, final String label, final String hint)
+    {
+        return new Field(name, label, hint, List.of());
+    }
+
+    static Field choice(final String name, final String label, final Object... choices)
+    {
+        return new Field(name, label, "",
+            Arrays.stream(choices).map(Object::toString).filter(each -> !"NULL_VAL".equals(each)).toList());
+    }
+}

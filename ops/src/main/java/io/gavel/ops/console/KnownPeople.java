@@ -1,0 +1,89 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.schema.Role;
+import io.gavel.trading.TradingJson;
+import io.gavel.venue.ScramSha256;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Who may log on while the venue can't say: those whom it let in lately, and the operator of the venue's file. A file
+ * that only its owner can read has a salted hash of each password. For any thread.
+ */
+final class KnownPeople
+{
+    private static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
+    private static final Known NOBODY = Known.of(Secrets.random(), null, null);
+
+    private final Path file;
+    private final Map<String, Known> people = new ConcurrentHashMap<>();
+
+    private record Known(String verifier, Role role, String address, long timeMs)
+    {
+        static Known of(final String password, final Role role, final String address)
+        {
+            final byte[] salt = new byte[ScramSha256.SALT_LENGTH];
+            new SecureRandom().nextBytes(salt);
+            return new Known(ScramSha256.verifier(password.toCharArray(), salt, ScramSha256.ITERATIONS).format(),
+                role, address, System.currentTimeMillis());
+        }
+    }
+
+    KnownPeople(final Path file, final VenueFile venue) throws IOException
+    {
+        this.file = file;
+        if (Files.exists(file))
+        {
+            try
+            {
+                people.putAll(TradingJson.MAPPER.readerForMapOf(Known.class).readValue(file.toFile()));
+            }
+            catch (final JsonProcessingException e)
+            {
+                throw new IOException(file + " is damaged: remove it, and it is written anew", e);
+            }
+        }
+        final String password = venue.passwords().get(VenueFile.OPERATOR);
+        if (password != null && roleOf(VenueFile.OPERATOR, password) == null)
+        {
+            people.put(VenueFile.OPERATOR, Known.of(password, Role.OPERATOR, null));
+        }
+    }
+
+    /** Null where name or password is not known; either takes the same time. */
+    Role roleOf(final String name, final String password)
+    {
+        final Known known = people.getOrDefault(name, NOBODY);
+        final ScramSha256.Verifier kept = ScramSha256.Verifier.parse(known.verifier);
+        final byte[] key = ScramSha256.verifier(password.toCharArray(), kept.salt(), kept.iterations()).storedKey();
+        return MessageDigest.isEqual(key, kept.storedKey()) && System.currentTimeMillis() - known.timeMs < KEPT_MS ?
+            known.role : null;
+    }
+
+    boolean cameLastFrom(final String name, final String address)
+    {
+        return address.equals(people.getOrDefault(name, NOBODY).address);
+    }
+
+    synchronized void remember(final Person person, final String password, final String address) throws IOException
+    {
+        people.put(person.name(), Known.of(password, person.role(), address));
+        Secrets.write(file, TradingJson.text(people));
+    }
+
+    synchronized void forget(final String name) throws IOException
+    {
+        people.remove(name);
+        Secrets.write(file, TradingJson.text(people));
+    }
+}

@@ -1,0 +1,139 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.ConnectAttempt;
+import io.gavel.client.Connected;
+import io.gavel.client.ConnectionListener;
+import io.gavel.client.Disconnection;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
+import io.gavel.client.LogonRefusedException;
+import io.gavel.engine.admin.Permissions;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.Role;
+import org.agrona.CloseHelper;
+
+import java.util.concurrent.CompletionException;
+
+/** Somebody who is logged on. All his browsers share one session with the venue. For any thread. */
+final class Person implements AutoCloseable, ConnectionListener
+{
+    private static final System.Logger LOGGER = System.getLogger(Person.class.getName());
+
+    private final String name;
+    private final GavelClient.Context context;
+    private volatile Role role;
+    private volatile GavelClient client;
+    private volatile boolean isConnected;
+    private volatile boolean isEnded;
+
+    /** The role is the one that he had last, or null. It counts until the venue answers. */
+    Person(final String name, final Role role, final GavelClient.Context context)
+    {
+        this.name = name;
+        this.role = role;
+        this.context = context.participant(name).connectionListener(this)
+            .errorHandler(error -> LOGGER.log(System.Logger.Level.DEBUG, "session of " + name, error));
+    }
+
+    /**
+     * Logs on to the venue, unless that was done. From then on the SDK connects again by itself.
+     *
+     * @return false where the venue does not answer. Where it refuses, he {@link #isEnded()}.
+     */
+    boolean connect()
+    {
+        if (client != null)
+        {
+            return true;
+        }
+        GavelClient connected = null;
+        try
+        {
+            connected = GavelClient.connect(context);
+            role = Call.await(connected.self()).role();
+            client = connected;
+            if (isEnded || !Permissions.seesAll(role))
+            {
+                close();
+            }
+        }
+        catch (final LogonRefusedException e)
+        {
+            role = null;
+            isEnded = true;
+        }
+        catch (final GavelException | CompletionException e)
+        {
+            LOGGER.log(System.Logger.Level.DEBUG, "the venue does not answer " + name, e);
+            CloseHelper.close(connected);
+            return false;
+        }
+        return true;
+    }
+
+    String name()
+    {
+        return name;
+    }
+
+    /** Null where the venue refused him. */
+    Role role()
+    {
+        return role;
+    }
+
+    boolean isConnected()
+    {
+        return isConnected && client != null;
+    }
+
+    boolean isEnded()
+    {
+        return isEnded;
+    }
+
+    GavelClient client()
+    {
+        if (!isConnected())
+        {
+            throw venueAway();
+        }
+        return client;
+    }
+
+    static ApiException venueAway()
+    {
+        return new ApiException(503, "VENUE_AWAY", "the venue does not answer: the overview says why");
+    }
+
+    @Override
+    public void onConnected(final Connected connected)
+    {
+        isConnected = true;
+    }
+
+    @Override
+    public void onDisconnected(final Disconnection disconnection)
+    {
+        isConnected = false;
+    }
+
+    @Override
+    public void onLogonRefused(final ConnectAttempt attempt)
+    {
+        isEnded = true;
+    }
+
+    @Override
+    public void onFenced()
+    {
+        isEnded = true;
+    }
+
+    @Override
+    public void close()
+    {
+        isEnded = true;
+        CloseHelper.close(client);
+    }
+}

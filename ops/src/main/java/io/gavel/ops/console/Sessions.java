@@ -1,0 +1,201 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.GavelClient;
+import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.schema.Role;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Logs people on, slows guessing down, and ends sessions when their time is up. For any thread. */
+final class Sessions implements AutoCloseable
+{
+    private static final int SESSIONS_OF_ONE_MAX = 16;
+    private static final int CREDENTIAL_LENGTH_MAX = 256;
+
+    private final Console.Settings settings;
+    private final KnownPeople known;
+    private final Map<String, Session> sessions = new ConcurrentHashMap<>();
+    // Ten tries at once and then one a second, of an address and of a name.
+    private final ClientLimits tries = new ClientLimits(new HttpSettings.Limits(0, 1, 1, 0, 0));
+    // Asking the venue takes a media driver, and seconds where the password is wrong.
+    private final Semaphore strangers = new Semaphore(2);
+
+    /** A browser that is logged on. Its id is in a cookie, its token in a header of each POST. */
+    record Session(String id, String token, Person person, Instant begun, AtomicReference<Instant> used)
+    {
+    }
+
+    Sessions(final Console.Settings settings) throws IOException
+    {
+        this.settings = settings;
+        known = new KnownPeople(settings.directory.resolve("people.json"), settings.venue);
+    }
+
+    /** Begins a session with a new id, or throws an {@link ApiException} that says why not. */
+    Session logOn(final String name, final String password, final String address) throws IOException
+    {
+        if (name == null || !name.matches("[!-~]{1,64}") || password == null || password.isEmpty() ||
+            password.length() > CREDENTIAL_LENGTH_MAX)
+        {
+            countTry(null, address);
+            throw wrongLogon();
+        }
+        // Whoever guesses from elsewhere does not keep a person from his usual desk.
+        countTry(known.cameLastFrom(name, address) ? null : name, address);
+        final Role knownRole = known.roleOf(name, password);
+        final Session joined = knownRole == null ? null : join(name);
+        if (joined != null)
+        {
+            return joined;
+        }
+        final Person person = admit(name, password, knownRole);
+        final Session session = begin(person);
+        if (person.isConnected())
+        {
+            known.remember(person, password, address);
+        }
+        return session;
+    }
+
+    private void countTry(final String name, final String address)
+    {
+        try
+        {
+            tries.request(address);
+            if (name != null)
+            {
+                tries.requestOf(name);
+            }
+        }
+        catch (final ApiException e)
+        {
+            throw tooMany();
+        }
+    }
+
+    private Person admit(final String name, final String password, final Role knownRole) throws IOException
+    {
+        final int permits = knownRole == null ? 1 : 0;
+        if (!strangers.tryAcquire(permits))
+        {
+            throw tooMany();
+        }
+        try
+        {
+            final Person person = new Person(name, knownRole, new GavelClient.Context()
+                .members(settings.venue.members()).password(password.toCharArray())
+                .connectionId(settings.connectionId).connectTimeout(settings.logonTimeout));
+            if (!person.connect() && knownRole == null)
+            {
+                throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and this console has not seen " +
+                    "this name with this password before: ./gavel status needs no logon");
+            }
+            if (person.isEnded())
+            {
+                if (knownRole != null)
+                {
+                    known.forget(name);
+                }
+                throw person.role() == null ? wrongLogon() :
+                    new ApiException(403, "NOT_PERMITTED", "the console is for operators and risk officers");
+            }
+            return person;
+        }
+        catch (final IllegalArgumentException e)
+        {
+            // The SDK refuses a name that no participant can have.
+            throw wrongLogon();
+        }
+        finally
+        {
+            strangers.release(permits);
+        }
+    }
+
+    private static ApiException wrongLogon()
+    {
+        return new ApiException(401, "WRONG_LOGON", "the name or the password is wrong");
+    }
+
+    private static ApiException tooMany()
+    {
+        return new ApiException(429, "TOO_MANY_LOGONS", "there were too many logons: try again in a few seconds")
+            .withHeader("Retry-After", 2);
+    }
+
+    private synchronized Session join(final String name)
+    {
+        return people().stream().filter(person -> person.name().equals(name) && !person.isEnded()).findAny()
+            .map(this::begin).orElse(null);
+    }
+
+    private synchronized Session begin(final Person person)
+    {
+        sessions.values().stream().filter(each -> each.person == person)
+            .sorted(Comparator.comparing(Session::begun).reversed()).skip(SESSIONS_OF_ONE_MAX - 1).forEach(this::end);
+        final Instant now = settings.clock.instant();
+        final Session session =
+            new Session(Secrets.random() + Secrets.random(), Secrets.random(), person, now, new AtomicReference<>(now));
+        sessions.put(session.id, session);
+        return session;
+    }
+
+    /** Null where there is none, or its time is up. A page that refreshes itself does not count as use. */
+    Session find(final String id, final boolean isUse)
+    {
+        final Session session = id == null ? null : sessions.get(id);
+        if (session == null || isOver(session))
+        {
+            return null;
+        }
+        if (isUse)
+        {
+            session.used.set(settings.clock.instant());
+        }
+        return session;
+    }
+
+    private boolean isOver(final Session session)
+    {
+        final Instant now = settings.clock.instant();
+        return session.person.isEnded() || now.isAfter(session.used.get().plus(settings.sessionIdle)) ||
+            now.isAfter(session.begun.plus(settings.sessionMax));
+    }
+
+    synchronized void end(final Session session)
+    {
+        sessions.remove(session.id);
+        if (!people().contains(session.person))
+        {
+            session.person.close();
+        }
+    }
+
+    /** Ends what is over, and connects those who logged on while the venue was away. For one thread. */
+    void tend()
+    {
+        sessions.values().stream().filter(this::isOver).forEach(this::end);
+        people().forEach(Person::connect);
+    }
+
+    private List<Person> people()
+    {
+        return sessions.values().stream().map(Session::person).distinct().toList();
+    }
+
+    @Override
+    public void close()
+    {
+        sessions.values().forEach(this::end);
+    }
+}

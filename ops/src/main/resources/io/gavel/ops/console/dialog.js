@@ -1,0 +1,78 @@
+// Takes a person through an action: its fields, what it will do, a reason, and the result.
+import {post} from './api.js';
+import {element, field} from './dom.js';
+
+const dialog = document.getElementById('dialog');
+
+export function openAction(action, preset)
+{
+    const form = step(action, action.fields.map(each => field(each, preset[each.name])), 'Review', async entered =>
+    {
+        const values = {...preset, ...entered};
+        const plan = await post(`plans/${action.name}`, {arguments: values});
+        return () => review(action, values, plan);
+    });
+    if (action.fields.length === 0)
+    {
+        form.requestSubmit();
+    }
+}
+
+function review(action, values, plan)
+{
+    const input = attributes => element('input', {required: true, autocomplete: 'off', ...attributes});
+    const form = step(action, [
+        element('div', {id: 'dialog-text', class: 'banner', 'data-tone': plan.confirmation ? 'BAD' : 'PLAIN'},
+            element('p', {class: 'sentence'}, plan.sentence), plan.reach.map(line => element('p', {}, line))),
+        element('label', {}, 'Reason, for the record', input({name: 'why', maxlength: 64})),
+        plan.confirmation && element('label', {},
+            element('span', {}, 'Type ', element('strong', {}, plan.confirmation), ' to confirm'),
+            input({name: 'confirmation'}))
+    ], action.title, async entered =>
+    {
+        const {result} = await post(`actions/${action.name}`, {arguments: values, ...entered});
+        dialog.dispatchEvent(new Event('done'));
+        return () => step(action, element('div', {id: 'dialog-text', class: 'banner', 'data-tone': 'GOOD'},
+            element('p', {class: 'sentence'}, 'Done'), element('p', {class: 'result', role: 'alert'}, result)));
+    });
+    form.classList.toggle('grave', Boolean(plan.confirmation));
+}
+
+/** Shows one step. Its submit function asks the server, and gives a function that shows the next step. */
+function step(action, content, label, submit)
+{
+    const error = element('p', {class: 'error', role: 'alert'});
+    const close = element('button', {type: 'button'}, submit ? 'Cancel' : 'Close');
+    const next = submit && element('button', {type: 'submit', class: 'primary'}, label);
+    const form = element('form', {}, element('h2', {id: 'dialog-title'}, action.title), content, error,
+        element('div', {class: 'buttons'}, close, next));
+    close.onclick = () => dialog.close();
+    form.onsubmit = async event =>
+    {
+        event.preventDefault();
+        error.textContent = '';
+        // What was sent can't be called back.
+        close.textContent = 'Close';
+        Object.assign(next, {disabled: true, textContent: 'Working…'});
+        try
+        {
+            const show = await submit(Object.fromEntries(new FormData(form)));
+            if (form.isConnected && dialog.open)
+            {
+                show();
+            }
+        }
+        catch (failure)
+        {
+            error.textContent = failure.message;
+            Object.assign(next, {disabled: false, textContent: label});
+        }
+    };
+    dialog.replaceChildren(form);
+    if (!dialog.open)
+    {
+        dialog.showModal();
+    }
+    form.elements[0].focus();
+    return form;
+}

@@ -1,0 +1,125 @@
+// Logon and navigation. The address is #view?parameters, so that every page can be linked to.
+import {get, post, session, setSession} from './api.js';
+import {element, words} from './dom.js';
+import {drawPage} from './page.js';
+
+const RETRY_SECONDS = 3;
+const [root, logon, logoff, notice, views, person, dialog] =
+    ['page', 'logon', 'logoff', 'notice', 'views', 'person', 'dialog'].map(id => document.getElementById(id));
+let timer;
+let newest = 0;
+let shown;
+
+function address()
+{
+    const [view, query] = location.hash.slice(1).split('?');
+    return {view: view || session.views[0].toLowerCase(), parameters: new URLSearchParams(query)};
+}
+
+function tell(sentence)
+{
+    if (notice.textContent !== sentence)
+    {
+        notice.textContent = sentence;
+    }
+    notice.hidden = !sentence;
+}
+
+function begin(next, sentence = '')
+{
+    setSession(next);
+    shown = null;
+    dialog.close();
+    root.replaceChildren();
+    tell(sentence);
+    logon.hidden = Boolean(next.name);
+    logoff.hidden = !next.name;
+    person.replaceChildren(...next.name ? [element('strong', {}, next.name), ` · ${words(next.role)}`] : []);
+    views.replaceChildren(...(next.views ?? []).map(title => element('a', {href: `#${title.toLowerCase()}`}, title)));
+    logon.elements.name.focus();
+    load(false);
+}
+
+async function load(isRefresh)
+{
+    const turn = ++newest;
+    clearTimeout(timer);
+    if (!session.name)
+    {
+        return;
+    }
+    const {view, parameters} = address();
+    [...views.children].forEach(link => link.ariaCurrent = link.hash === `#${view}` ? 'page' : null);
+    root.ariaBusy = !isRefresh;
+    const answer = await get(`views/${encodeURIComponent(view)}?${parameters}`, isRefresh).catch(failure => failure);
+    if (turn === newest)
+    {
+        root.ariaBusy = false;
+        const seconds = answer instanceof Error ? fail(answer, view) : show(answer, view, parameters);
+        timer = seconds > 0 ? setTimeout(() => load(true), seconds * 1000) : null;
+    }
+}
+
+/** Gives the seconds until the next try. */
+function fail(failure, view)
+{
+    if (failure.status === 401)
+    {
+        begin({}, 'Your session has ended. Log on again.');
+        return 0;
+    }
+    if (shown?.view !== view)
+    {
+        shown = null;
+        root.replaceChildren();
+    }
+    const isPassing = !(failure.status < 429);
+    root.classList.toggle('stale', isPassing);
+    tell(failure.message + (shown && isPassing ? ` What you see is from ${shown.time} UTC.` : ''));
+    return isPassing ? RETRY_SECONDS : 0;
+}
+
+/** Gives the seconds until the next refresh. */
+function show(page, view, parameters)
+{
+    const isNew = shown?.hash !== location.hash;
+    shown = {view, hash: location.hash, time: new Date().toISOString().slice(11, 19)};
+    tell('');
+    root.classList.remove('stale');
+    document.title = `${page.title} · Gavel console`;
+    if (isNew)
+    {
+        root.replaceChildren();
+    }
+    drawPage(root, page, parameters).catch(failure => tell(failure.message));
+    if (isNew)
+    {
+        root.querySelector('h1').focus();
+    }
+    return page.refreshSeconds;
+}
+
+logon.onsubmit = async event =>
+{
+    event.preventDefault();
+    const [error, button] = logon.querySelectorAll('.error, button');
+    error.textContent = '';
+    button.disabled = true;
+    await post('logon', Object.fromEntries(new FormData(logon)))
+        .then(begin, failure => error.textContent = failure.message);
+    logon.elements.password.value = '';
+    button.disabled = false;
+};
+
+root.onsubmit = event =>
+{
+    event.preventDefault();
+    const entered = [...new FormData(event.target)].filter(([, value]) => value);
+    history.pushState(null, '', `#${address().view}?${new URLSearchParams(entered)}`);
+    load(false);
+};
+
+logoff.onclick = () => post('logoff', {}).then(begin, failure => fail(failure, shown?.view));
+dialog.addEventListener('done', () => load(false));
+window.addEventListener('hashchange', () => load(false));
+get('session').then(begin, failure => tell(failure.message));

@@ -1,0 +1,89 @@
+package io.gavel.ops.console;
+
+import io.gavel.gateway.page.BrowserFixture;
+import org.awaitility.core.ConditionFactory;
+import org.openqa.selenium.By;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Uses the console as a person does: by the words on the screen. */
+abstract class ConsoleFixture extends BrowserFixture
+{
+    static void logOn(final String url, final String name, final String password)
+    {
+        browser().executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        leavePage();
+        browser().get(url);
+        fill("Name", name);
+        fill("Password", password);
+        click("Log on");
+        see("#person", name);
+    }
+
+    /** Clicks the first link or button with this text, in the dialog where one is open. */
+    static void click(final String text)
+    {
+        use("//*[self::a or self::button][normalize-space()='" + text + "']", WebElement::click);
+    }
+
+    /** The same in the row of a table that has a cell with a text. */
+    static void click(final String row, final String text)
+    {
+        use("//tr[*[normalize-space()='" + row + "']]//*[self::a or self::button][.='" + text + "']",
+            WebElement::click);
+    }
+
+    static void fill(final String label, final String value)
+    {
+        use("//label[starts-with(normalize-space(), '" + label + "')]//input", input ->
+        {
+            input.clear();
+            input.sendKeys(value);
+        });
+    }
+
+    /** Gives the open dialog a reason and, unless null, the confirmation. Closes it, and gives the result. */
+    static String confirm(final String why, final String confirmation)
+    {
+        fill("Reason", why);
+        if (confirmation != null)
+        {
+            fill("Type", confirmation);
+        }
+        use("//button[@type='submit']", WebElement::click);
+        patiently().until(() -> displayed("dialog .result, dialog .error:not(:empty)") > 0);
+        assertEquals("", text("dialog .error"));
+        final String result = text("dialog .result");
+        click("Close");
+        return result;
+    }
+
+    /** Waits until something that a selector finds has a text in it. */
+    static void see(final String selector, final String part)
+    {
+        patiently().untilAsserted(() -> assertTrue(texts(selector).stream().anyMatch(text -> text.contains(part)),
+            () -> "expected '" + part + "' in " + selector + " of: " + text("body")));
+    }
+
+    private static void use(final String path, final Consumer<WebElement> use)
+    {
+        patiently().untilAsserted(() -> use.accept(browser()
+            .findElements(By.xpath((displayed("dialog") > 0 ? "//dialog" : "") + path)).stream()
+            .filter(each -> each.isDisplayed() && each.isEnabled()).findFirst()
+            .orElseThrow(() -> new AssertionError("expected " + path + " in: " + text("body")))));
+    }
+
+    private static ConditionFactory patiently()
+    {
+        return await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO)
+            .ignoreException(StaleElementReferenceException.class);
+    }
+}
