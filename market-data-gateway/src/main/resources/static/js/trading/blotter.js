@@ -168,8 +168,17 @@ export class Blotter
                 {inputMode: 'decimal', defaultValue: order[name]} :
                 {type: 'datetime-local', defaultValue: order[name].slice(0, 16)}});
             input.dataset.step = instrument[by] ?? '';
-            const cell = row.querySelector('.' + name) ?? row.querySelector('.terms');
-            cell.replaceChildren(...cell.children, input);
+            const cell = row.querySelector('.' + name);
+            if (cell)
+            {
+                cell.replaceChildren(input);
+            }
+            else
+            {
+                const terms = row.querySelector('.terms');
+                terms.replaceChildren(...terms.children, make('label', {textContent: label + ' '}));
+                terms.lastChild.append(input);
+            }
         }
         this.edited = row;
         this.fill(row);

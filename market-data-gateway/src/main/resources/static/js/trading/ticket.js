@@ -41,6 +41,7 @@ export class Ticket
         this.market = null;
         this.account = null;
         this.isBusy = false;
+        this.proposedPrice = '';
         part('kind').addEventListener('change', () => this.onKind());
         ['input', 'change'].forEach(name => this.form.addEventListener(name, event =>
         {
@@ -151,12 +152,15 @@ export class Ticket
         this.focus();
     }
 
-    /** Begins an order. Without a price it joins the best one of its side. */
+    /** Begins an order. Unless the trader chose a price, it joins the best one of its side. */
     begin(side)
     {
         this.fields.side.value = side;
         const price = this.market.best(this.isBuy() ? 'bids' : 'asks')?.price ?? this.market.last();
-        this.fields.price.value ||= null === price ? '' : nearest(price, this.market.instrument.tickSize);
+        if (null !== price && ['', this.proposedPrice].includes(this.fields.price.value))
+        {
+            this.fields.price.value = this.proposedPrice = nearest(price, this.market.instrument.tickSize);
+        }
         this.focus();
     }
 
@@ -175,6 +179,7 @@ export class Ticket
         {
             this.choose('LIMIT');
         }
+        this.proposedPrice = '';
         (price.disabled ? stopPrice : price).value = nearest(number, this.market.instrument.tickSize);
         this.focus();
     }

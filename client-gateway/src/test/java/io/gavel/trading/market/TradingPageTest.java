@@ -84,7 +84,7 @@ class TradingPageTest extends BrowserFixture
     @Test
     void shouldPlaceChangeCancelAndFillByKeyboardAlone()
     {
-        press("b", "7", Keys.ENTER, Keys.ENTER);
+        press("s", "b", "7", Keys.ENTER, Keys.ENTER);
         until(List.of("99.90"), () -> column("price"));
         until(List.of("99.90"), () -> texts(".level.own .price"));
 
@@ -124,8 +124,6 @@ class TradingPageTest extends BrowserFixture
         assertEquals("99.88", column("price").get(0));
         submit("AMOUNT", "amount=350");
         until("Placed: Buy 3 AAPL at market.", () -> text("#ticket-result"));
-        press("l");
-        picture("ticket");
         press(Keys.ESCAPE, "o", Keys.ENTER);
         picture("orders");
 
@@ -134,6 +132,34 @@ class TradingPageTest extends BrowserFixture
         press(Keys.ENTER);
         until("No open orders.", () -> text("#blotter-note"));
         assertNothingFromElsewhereAndNoError();
+    }
+
+    @Test
+    void shouldMoveAnOrderByItsLineAndCancelItWithoutMarketData()
+    {
+        place(trader, Side.BUY, 1, "100.10");
+        place(trader, Side.BUY, 5, "100.00");
+        final String findLine = """
+            const chart = document.getElementById('candles-chart');
+            const box = chart.getBoundingClientRect();
+            for (let clientY = Math.ceil(box.top); clientY < box.bottom; clientY++) {
+                chart.dispatchEvent(new PointerEvent('pointermove', {clientY}));
+                if (chart.classList.contains('on-alert')) return clientY + 8;
+            }""";
+        until(true, () -> text("#candles-legend").contains("100.10") && browser().executeScript(findLine) != null);
+
+        new Actions(browser()).moveToLocation(500, ((Long)browser().executeScript(findLine)).intValue())
+            .clickAndHold().moveByOffset(0, 40).release().sendKeys(Keys.ENTER).perform();
+
+        until(true, () -> text(".level.own .price").startsWith("99.") && 0 == displayed("#blotter-rows input"));
+        venue.withoutMarketData(() ->
+        {
+            until("true", () -> attribute("body", "data-stale"));
+            find("#blotter-rows [value=Cancel]").click();
+            until("No open orders.", () -> text("#blotter-note"));
+        });
+        until("false", () -> attribute("body", "data-stale"));
+        untilLive();
     }
 
     @Test
