@@ -134,8 +134,9 @@ public abstract class BrowserFixture
 
     protected static List<String> texts(final String selector)
     {
-        return browser.findElements(By.cssSelector(selector)).stream()
-            .map(element -> element.getDomProperty("textContent").trim()).toList();
+        final List<?> texts = (List<?>)browser.executeScript(
+            "return [...document.querySelectorAll(arguments[0])].map(element => element.textContent)", selector);
+        return texts.stream().map(text -> text.toString().trim()).toList();
     }
 
     protected static String attribute(final String selector, final String name)
