@@ -5,11 +5,14 @@ import io.gavel.ops.backup.BackupCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
 import io.gavel.ops.backup.RestoreCommand;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CompletionCommand;
+import io.gavel.ops.cli.ContextCommand;
 import io.gavel.ops.cli.CredentialCommand;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Examples;
 import io.gavel.ops.cli.ModuleCommand;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.TestCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.clientgateway.ClientGatewayCommand;
@@ -29,6 +32,7 @@ import io.gavel.ops.replay.ReplayItchCommand;
 import io.gavel.ops.risk.KillCommand;
 import io.gavel.ops.risk.LimitCommand;
 import io.gavel.ops.risk.ReleaseCommand;
+import io.gavel.ops.shell.ShellCommand;
 import io.gavel.ops.storage.AuditCommand;
 import io.gavel.ops.storage.DescribeCommand;
 import io.gavel.ops.storage.DiffCommand;
@@ -47,9 +51,11 @@ import io.gavel.ops.watch.BookCommand;
 import io.gavel.ops.watch.HashCommand;
 import io.gavel.ops.watch.SnapshotCommand;
 import io.gavel.ops.watch.StatusCommand;
+import io.gavel.ops.watch.TopCommand;
 import io.gavel.ops.watch.TradesCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -80,6 +86,7 @@ import java.nio.charset.StandardCharsets;
         ClientGatewayCommand.class,
         ConsoleCommand.class,
         StatusCommand.class,
+        TopCommand.class,
         HashCommand.class,
         SnapshotCommand.class,
         SnapshotsCommand.class,
@@ -114,6 +121,8 @@ import java.nio.charset.StandardCharsets;
         CredentialCommand.class,
         MatchCommand.class,
         ReplayItchCommand.class,
+        ContextCommand.class,
+        ShellCommand.class,
         CompletionCommand.class,
         TestCommand.class,
     },
@@ -129,9 +138,26 @@ public final class Gavel implements Runnable
     /** Runs one command, and ends the process with its exit status. */
     public static void main(final String[] args)
     {
-        System.exit(commandLine(
+        System.exit(execute(Caller.ofProcess(),
             new PrintWriter(System.out, true, StandardCharsets.UTF_8),
-            new PrintWriter(System.err, true, StandardCharsets.UTF_8)).execute(args));
+            new PrintWriter(System.err, true, StandardCharsets.UTF_8), args));
+    }
+
+    /** Runs one command, and gives its exit status. */
+    public static int execute(final Caller caller, final PrintWriter out, final PrintWriter err, final String... args)
+    {
+        // Reading the options of all commands takes longer than most commands do.
+        for (final Class<?> type : Gavel.class.getAnnotation(Command.class).subcommands())
+        {
+            if (args.length > 0 && args[0].equals(type.getAnnotation(Command.class).name()) &&
+                type != CompletionCommand.class && type != ShellCommand.class)
+            {
+                final CommandLine one = new CommandLine(
+                    CommandSpec.create().name("gavel"), new Factory(GavelClient::connect, caller)).addSubcommand(type);
+                return configure(one, out, err, caller).execute(args);
+            }
+        }
+        return commandLine(out, err, GavelClient::connect, caller).execute(args);
     }
 
     /**
@@ -143,7 +169,7 @@ public final class Gavel implements Runnable
      */
     public static CommandLine commandLine(final PrintWriter out, final PrintWriter err)
     {
-        return commandLine(out, err, GavelClient::connect);
+        return commandLine(out, err, GavelClient::connect, Caller.PROGRAM);
     }
 
     /**
@@ -153,16 +179,23 @@ public final class Gavel implements Runnable
      * @param err where progress and errors go.
      */
     static CommandLine commandLine(
-        final PrintWriter out, final PrintWriter err, final VenueOptions.Connector connector)
+        final PrintWriter out, final PrintWriter err, final VenueOptions.Connector connector, final Caller caller)
     {
-        final CommandLine commandLine = new CommandLine(new Gavel(), new Factory(connector));
+        final CommandLine commandLine = new CommandLine(new Gavel(), new Factory(connector, caller));
         ModuleCommand.addTo(commandLine);
+        return configure(commandLine, out, err, caller);
+    }
+
+    private static CommandLine configure(
+        final CommandLine commandLine, final PrintWriter out, final PrintWriter err, final Caller caller)
+    {
         Examples.addTo(commandLine);
         return commandLine
             .registerConverter(Long.class, Gavel::whole)
             .registerConverter(Long.TYPE, Gavel::whole)
             .registerConverter(BigDecimal.class, Gavel::decimal)
             .registerConverter(URI.class, Gavel::address)
+            .setColorScheme(Help.defaultColorScheme(caller.hasColour() ? Help.Ansi.ON : Help.Ansi.OFF))
             .setOut(out)
             .setErr(err)
             .setCaseInsensitiveEnumValuesAllowed(true)
@@ -218,11 +251,15 @@ public final class Gavel implements Runnable
     }
 
     /** Makes commands and mixins. */
-    private record Factory(VenueOptions.Connector connector) implements CommandLine.IFactory
+    private record Factory(VenueOptions.Connector connector, Caller caller) implements CommandLine.IFactory
     {
         @Override
         public <K> K create(final Class<K> type) throws Exception
         {
+            if (type == Output.class)
+            {
+                return type.cast(new Output(caller));
+            }
             return type == VenueOptions.class ?
                 type.cast(new VenueOptions(connector)) : CommandLine.defaultFactory().create(type);
         }

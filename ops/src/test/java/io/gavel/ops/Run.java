@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.ScriptedConnection;
 import io.gavel.client.ScriptedVenue;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,9 +36,15 @@ public record Run(int status, String out, String err)
      */
     public static Run of(final String... arguments)
     {
+        return by(Caller.PROGRAM, arguments);
+    }
+
+    /** Runs a command for a caller. */
+    public static Run by(final Caller caller, final String... arguments)
+    {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
-        final int status = Gavel.commandLine(new PrintWriter(out), new PrintWriter(err)).execute(arguments);
+        final int status = Gavel.execute(caller, new PrintWriter(out), new PrintWriter(err), arguments);
         return new Run(status, out.toString(), err.toString());
     }
 
@@ -49,6 +57,13 @@ public record Run(int status, String out, String err)
      * @throws IOException where the password cannot be written.
      */
     public static Run against(final ScriptedVenue venue, final String... arguments) throws IOException
+    {
+        return against(venue, Caller.PROGRAM, arguments);
+    }
+
+    /** Runs a caller's command against a venue that answers by script. */
+    public static Run against(final ScriptedVenue venue, final Caller caller, final String... arguments)
+        throws IOException
     {
         final Path password = Files.createTempFile("gavel", ".password");
         try
@@ -67,7 +82,7 @@ public record Run(int status, String out, String err)
             final StringWriter out = new StringWriter();
             final StringWriter err = new StringWriter();
             final int status = Gavel.commandLine(new PrintWriter(out), new PrintWriter(err),
-                context -> ScriptedConnection.connect(venue, context)).execute(all.toArray(new String[0]));
+                context -> ScriptedConnection.connect(venue, context), caller).execute(all.toArray(new String[0]));
             return new Run(status, out.toString(), err.toString());
         }
         finally

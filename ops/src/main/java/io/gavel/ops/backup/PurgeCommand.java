@@ -13,6 +13,10 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Has every node drop the log that nobody needs any more. */
 @Command(name = "purge", description = "Have every node drop the log that no node, snapshot or backup needs any more.",
@@ -53,7 +54,10 @@ public final class PurgeCommand implements Callable<Integer>
     private boolean hasNoBackup;
 
     @Option(names = "--dry-run", description = "Say what would go, and leave it.")
-    private boolean isDryRun;
+    private boolean isOnlyShown;
+
+    @Option(names = "--yes", description = "Do not ask on a terminal.")
+    private boolean isConfirmed;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -77,7 +81,15 @@ public final class PurgeCommand implements Callable<Integer>
         }
         final List<NodeStatus> nodes = status.nodes().stream().flatMap(Optional::stream).toList();
         final PurgePlan plan = PurgePlan.of(nodes, keepSnapshots, backupPosition());
-        purge(members, nodes, plan);
+        if (!isOnlyShown && !isConfirmed && !output.json() && output.caller().isPerson())
+        {
+            purge(members, nodes, plan, true);
+            if (!"purge".equals(output.caller().ask("Type purge to drop this at " + venue.name(output) + ": ")))
+            {
+                throw new CommandFailure("cancelled, nothing was changed");
+            }
+        }
+        purge(members, nodes, plan, isOnlyShown);
         return 0;
     }
 
@@ -114,7 +126,8 @@ public final class PurgeCommand implements Callable<Integer>
         }
     }
 
-    private void purge(final Members members, final List<NodeStatus> nodes, final PurgePlan plan)
+    private void purge(
+        final Members members, final List<NodeStatus> nodes, final PurgePlan plan, final boolean isDryRun)
     {
         final ObjectNode document = Output.object().put("dryRun", isDryRun)
             .put("neededFrom", plan.position()).put("reason", plan.reason());

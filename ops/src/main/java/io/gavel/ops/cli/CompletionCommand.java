@@ -1,24 +1,35 @@
 package io.gavel.ops.cli;
 
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
 /** Prints the shell's completion script. */
 @Command(
     name = "completion",
-    description = "Print a completion script: source <(./gavel completion)")
+    description = "Print a completion script for bash or zsh: source <(./gavel completion)")
 public final class CompletionCommand implements Callable<Integer>
 {
+    enum Shell
+    {
+        BASH, ZSH
+    }
+
     @Mixin
     private Output output;
+
+    @Parameters(index = "0", arity = "0..1", defaultValue = "bash", paramLabel = "SHELL",
+        description = "bash or zsh. The script works in both.")
+    private Shell shell;
 
     @Override
     public Integer call()
     {
         final String script = AutoComplete.bash("gavel", output.spec().root().commandLine());
-        output.print(Output.object().put("shell", "bash").put("script", script), script);
+        output.print(Output.object().put("shell", shell.name().toLowerCase(Locale.ROOT)).put("script", script), script);
         return 0;
     }
 }

@@ -3,6 +3,11 @@ package io.gavel.ops.cli;
 import io.gavel.client.InvalidOrderException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.UnknownSymbolException;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
 import java.io.FileNotFoundException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -10,10 +15,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * How a command that cannot do what it says ends: one line on standard error and an exit status, never a stack trace
@@ -103,6 +104,10 @@ public final class Errors
         if (cause instanceof QueryRejectedException rejected)
         {
             return message.replace(rejected.reason().name(), Rejections.sentence(rejected.reason()));
+        }
+        if (cause instanceof InterruptedException)
+        {
+            return "interrupted; what was already sent may still be done";
         }
         if (cause instanceof CharacterCodingException)
         {

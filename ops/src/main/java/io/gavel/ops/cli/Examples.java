@@ -88,6 +88,19 @@ public final class Examples
         match --random --seeds 100
         replay-itch 01302020.NASDAQ_ITCH50.gz --symbol AAPL
         completion
+        completion zsh
+        shell
+        context add prod --venue venue.properties
+        context add test --members 10.0.1.1:9000 --gateway http://10.0.1.1:8080/ --participant risk
+        context use prod
+        context use --none
+        context list
+        context remove test
+        doctor
+        doctor --config node0.properties
+        status --watch
+        top
+        top --context prod --every 5s
         test
         drill list
         drill leader-kill --rounds 20

@@ -3,9 +3,10 @@ package io.gavel.ops.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import picocli.CommandLine.Mixin;
+
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Mixin;
 
 /** A command of an operator or a risk officer, who has to say why. */
 public abstract class OperatorCommand implements Callable<Integer>
@@ -22,12 +23,20 @@ public abstract class OperatorCommand implements Callable<Integer>
     @Override
     public final Integer call() throws IOException, InterruptedException
     {
+        reason.check(output);
         check();
+        reason.announce(output, venue, plan());
         try (GavelClient client = venue.connectOperator(output))
         {
             run(client, reason.of(client.operator()));
             return 0;
         }
+    }
+
+    /** What the command will do, for a person who may still cancel it: its description, unless it can say more. */
+    protected String plan()
+    {
+        return String.join(" ", output.spec().usageMessage().description());
     }
 
     /** Checks the arguments before anything is sent. */

@@ -3,10 +3,11 @@ package io.gavel.ops.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
 
 /** What every command has: {@code --json}, {@code --help}, and the two streams. A mixin. */
 public final class Output
@@ -22,6 +23,25 @@ public final class Output
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help and end.")
     private boolean help;
+
+    private final Caller caller;
+
+    /** For a program. */
+    public Output()
+    {
+        this(Caller.PROGRAM);
+    }
+
+    /** For whoever gives the command. */
+    public Output(final Caller caller)
+    {
+        this.caller = caller;
+    }
+
+    public Caller caller()
+    {
+        return caller;
+    }
 
     /**
      * Whether a JSON document is asked for.

@@ -1,10 +1,8 @@
 package io.gavel.ops.cli;
 
 import io.gavel.cluster.storage.ReadingProgress;
-import java.io.IOException;
+
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -18,7 +16,6 @@ public final class Progress implements ReadingProgress, AutoCloseable
     private static final long BAR_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LINE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int BAR_WIDTH = 30;
-    private static final Path STANDARD_ERROR = Path.of("/proc/self/fd/2");
 
     private final PrintWriter err;
     private final boolean isTerminal;
@@ -57,16 +54,7 @@ public final class Progress implements ReadingProgress, AutoCloseable
     /** Whether standard error is a terminal, where a line can be written over: false for a file or a pipe. */
     public static boolean isTerminal()
     {
-        try
-        {
-            final String target = Files.readSymbolicLink(STANDARD_ERROR).toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
-        }
-        catch (final IOException | UnsupportedOperationException e)
-        {
-            // Not Linux: a console is what the JDK can tell.
-            return null != System.console();
-        }
+        return Caller.isTerminal(2);
     }
 
     /**

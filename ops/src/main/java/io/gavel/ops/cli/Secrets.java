@@ -28,6 +28,19 @@ public final class Secrets
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
+    /** Makes a directory that only its owner may enter, unless it is there. */
+    public static Path directory(final Path directory) throws IOException
+    {
+        return Files.isDirectory(directory) ? directory : Files.createDirectories(
+            directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    /** Whether nobody but its owner may read or write a file. */
+    public static boolean isPrivate(final Path file) throws IOException
+    {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------");
+    }
+
     /** Makes or replaces a file in one step, readable by its owner only. */
     public static void write(final Path file, final String text) throws IOException
     {

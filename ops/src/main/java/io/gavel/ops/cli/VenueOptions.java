@@ -6,23 +6,25 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
 import io.gavel.venue.Members;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import picocli.CommandLine.Option;
 
 /**
  * Which venue a command is for, and who gives it. A mixin. The venue is the first of {@code --members},
- * {@code --venue}, the environment's {@code GAVEL_VENUE} and the demo that runs.
+ * {@code --venue}, {@code --context}, the environment's {@code GAVEL_VENUE}, the context in use and the demo that runs.
  */
 public final class VenueOptions
 {
@@ -35,8 +37,11 @@ public final class VenueOptions
     private static final long ANSWER_SECONDS = 30;
 
     @Option(names = "--venue", paramLabel = "FILE",
-        description = "The venue's file (default: $GAVEL_VENUE, or that of the demo that runs).")
+        description = "The venue's file (default: $GAVEL_VENUE, the context in use, or the demo that runs).")
     private Path venue;
+
+    @Option(names = "--context", paramLabel = "NAME", description = "A venue that ./gavel context has kept.")
+    private String context;
 
     @Option(names = "--members", paramLabel = "HOST:PORT,...",
         description = "The venue's nodes, by node id, instead of a file.")
@@ -89,8 +94,44 @@ public final class VenueOptions
         return file;
     }
 
+    /** The venue as a person knows it: its context, where it has one, and its nodes. */
+    public String name(final Output output) throws IOException
+    {
+        final String nodes = venue(output).members();
+        return context == null ? nodes : context + " (" + nodes + ")";
+    }
+
+    /** The venue with the password of who gives the command, where the options name either. */
+    VenueFile withCredentials(final Output output) throws IOException
+    {
+        final VenueFile known = venue(output);
+        if (participant == null && passwordFile == null)
+        {
+            return known;
+        }
+        final String name = participant == null ? VenueFile.OPERATOR : participant;
+        final Map<String, String> passwords = new HashMap<>(known.passwords());
+        passwords.put(name, new String(
+            isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
+        return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
+            participant == null ? known.defaultParticipant() : participant);
+    }
+
+    private boolean isPasswordGiven()
+    {
+        return passwordFile != null || !System.getenv().getOrDefault("GAVEL_PASSWORD", "").isEmpty();
+    }
+
     private VenueFile find(final Output output) throws IOException
     {
+        if (context != null)
+        {
+            if (venue != null || members != null)
+            {
+                throw output.wrongArgument("--context names a venue: leave out --venue and --members");
+            }
+            return readContext(output);
+        }
         if (members != null)
         {
             if (venue != null)
@@ -108,7 +149,31 @@ public final class VenueOptions
         {
             return read(Path.of(environment), "GAVEL_VENUE " + environment, output);
         }
+        return findUnnamed(output);
+    }
+
+    private VenueFile readContext(final Output output) throws IOException
+    {
+        return read(new Contexts(output.caller()).file(context), "context " + context, output);
+    }
+
+    private VenueFile findUnnamed(final Output output) throws IOException
+    {
         final Path pointer = VenuePointer.ofProject();
+        context = new Contexts(output.caller()).current().orElse(null);
+        if (context != null)
+        {
+            final VenueFile chosen = readContext(output);
+            final Optional<Path> demo = pointed(pointer, output).filter(Files::exists);
+            // What somebody tries out on a demo must not reach a real venue that was chosen last week.
+            if (output.caller().variable("GAVEL_CONTEXT").isEmpty() && demo.isPresent() &&
+                !read(demo.get(), demo.get().toString(), output).members().equals(chosen.members()))
+            {
+                throw output.wrongArgument("a demo runs, and context " + context + " is in use: give --context " +
+                    context + ", or turn to the demo by ./gavel context use --none");
+            }
+            return chosen;
+        }
         final Path pointed = pointed(pointer, output).orElseThrow(() -> new CommandFailure(
             "no venue: start one by ./gavel demo, or name one by --venue, --members or GAVEL_VENUE",
             Errors.WRONG_ARGUMENT, null));
@@ -198,9 +263,16 @@ public final class VenueOptions
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
     public GavelClient connectOperator(final Output output) throws IOException
     {
-        return connect(output, participant == null ? VenueFile.OPERATOR : participant, report ->
+        return connect(output, participant == null ? operator(venue(output)) : participant, report ->
         {
         });
+    }
+
+    // The context of a risk officer, or of a second operator, has that participant's password only.
+    private String operator(final VenueFile known)
+    {
+        return context == null || known.defaultParticipant() == null ||
+            known.passwords().containsKey(VenueFile.OPERATOR) ? VenueFile.OPERATOR : known.defaultParticipant();
     }
 
     /** Logs on as a trader: {@code --participant}, or the one that the venue's file names. */

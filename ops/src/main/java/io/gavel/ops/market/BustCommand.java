@@ -16,6 +16,12 @@ public final class BustCommand extends OperatorCommand
     private long matchId;
 
     @Override
+    protected String plan()
+    {
+        return "Reverse trade " + matchId + " for good: money, shares and fees go back.";
+    }
+
+    @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         AdminReports.resultOf(operator.ledger().bustTrade(matchId));

@@ -5,10 +5,11 @@ import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
-import java.math.BigDecimal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.math.BigDecimal;
 
 /** Gives a trade other terms. */
 @Command(name = "correct", description = "Give a trade another price, or a lower quantity.")
@@ -27,6 +28,13 @@ public final class CorrectCommand extends OperatorCommand
     @Option(names = "--quantity", required = true, paramLabel = "SHARES",
         description = "At most what was traded; the old one to keep it.")
     private BigDecimal quantity;
+
+    @Override
+    protected String plan()
+    {
+        return "Make trade " + matchId + " one of " + quantity + " " + symbol + " @ " + price.toPlainString() +
+            ", and settle the difference.";
+    }
 
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException

@@ -22,6 +22,12 @@ public final class HaltCommand extends OperatorCommand
     }
 
     @Override
+    protected String plan()
+    {
+        return "Halt " + target + ": orders stay in the book, and only cancels are taken until it is resumed.";
+    }
+
+    @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         AdminReports.resultOf(

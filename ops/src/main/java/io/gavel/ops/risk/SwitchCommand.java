@@ -8,8 +8,9 @@ import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.schema.Scope;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Parameters;
+
+import java.util.concurrent.CompletableFuture;
 
 /** Turns a kill switch. */
 abstract class SwitchCommand extends OperatorCommand
@@ -82,10 +83,19 @@ abstract class SwitchCommand extends OperatorCommand
             }
         }
         AdminReports.resultOf(turn(operator, scope, ownerId));
-        final String name = scope == Scope.MARKET ? "the market" :
-            (scope == Scope.ACCOUNT ? "account " : "participant ") + who;
         done(Output.object().put("scope", scope.name()).put("ownerId", ownerId).put("state", state),
-            name + " is " + state + ": " + meaning);
+            name() + " is " + state + ": " + meaning);
+    }
+
+    @Override
+    protected final String plan()
+    {
+        return "Have " + name() + " " + state + ": " + meaning + ".";
+    }
+
+    private String name()
+    {
+        return target == Target.MARKET ? "the market" : (target == Target.ACCOUNT ? "account " : "participant ") + who;
     }
 
     abstract CompletableFuture<AdminReport> turn(GavelOperator operator, Scope scope, long ownerId);

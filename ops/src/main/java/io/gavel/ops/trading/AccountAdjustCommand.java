@@ -7,12 +7,13 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Reason;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Asset;
-import java.io.IOException;
-import java.math.BigDecimal;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.concurrent.Callable;
 
 /** Moves an asset into an account or out of it. */
 abstract class AccountAdjustCommand implements Callable<Integer>
@@ -49,6 +50,10 @@ abstract class AccountAdjustCommand implements Callable<Integer>
     public final Integer call() throws IOException, InterruptedException
     {
         key.check(output);
+        if (!isDeposit)
+        {
+            reason.announce(output, venue, "Take " + amount + " " + asset + " out of account " + accountId + ".");
+        }
         try (GavelClient client = venue.connectOperator(output))
         {
             final LedgerDesk ledger = reason.of(client.operator()).ledger();

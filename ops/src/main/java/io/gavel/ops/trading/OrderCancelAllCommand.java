@@ -29,6 +29,12 @@ public final class OrderCancelAllCommand extends OperatorCommand
     }
 
     @Override
+    protected String plan()
+    {
+        return "Cancel " + orders + " of " + (of == null ? "every participant" : "participant " + of) + ".";
+    }
+
+    @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
         final int participantId = of == null ?

@@ -24,6 +24,13 @@ final class OrderFilter
             .side(side == null ? null : Sides.parse(side, output));
     }
 
+    @Override
+    public String toString()
+    {
+        return "all " + (side == null ? "" : side + " ") + "orders for " +
+            (symbol == null ? "every instrument" : symbol) + (accountId == 0 ? "" : " in account " + accountId);
+    }
+
     ObjectNode document(final Output output)
     {
         final Side only = side == null ? null : Sides.parse(side, output);

@@ -3,11 +3,9 @@ package io.gavel.ops.venue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,8 +17,6 @@ import java.util.Optional;
 public record NodeStatus(JsonNode document)
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final HttpClient HTTP = HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
 
     /** Asks a node: its answer, or nothing where it gives none within two seconds. */
     public static Optional<NodeStatus> of(final Members.Node node) throws InterruptedException
@@ -37,9 +33,8 @@ public record NodeStatus(JsonNode document)
     {
         try
         {
-            final HttpResponse<String> response = HTTP.send(
-                HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
-            return response.statusCode() == 200 ?
+            final HttpAnswer response = HttpAnswer.get(uri, TIMEOUT);
+            return response.status() == 200 ?
                 Optional.of(Output.JSON.readTree(response.body())) : Optional.empty();
         }
         catch (final IOException e)

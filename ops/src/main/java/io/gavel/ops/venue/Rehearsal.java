@@ -1,7 +1,5 @@
 package io.gavel.ops.venue;
 
-import static io.gavel.ops.cli.VenueOptions.done;
-
 import io.gavel.client.AdminReport;
 import io.gavel.client.CommandFuture;
 import io.gavel.client.ExecutionReport;
@@ -16,6 +14,7 @@ import io.gavel.cluster.warmup.SnapshotRehearsal;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.VenueOptions;
@@ -26,18 +25,25 @@ import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
+
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
  * A node, a gateway and a client in one JVM, which trade for a few seconds in a temporary directory, starts of the node
@@ -60,6 +66,9 @@ public final class Rehearsal
     private static final int MID_TICKS = 10_000;
     private static final long POLL_MS = 20;
     private static final String SALT = "rehearsal's salt";
+    private static final List<String> QUESTIONS = List.of("--help", "status", "status --json", "snapshots",
+        "book " + SYMBOL, "trades " + SYMBOL, "order list", "account list", "account show --json", "asset list",
+        "instrument list", "participant list", "phase", "collar list", "calendar show");
 
     private Rehearsal()
     {
@@ -75,9 +84,6 @@ public final class Rehearsal
         int status = 0;
         try
         {
-            // The command line itself, too.
-            Gavel.commandLine(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()))
-                .execute("--help");
             run();
         }
         catch (final IOException | RuntimeException e)
@@ -117,14 +123,38 @@ public final class Rehearsal
         }
     }
 
-    private static long trade(final Members members, final ProcessDirectory directory) throws InterruptedException
+    private static long trade(final Members members, final ProcessDirectory directory)
+        throws IOException, InterruptedException
     {
         try (GavelNode node = GavelNode.launch(node(members, directory)))
         {
             awaitLeader(node);
             try (Gateway gateway = Gateway.launch(gateway(members, directory)))
             {
-                return trade(members, URI.create(gateway.url()));
+                final URI url = URI.create(gateway.url());
+                final long commands = trade(members, url);
+                final Path file = directory.path().resolve(VenueFile.NAME);
+                final String password = new String(PASSWORD);
+                new VenueFile(members.toString(), url, null, Map.of(OPERATOR, password, TRADER, password), TRADER)
+                    .write(file);
+                ask(file, Files.writeString(directory.path().resolve("password"), password));
+                return commands;
+            }
+        }
+    }
+
+    // The password is named, as one in the environment would win over the venue's file.
+    private static void ask(final Path venueFile, final Path passwordFile)
+    {
+        for (final String question : QUESTIONS)
+        {
+            final List<String> words = new ArrayList<>(List.of(question.split(" ")));
+            words.addAll(List.of("--venue", venueFile.toString(), "--password-file", passwordFile.toString()));
+            final StringWriter errors = new StringWriter();
+            if (0 != Gavel.execute(Caller.ofProcess(), new PrintWriter(Writer.nullWriter()), new PrintWriter(errors),
+                words.toArray(new String[0])))
+            {
+                throw new CommandFailure(errors.toString());
             }
         }
     }

@@ -6,21 +6,20 @@ import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.HttpAnswer;
 import io.gavel.ops.venue.Patience;
-import java.io.IOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Shows the book of one instrument, as the gateway has it. */
 @Command(name = "book", description = "Show a book from the gateway; with --live follow it.")
@@ -71,7 +70,7 @@ public final class BookCommand implements Callable<Integer>
         }
         final URI gateway = venue.gateway(output);
         final BookView view = new BookView(symbol, depth);
-        view.snapshot(get(client(), gateway,
+        view.snapshot(get(gateway,
             "/v1/marketdata/orderBook/L2?depth=" + depth + "&symbol=" + encoded(symbol)));
         if (!isLive)
         {
@@ -85,7 +84,7 @@ public final class BookCommand implements Callable<Integer>
     // A person reads no faster than ten times a second, so what changed in between is drawn at once.
     private void follow(final URI gateway) throws InterruptedException
     {
-        final boolean isTerminal = System.console() != null;
+        final boolean isTerminal = output.caller().canDraw();
         final AtomicBoolean isChanged = new AtomicBoolean();
         final Patience patience = new Patience(duration == null ? FOREVER : duration, REDRAW_MS);
         try (BookStream stream = new BookStream(gateway, symbol, depth, false, (book, message) ->
@@ -115,21 +114,14 @@ public final class BookCommand implements Callable<Integer>
         return URLEncoder.encode(symbol, StandardCharsets.UTF_8);
     }
 
-    static HttpClient client()
-    {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
-    }
-
     /** The JSON document that a gateway has at a path. */
-    static JsonNode get(final HttpClient client, final URI gateway, final String path)
+    static JsonNode get(final URI gateway, final String path)
         throws IOException, InterruptedException
     {
-        final HttpResponse<String> response;
+        final HttpAnswer response;
         try
         {
-            response = client.send(
-                HttpRequest.newBuilder(gateway.resolve(path)).timeout(TIMEOUT).build(),
-                HttpResponse.BodyHandlers.ofString());
+            response = HttpAnswer.get(gateway.resolve(path), TIMEOUT);
         }
         catch (final IOException e)
         {
@@ -137,10 +129,10 @@ public final class BookCommand implements Callable<Integer>
                 e);
         }
         final JsonNode body = Output.JSON.readTree(response.body());
-        if (response.statusCode() != 200)
+        if (response.status() != 200)
         {
-            throw new CommandFailure(body.path("detail").asText("the gateway answered " + response.statusCode()),
-                response.statusCode() < 500 ? Errors.WRONG_ARGUMENT : Errors.FAILED, null);
+            throw new CommandFailure(body.path("detail").asText("the gateway answered " + response.status()),
+                response.status() < 500 ? Errors.WRONG_ARGUMENT : Errors.FAILED, null);
         }
         return body;
     }

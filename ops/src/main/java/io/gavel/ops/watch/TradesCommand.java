@@ -5,17 +5,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.trading.InstantConverter;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 
 /** Exports what a gateway's history has of an instrument's trades, whichever database it is in. */
 @Command(name = "trades", description = "Write all trades of an instrument that the gateway has, newest first: as " +
@@ -52,8 +52,7 @@ public final class TradesCommand implements Callable<Integer>
         final String path = "/v1/marketdata/trades?limit=1000&symbol=" + BookCommand.encoded(symbol) +
             (null == from ? "" : "&startTime=" + from.getEpochSecond()) +
             (null == to ? "" : "&endTime=" + to.getEpochSecond());
-        final HttpClient client = BookCommand.client();
-        JsonNode page = BookCommand.get(client, gateway, path);
+        JsonNode page = BookCommand.get(gateway, path);
         if (!output.json())
         {
             output.out().println(String.join(",", COLUMNS));
@@ -62,7 +61,7 @@ public final class TradesCommand implements Callable<Integer>
         while (!page.path("next").isNull())
         {
             Thread.sleep(PAUSE_MS);
-            page = BookCommand.get(client, gateway, path + "&cursor=" + page.path("next").asText());
+            page = BookCommand.get(gateway, path + "&cursor=" + page.path("next").asText());
             print(page);
         }
         return 0;

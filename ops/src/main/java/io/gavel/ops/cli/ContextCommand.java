@@ -1,0 +1,132 @@
+package io.gavel.ops.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.venue.VenueFile;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+
+/** Keeps venues under names. */
+@Command(name = "context", description = "Keep venues and their passwords under names, and choose one.",
+    subcommands = {
+        ContextCommand.Add.class, ContextCommand.Use.class, ContextCommand.Show.class, ContextCommand.Remove.class})
+public final class ContextCommand extends CommandGroup
+{
+    @Command(name = "add", description = "Keep the venue that the options name, with the passwords of its file and " +
+        "that of --participant, which is asked for where it is not known.")
+    static final class Add implements Callable<Integer>
+    {
+        @Mixin
+        private Output output;
+
+        @Mixin
+        private VenueOptions venue;
+
+        @Parameters(index = "0", paramLabel = "NAME", description = "Of the new context.")
+        private String name;
+
+        @Override
+        public Integer call() throws IOException
+        {
+            final VenueFile file = venue.withCredentials(output);
+            new Contexts(output.caller()).add(name, file);
+            output.print(Output.object().put("name", name).put("members", file.members()),
+                "context " + name + " is " + file.members() + ": choose it by ./gavel context use " + name);
+            return 0;
+        }
+    }
+
+    @Command(name = "use", description = "Send the commands that name no venue to this one.")
+    static final class Use implements Callable<Integer>
+    {
+        @Mixin
+        private Output output;
+
+        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Of the context.")
+        private String name;
+
+        @Option(names = "--none", description = "Use no context: commands go to the demo that runs.")
+        private boolean isNone;
+
+        @Override
+        public Integer call() throws IOException
+        {
+            if (isNone == (name != null))
+            {
+                throw output.wrongArgument("name a context, or give --none");
+            }
+            for (final String variable : List.of("GAVEL_VENUE", "GAVEL_CONTEXT"))
+            {
+                if (output.caller().variable(variable).isPresent())
+                {
+                    throw output.wrongArgument(variable + " is set, and would win over this choice: unset it first");
+                }
+            }
+            final Contexts contexts = new Contexts(output.caller());
+            if (isNone)
+            {
+                contexts.useNone();
+            }
+            else
+            {
+                contexts.use(name);
+            }
+            output.print(Output.object().put("current", name),
+                (isNone ? "no context" : "context " + name) + " is in use");
+            return 0;
+        }
+    }
+
+    @Command(name = "list", description = "List the contexts, and whose passwords each has.")
+    static final class Show implements Callable<Integer>
+    {
+        @Mixin
+        private Output output;
+
+        @Override
+        public Integer call() throws IOException
+        {
+            final Contexts contexts = new Contexts(output.caller());
+            final String current = contexts.current().orElse(null);
+            final ObjectNode document = Output.object().put("current", current);
+            final ArrayNode rows = document.putArray("contexts");
+            final Table table = new Table("IN USE", "NAME", "MEMBERS", "GATEWAY", "PASSWORDS OF");
+            for (final String name : contexts.names())
+            {
+                final VenueFile file = VenueFile.read(contexts.file(name));
+                final List<String> participants = file.passwords().keySet().stream().sorted().toList();
+                participants.forEach(rows.addObject().put("name", name).put("members", file.members())
+                    .put("gateway", Objects.toString(file.gateway(), null)).putArray("participants")::add);
+                table.row(name.equals(current) ? "*" : "", name, file.members(), file.gateway(),
+                    String.join(", ", participants));
+            }
+            output.print(document, rows.isEmpty() ? "no contexts: ./gavel context add makes one" : table.toString());
+            return 0;
+        }
+    }
+
+    @Command(name = "remove", description = "Forget a context and its passwords.")
+    static final class Remove implements Callable<Integer>
+    {
+        @Mixin
+        private Output output;
+
+        @Parameters(index = "0", paramLabel = "NAME", description = "Of the context.")
+        private String name;
+
+        @Override
+        public Integer call() throws IOException
+        {
+            new Contexts(output.caller()).remove(name);
+            output.print(Output.object().put("removed", name), "context " + name + " is removed");
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.gavel.ops.shell;
+
+import io.gavel.ops.cli.Output;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+
+/** Takes commands one after the other in one JVM. */
+@Command(name = "shell", description = "Take commands at a prompt, with history and completion.",
+    footer = {
+        "",
+        "Tab completes, Ctrl-R searches the history, Ctrl-C ends a command, and exit or Ctrl-D ends the shell.",
+        "From a file or a pipe it takes a command from each line, and ends at the first that fails."
+    })
+public final class ShellCommand implements Callable<Integer>
+{
+    @Mixin
+    private Output output;
+
+    @Override
+    public Integer call() throws IOException
+    {
+        final Shell shell = new Shell(output.caller(), output.out(), output.err(), output.json());
+        if (!output.caller().isPerson())
+        {
+            return shell.run(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        }
+        try (Terminal terminal = TerminalBuilder.builder().dumb(true).build())
+        {
+            shell.run(terminal, output.spec().root());
+            return 0;
+        }
+    }
+}

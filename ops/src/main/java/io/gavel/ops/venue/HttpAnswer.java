@@ -1,0 +1,41 @@
+package io.gavel.ops.venue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * The answer to a GET. It comes by {@link HttpURLConnection}, as a command that asks once would spend most of its time
+ * on an {@code HttpClient}: that one sets up TLS though none is used, and the JVM waits 0.3 s for its thread to end.
+ */
+public record HttpAnswer(int status, String body)
+{
+    /**
+     * Asks a server.
+     *
+     * @param timeout for the connection, and for each read.
+     */
+    public static HttpAnswer get(final URI uri, final Duration timeout) throws IOException, InterruptedException
+    {
+        if (Thread.interrupted())
+        {
+            throw new InterruptedException();
+        }
+        if (uri.getHost() == null || !(uri.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection http))
+        {
+            throw new IllegalArgumentException(uri + ": expected http://host:port/");
+        }
+        http.setConnectTimeout((int)timeout.toMillis());
+        http.setReadTimeout((int)timeout.toMillis());
+        http.setRequestProperty("Accept", "application/json");
+        final int status = http.getResponseCode();
+        try (InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream())
+        {
+            return new HttpAnswer(status, body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+}
