@@ -3,6 +3,7 @@ package io.gavel.ops.cli;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;

@@ -7,6 +7,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
