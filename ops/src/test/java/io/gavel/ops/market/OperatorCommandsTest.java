@@ -1,11 +1,7 @@
 package io.gavel.ops.market;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.ScriptedVenue;
-import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.schema.AddAccountDecoder;
 import io.gavel.schema.AddAssetDecoder;
@@ -41,15 +37,18 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TradingStateReplyEncoder;
 import io.gavel.schema.TransferDecoder;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.sbe.MessageDecoderFlyweight;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What an operator types is what the venue gets, and what it answers is what the operator reads. */
 class OperatorCommandsTest
@@ -348,17 +347,16 @@ class OperatorCommandsTest
     @Test
     void shouldAskForAReasonOfEveryCommandThatChangesTheMarket()
     {
-        final List<String> changing = List.of("phase set", "halt", "resume", "calendar set", "collar set", "fees set",
-            "fees account", "bust", "correct", "limit set", "limit clear", "kill", "release", "instrument set",
-            "account status", "account transfer", "order cancel-all");
-        for (final String names : changing)
+        final List<String> changing = List.of("phase set 1 CLOSED", "halt A", "resume A", "calendar set 1 --defaults",
+            "collar set A", "fees set --maker 1 --taker 1 --auction 1", "fees account 1", "bust 1",
+            "correct 1 --symbol A --price 1 --quantity 1", "limit set account 1 MAX_ORDER_LOTS 1",
+            "limit clear account 1 MAX_ORDER_LOTS", "kill market", "release market", "instrument set A --group 1",
+            "account status 1 CLOSED", "account transfer 1 2 3 USD", "order cancel-all");
+        for (final String command : changing)
         {
-            CommandLine command = Gavel.commandLine(Run.nowhere(), Run.nowhere());
-            for (final String name : names.split(" "))
-            {
-                command = command.getSubcommands().get(name);
-            }
-            assertTrue(command.getCommandSpec().findOption("--why").required(), names);
+            final Run run = Run.of(Run.words(command));
+            assertEquals(2, run.status(), command);
+            assertTrue(run.err().contains("Missing required option: '--why"), run.err());
         }
     }
 }
