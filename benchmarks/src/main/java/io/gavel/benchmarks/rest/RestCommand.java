@@ -115,6 +115,8 @@ public final class RestCommand extends Benchmark
             for (final Side side : sides)
             {
                 progress.onProgress(side.name + ", warming up", 0, 1);
+                // One order first: the signatures of a crowd would expire while a busy machine loads classes.
+                side.load.run(1, 0);
                 side.load.run(connections, warmUpSeconds);
             }
             return report(Rounds.inTurns(sides, Side::name, rounds, (side, step) ->

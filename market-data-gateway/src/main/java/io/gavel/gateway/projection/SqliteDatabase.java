@@ -11,6 +11,7 @@ public class SqliteDatabase implements Database
 {
     private static final int BUSY_TIMEOUT_MS = 10_000;
     private static final int CACHE_KIB = 32 * 1024;
+    private static final int LOG_PAGES = 16_000;
 
     private final Path file;
 
@@ -44,6 +45,8 @@ public class SqliteDatabase implements Database
             {
                 statement.execute(sql);
             }
+            // A page that many commits change is copied from the log to the file once for all of them.
+            statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
         }
         connection.commit();
         return true;
