@@ -1,5 +1,9 @@
 package io.gavel.venue;
 
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -173,6 +177,32 @@ public record Members(List<Node> nodes)
             text.append(text.length() == 0 ? "" : ",").append(node.nodeId()).append('=').append(node.ingressEndpoint());
         }
         return text.toString();
+    }
+
+    /**
+     * This machine's address, as the nodes reach it. A node whose name does not resolve is passed over: its machine may
+     * be gone.
+     *
+     * @throws IOException if no name resolves, or no route leads to any node.
+     */
+    public String localAddress() throws IOException
+    {
+        final IOException failure = new IOException("members '" + this + "': no such host is known or reachable here");
+        for (final Node node : nodes)
+        {
+            try (DatagramSocket socket = new DatagramSocket())
+            {
+                final InetAddress address = InetAddress.getByName(node.host());
+                // Connecting a datagram socket sends nothing: it only asks the routing table.
+                socket.connect(new InetSocketAddress(address, node.basePort()));
+                return address.isLoopbackAddress() ? "127.0.0.1" : socket.getLocalAddress().getHostAddress();
+            }
+            catch (final IOException e)
+            {
+                failure.addSuppressed(e);
+            }
+        }
+        throw failure;
     }
 
     /**

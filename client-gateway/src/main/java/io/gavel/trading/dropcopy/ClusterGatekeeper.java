@@ -9,16 +9,14 @@ import io.aeron.security.AuthenticationException;
 import io.aeron.security.CredentialsSupplier;
 import io.gavel.schema.*;
 import io.gavel.venue.Members;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Lets the cluster decide: a reader's logon messages are relayed to the cluster's own logon, so that no password and no
@@ -76,13 +74,11 @@ final class ClusterGatekeeper implements Gatekeeper
     /** The address of this machine that the nodes can send to. */
     private String localHost()
     {
-        try (DatagramSocket socket = new DatagramSocket())
+        try
         {
-            // Connecting a datagram socket sends nothing: it asks the routing table only.
-            socket.connect(new InetSocketAddress(members.nodes().get(0).host(), 1));
-            return socket.getLocalAddress().getHostAddress();
+            return members.localAddress();
         }
-        catch (final IOException | UncheckedIOException e)
+        catch (final IOException e)
         {
             throw new LogonRefusedException("the venue's host is not known: " + e.getMessage());
         }

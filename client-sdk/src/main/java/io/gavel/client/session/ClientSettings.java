@@ -8,11 +8,7 @@ import io.gavel.client.IdleMode;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.Recovery;
 import io.gavel.venue.Members;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
-import java.net.UnknownHostException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -66,8 +62,8 @@ public record ClientSettings(
         check(journal == null || recoveredCommandListener != null, "a journal needs a recoveredCommandListener: " +
             "without one nobody would learn what became of the commands of a process that died");
         password = password.clone();
-        final Members.Node known = firstKnown(members);
-        egressHost = egressHost != null ? egressHost : localAddressTowards(known);
+        final String localAddress = localAddress(members);
+        egressHost = egressHost != null ? egressHost : localAddress;
     }
 
     public static void check(final boolean isRight, final String message)
@@ -78,52 +74,15 @@ public record ClientSettings(
         }
     }
 
-    /**
-     * The first node whose host is known here: one that is not may be a machine that is gone, and is told to the
-     * connection listener; where none is, the addresses are wrong.
-     */
-    private static Members.Node firstKnown(final Members members)
+    private static String localAddress(final Members members)
     {
-        for (final Members.Node node : members.nodes())
+        try
         {
-            try
-            {
-                InetAddress.getByName(node.host());
-                return node;
-            }
-            catch (final UnknownHostException e)
-            {
-                if (node == members.nodes().get(members.nodes().size() - 1))
-                {
-                    throw new IllegalArgumentException("members '" + members + "': no such host is known here, of " +
-                        "none of the nodes", e);
-                }
-            }
+            return members.localAddress();
         }
-        throw new IllegalArgumentException("members are empty");
-    }
-
-    /** The local address from which packets to the node would be sent; connecting a UDP socket sends none. */
-    private static String localAddressTowards(final Members.Node node)
-    {
-        try (DatagramSocket socket = new DatagramSocket())
+        catch (final IOException e)
         {
-            final InetAddress address = InetAddress.getByName(node.host());
-            if (address.isLoopbackAddress())
-            {
-                return "127.0.0.1";
-            }
-            socket.connect(new InetSocketAddress(address, node.basePort()));
-            return socket.getLocalAddress().getHostAddress();
-        }
-        catch (final UnknownHostException e)
-        {
-            throw new IllegalArgumentException("member '" + node.host() + "': no such host is known here", e);
-        }
-        catch (final SocketException | java.io.UncheckedIOException e)
-        {
-            throw new IllegalArgumentException("no local address leads to " + node.ingressEndpoint() +
-                ": set the egressHost", e);
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 }

@@ -5,15 +5,12 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /** What a {@link Backup} needs to know. */
 public final class BackupContext
 {
-    private static final int PROBE_PORT = 9;
-
     private Members members;
     private File dir;
     private char[] operatorPassword;
@@ -98,7 +95,7 @@ public final class BackupContext
         {
             if (null == host)
             {
-                host = localAddress(members.nodes().get(0).host());
+                host = members.localAddress();
             }
             if (0 == port)
             {
@@ -114,16 +111,6 @@ public final class BackupContext
                 " can be bound (" + e.getMessage() + "): name an address of this machine that the nodes reach", e);
         }
         return this;
-    }
-
-    private static String localAddress(final String nodeHost) throws IOException
-    {
-        try (DatagramSocket socket = new DatagramSocket())
-        {
-            // Sends nothing: the system chooses the address from which it would.
-            socket.connect(InetAddress.getByName(nodeHost), PROBE_PORT);
-            return socket.getLocalAddress().getHostAddress();
-        }
     }
 
     Members members()
