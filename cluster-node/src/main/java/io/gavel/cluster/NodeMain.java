@@ -73,6 +73,7 @@ public final class NodeMain
                 ManagementFactory.getRuntimeMXBean().getUptime(), out);
             try
             {
+                pinThreads(context, out);
                 awaitEnd(node, barrier, out);
             }
             finally
@@ -117,6 +118,18 @@ public final class NodeMain
         bound.start();
         node.close();
         closed.countDown();
+    }
+
+    private static void pinThreads(final NodeContext context, final PrintStream out)
+    {
+        if (!context.pinning().threads().isEmpty())
+        {
+            out.println("node " + context.node().nodeId() + " " + context.pinning().apply());
+        }
+        else if (!context.pinning().warning().isEmpty())
+        {
+            out.println("node " + context.node().nodeId() + " warning: " + context.pinning().warning());
+        }
     }
 
     private static void awaitEnd(final GavelNode node, final ShutdownSignalBarrier barrier, final PrintStream out)

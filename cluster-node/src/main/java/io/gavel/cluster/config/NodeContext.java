@@ -30,6 +30,7 @@ public final class NodeContext
     private ScramSha256.Verifier operatorVerifier;
     private NodeTimeouts timeouts;
     private NodeThreads threads;
+    private CpuPinning pinning;
     private NodeSizes sizes;
     private NodeNetwork network;
 
@@ -127,6 +128,7 @@ public final class NodeContext
         }
         timeouts = NodeTimeouts.conclude(this);
         threads = NodeThreads.conclude(this);
+        pinning = CpuPinning.conclude(this);
         sizes = NodeSizes.conclude(this);
         network = NodeNetwork.conclude(this);
         concludeDirectories();
@@ -243,6 +245,11 @@ public final class NodeContext
     NodeThreads threads()
     {
         return threads;
+    }
+
+    public CpuPinning pinning()
+    {
+        return pinning;
     }
 
     public NodeSizes sizes()

@@ -24,6 +24,9 @@ import java.util.List;
 /** The contexts of the driver, the archive, the consensus module and the service container, from a node's settings. */
 public final class NodeContexts
 {
+    /** Also the name of its thread. */
+    static final String SERVICE_NAME = "matching";
+
     private static final String UDP = "aeron:udp?endpoint=";
     private static final int SNAPSHOT_MTU = 16 * 1024;
     // The driver makes and clears three terms for each part of a snapshot, while the service and the log wait: little
@@ -145,7 +148,7 @@ public final class NodeContexts
             .clusterDir(directory.cluster())
             .clusteredService(service)
             .epochClock(clock)
-            .serviceName("gavel")
+            .serviceName(SERVICE_NAME)
             .appVersion(build.appVersion())
             .snapshotChannel(snapshotChannel())
             .idleStrategySupplier(context.threads().idleSupplier())

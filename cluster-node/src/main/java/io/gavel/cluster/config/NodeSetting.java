@@ -72,6 +72,9 @@ public enum NodeSetting
     /** The longest park of the backoff idle strategy. */
     IDLE_PARK_MAX("gavel.idle.park.max", "a duration from 1us to 100ms", "500us", "100us"),
 
+    /** The CPUs that the busy threads get for themselves, one each. */
+    CPU_PIN("gavel.cpu.pin", "none, auto, or CPUs such as 2-5,8", "none", "auto"),
+
     /** Whether files of the driver are sparse until they are used. */
     SPARSE_FILES("gavel.sparse.files", "true or false", "true", "false"),
 
