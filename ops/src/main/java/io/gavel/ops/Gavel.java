@@ -9,6 +9,7 @@ import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CompletionCommand;
 import io.gavel.ops.cli.ContextCommand;
 import io.gavel.ops.cli.CredentialCommand;
+import io.gavel.ops.cli.DistCommand;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Examples;
 import io.gavel.ops.cli.ModuleCommand;
@@ -125,6 +126,7 @@ import java.nio.charset.StandardCharsets;
         ShellCommand.class,
         CompletionCommand.class,
         TestCommand.class,
+        DistCommand.class,
     },
     footer = {
         "",

@@ -1,6 +1,7 @@
 package io.gavel.ops;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -142,6 +143,20 @@ class LauncherTest
         final List<String> calls = Files.readAllLines(temporary.resolve("mvn.log"));
         assertEquals(2, calls.size(), calls.toString());
         assertTrue(calls.get(0).contains("-pl ops ") && calls.get(1).contains("-pl chaos-tests "), calls.toString());
+    }
+
+    @Test
+    void shouldBuildNothingInADistributionAndKeepItsFilesElsewhere() throws Exception
+    {
+        Files.delete(root.resolve("pom.xml"));
+        final Path lib = Files.createDirectories(root.resolve("lib/drills")).getParent().toRealPath();
+
+        final Ended status = run(root.resolve("gavel"), path(), "status");
+        assertTrue(status.out.contains(lib + "/*"), status.toString());
+        assertFalse(status.out.contains("-Dgavel.home=" + root.toRealPath()), status.toString());
+        assertTrue(run(root.resolve("gavel"), path(), "drill").out.contains(lib + "/*:" + lib + "/drills/*"));
+        assertEquals(2, run(root.resolve("gavel"), path(), "dist").status);
+        assertFalse(Files.exists(temporary.resolve("mvn.log")) || Files.exists(root.resolve(".gavel")));
     }
 
     @Test

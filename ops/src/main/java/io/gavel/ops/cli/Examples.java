@@ -102,6 +102,7 @@ public final class Examples
         top
         top --context prod --every 5s
         test
+        dist
         drill list
         drill leader-kill --rounds 20
         drill simulation --rounds 1000

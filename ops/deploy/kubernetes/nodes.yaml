@@ -1,0 +1,160 @@
+# Three nodes, each on a machine of its own. docs/DEPLOYMENT.md has the steps.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: gavel-node
+data:
+  node.properties: |
+    gavel.members=gavel-0.gavel:9000,gavel-1.gavel:9000,gavel-2.gavel:9000
+    gavel.profile=production
+    gavel.data.dir=/var/lib/gavel/node
+    # Remove these two if the pod has ten CPUs for itself, under the CPU manager's static policy.
+    gavel.cpu.pin=none
+    gavel.idle=backoff
+    # Remove this one if net.core.rmem_max and wmem_max of the machines allow 2m. A pod cannot raise them.
+    gavel.socket.buffer.length=128k
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: gavel
+spec:
+  clusterIP: None
+  # A node is ready only after an election, for which the others must find it.
+  publishNotReadyAddresses: true
+  selector: {app: gavel-node}
+  ports:
+    - {name: status, port: 9006}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: gavel
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: gavel-node}
+---
+# Nodes trust each other's packets, so only the venue's own pods may reach them.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gavel
+spec:
+  podSelector:
+    matchLabels: {app: gavel-node}
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/part-of: gavel}
+    # Status and metrics, for a Prometheus in any namespace.
+    - from:
+        - namespaceSelector: {}
+      ports:
+        - {port: status}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: gavel
+spec:
+  serviceName: gavel
+  # As many as gavel.members names. A venue does not scale by this number.
+  replicas: 3
+  # Started in order, the first pod would wait for a majority, and the second for the first.
+  podManagementPolicy: Parallel
+  # A rolling update ignores the disruption budget. Evicting the pods one by one obeys it.
+  updateStrategy: {type: OnDelete}
+  selector:
+    matchLabels: {app: gavel-node}
+  template:
+    metadata:
+      labels: {app: gavel-node, app.kubernetes.io/part-of: gavel}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: gavel-node}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: gavel-node}
+      containers:
+        - name: node
+          image: registry.example.com/gavel:0.1.0
+          command:
+            - bash
+            - -ec
+            - |
+              # A node binds the address of its own name, which may be missing or that of the pod before.
+              until getent ahostsv4 "$HOSTNAME.gavel" | grep -qwF "$POD_IP"; do
+                echo "waiting until $HOSTNAME.gavel is $POD_IP"
+                sleep 1
+              done
+              cat /etc/gavel/node.properties /etc/gavel/verifier >/tmp/node.properties
+              printf '\ngavel.node.id=%s\n' "${HOSTNAME##*-}" >>/tmp/node.properties
+              exec gavel node --config /tmp/node.properties
+          env:
+            - {name: GAVEL_JAVA_OPTS, value: -Xms4g -Xmx4g}
+            - name: POD_IP
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
+          ports:
+            - {name: status, containerPort: 9006}
+          # The port opens after the snapshot is checked and loaded.
+          startupProbe:
+            httpGet: {path: /health/live, port: status}
+            periodSeconds: 2
+            failureThreshold: 300
+          # Needs no majority: restarting the last node would not bring the others back.
+          livenessProbe:
+            httpGet: {path: /health/live, port: status}
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # The node has joined the leader's log. The disruption budget counts by this.
+          readinessProbe:
+            httpGet: {path: /health/ready, port: status}
+            periodSeconds: 2
+            timeoutSeconds: 2
+          # Memory is the heap, /dev/shm, and room for the JVM and the page cache.
+          resources:
+            requests: {cpu: "4", memory: 10Gi}
+            limits: {cpu: "4", memory: 10Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/gavel}
+            - {name: configuration, mountPath: /etc/gavel}
+            - {name: shm, mountPath: /dev/shm}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: configuration
+          projected:
+            sources:
+              - configMap: {name: gavel-node}
+              - secret: {name: gavel-operator}
+        # A container's own 64 MiB would send the buffers for messages to the disk.
+        - name: shm
+          emptyDir: {medium: Memory, sizeLimit: 4Gi}
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 100Gi}

@@ -1,0 +1,20 @@
+package io.gavel.ops.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Stands for the launcher's {@code dist} in the list of commands. */
+@Command(name = "dist",
+    description = "Make an archive, a Debian package and the SDK's Maven repository in target/dist.")
+public final class DistCommand implements Callable<Integer>
+{
+    @Mixin
+    private Output output;
+
+    @Override
+    public Integer call()
+    {
+        throw new CommandFailure("the launcher makes a distribution: ./gavel dist, at the root of the project");
+    }
+}
