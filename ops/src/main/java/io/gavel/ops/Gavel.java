@@ -17,6 +17,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.TestCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.clientgateway.ClientGatewayCommand;
+import io.gavel.ops.clientgateway.KeyCommand;
 import io.gavel.ops.console.ConsoleCommand;
 import io.gavel.ops.demo.DemoCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
@@ -107,6 +108,7 @@ import java.nio.charset.StandardCharsets;
         AccountCommand.class,
         AssetCommand.class,
         ParticipantCommand.class,
+        KeyCommand.class,
         InstrumentCommand.class,
         PhaseCommand.class,
         CalendarCommand.class,

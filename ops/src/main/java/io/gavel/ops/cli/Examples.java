@@ -59,6 +59,12 @@ public final class Examples
         participant add bob
         participant add alice-copy --role DROP_COPY_READER --of alice
         participant list
+        key new
+        key new --for bob --rights read --address 10.1.0.0/16 --expires 2030-12-31T21:00:00Z
+        key new --ed25519 public.pem
+        key list
+        key list --participant operator
+        key revoke 5f2c9a41d07b43889c1f40aa7e15b2d6 --for bob
         asset add USD --decimals 2
         asset list
         instrument add AAPL --tick 0.01

@@ -5,12 +5,16 @@ import io.gavel.client.GavelClient;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.history.History;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.StateHash;
+import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.Members;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +47,7 @@ final class Demo implements AutoCloseable
     private final Thread walk = new Thread(this::walk, "demo-walk");
     private VenueKeeper keeper;
     private DemoAccounts.Funded person;
+    private NewKey apiKey;
     private long startNs;
     private volatile boolean isEnding;
 
@@ -60,7 +65,8 @@ final class Demo implements AutoCloseable
     /**
      * Starts a venue, makes instruments and participants, and has them trade.
      *
-     * @param rate commands a second, of all traders together.
+     * @param rate    commands a second, of all traders together.
+     * @param context of a venue with a client gateway.
      */
     static Demo start(
         final long seed,
@@ -69,7 +75,7 @@ final class Demo implements AutoCloseable
         final VenueContext context,
         final Consumer<String> progress) throws IOException, InterruptedException
     {
-        final String userKey = DemoAccounts.secret();
+        final String userKey = Secrets.random();
         context.gatewayPreparation(directory ->
         {
             History.begin(directory, DemoHistory.until(
@@ -96,8 +102,19 @@ final class Demo implements AutoCloseable
         progress.accept("making " + market.listings().size() + " instruments and the participants");
         final List<String> names = new ArrayList<>(MAKERS);
         names.addAll(TAKERS);
-        final List<DemoAccounts.Funded> funded = new DemoAccounts(venue, market).create(names);
-        person = funded.remove(names.size());
+        final List<DemoAccounts.Funded> funded = new ArrayList<>();
+        try (GavelClient operator = venue.connectOperator())
+        {
+            final DemoAccounts accounts = accounts(operator);
+            accounts.listInstruments();
+            for (final String name : names)
+            {
+                funded.add(accounts.addSimulated(name));
+            }
+            person = accounts.addPerson(DemoAccounts.PERSON);
+            apiKey = venue.clientGateway().addKey(operator, person.participantId());
+            accounts.setFees(funded);
+        }
         final DemoTrader.Setting setting = new DemoTrader.Setting(market, totals, progress);
         final long makerPaceNs = paceNs(rate * MAKER_SHARE_PERCENT, MAKERS.size());
         final long takerPaceNs = paceNs(rate * (100 - MAKER_SHARE_PERCENT), TAKERS.size());
@@ -115,6 +132,12 @@ final class Demo implements AutoCloseable
         walk.start();
         traders.forEach(DemoTrader::start);
         keeper = new VenueKeeper(venue, progress);
+    }
+
+    /** Adds participants through an operator's connection. */
+    DemoAccounts accounts(final GavelClient operator)
+    {
+        return new DemoAccounts(venue, market, operator);
     }
 
     private static long paceNs(final long hundredthsPerSecond, final int traders)
@@ -144,10 +167,17 @@ final class Demo implements AutoCloseable
         return venue;
     }
 
-    /** The market page with the person's key to alerts behind the #, which no browser sends to anybody. */
+    /** The market page with the person's keys behind the #, which no browser sends to anybody. */
     String page()
     {
-        return venue.gatewayUri() + "#key=" + userKey;
+        return venue.clientGateway().url() + "/#key=" + userKey + "&apiKey=" + apiKey.key().keyId() +
+            "&secret=" + apiKey.secret();
+    }
+
+    /** Where and with which key the person's programs trade. */
+    DemoAccess access()
+    {
+        return new DemoAccess(venue.clientGateway().url(), apiKey.key().keyId(), apiKey.secret());
     }
 
     /** Who gives the orders that a person types, or a program sends: with an account that has money and shares. */
@@ -160,6 +190,12 @@ final class Demo implements AutoCloseable
     DemoTotals.Counts counts()
     {
         return totals.counts();
+    }
+
+    /** How often a process was started again. */
+    int restarts()
+    {
+        return keeper.restarts();
     }
 
     /** A line about now. */
@@ -208,7 +244,7 @@ final class Demo implements AutoCloseable
         final List<String> problems = new ArrayList<>();
         await(() -> totals.counts().commands() == totals.counts().answers());
         final StateHash hash;
-        try (GavelClient operator = DemoAccounts.connectOperator(venue))
+        try (GavelClient operator = venue.connectOperator())
         {
             hash = StateHash.ask(operator, venue.members(), SETTLE_TIMEOUT);
         }
@@ -221,6 +257,7 @@ final class Demo implements AutoCloseable
             counts.answers() + " were answered");
         check(problems, hash.areEqual(), "the nodes' state hashes differ, or a node does not answer");
         check(problems, gateway.isPresent(), "the gateway does not answer");
+        check(problems, awaitRecords(eventSeq), "the client gateway's records did not reach event " + eventSeq);
         gateway.ifPresent(status ->
         {
             check(problems, status.path("eventSeq").asLong() >= eventSeq, "the gateway is at event " +
@@ -235,7 +272,7 @@ final class Demo implements AutoCloseable
                 status.path("staleBooks").asLong(-1) + " contradict the events");
         });
         return new DemoSummary(seed, elapsedMs, market.listings().size(), counts, eventSeq, hash,
-            gateway.orElse(null), keeper.restarts(), problems);
+            gateway.orElse(null), restarts(), problems);
     }
 
     private static void check(final List<String> problems, final boolean holds, final String problem)
@@ -244,6 +281,13 @@ final class Demo implements AutoCloseable
         {
             problems.add(problem);
         }
+    }
+
+    private boolean awaitRecords(final long eventSeq) throws InterruptedException
+    {
+        final URI health = URI.create(venue.clientGateway().url() + "/v1/health");
+        return new Patience(SETTLE_TIMEOUT, 50).await(() ->
+            NodeStatus.json(health).filter(status -> status.path("recordsEventSeq").asLong() >= eventSeq).isPresent());
     }
 
     private Optional<JsonNode> awaitGateway() throws InterruptedException

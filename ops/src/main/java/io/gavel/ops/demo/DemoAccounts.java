@@ -1,19 +1,18 @@
 package io.gavel.ops.demo;
 
 import io.gavel.client.AdminReport;
+import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.Role;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,57 +27,66 @@ final class DemoAccounts
     private static final long TRADER_LOTS = 10_000_000;
     private static final long PERSON_LOTS = 1_000;
     private static final int CURRENCY_DECIMALS = 4;
+    private static final int MAKER_MILLIONTHS = 1_000;
+    private static final int TAKER_MILLIONTHS = 2_000;
 
     private final LocalVenue venue;
     private final DemoMarket market;
+    private final GavelOperator operator;
 
-    DemoAccounts(final LocalVenue venue, final DemoMarket market)
+    DemoAccounts(final LocalVenue venue, final DemoMarket market, final GavelClient client)
     {
         this.venue = venue;
         this.market = market;
+        operator = client.operator().because("demo");
     }
 
     /** A participant with one account. */
-    record Funded(String name, char[] password, long accountId)
+    record Funded(String name, char[] password, int participantId, long accountId)
     {
     }
 
-    /** Makes everything: the simulated participants, in that order, and the person who types orders. */
-    List<Funded> create(final List<String> traders) throws IOException, InterruptedException
+    /** Lists the instruments. */
+    void listInstruments() throws InterruptedException
     {
-        try (GavelClient client = connectOperator(venue))
+        Shares.addAsset(operator, DemoMarket.CURRENCY, CURRENCY_DECIMALS);
+        for (final DemoMarket.Listing listing : market.listings())
         {
-            final GavelOperator operator = client.operator().because("demo");
-            Shares.addAsset(operator, DemoMarket.CURRENCY, CURRENCY_DECIMALS);
-            for (final DemoMarket.Listing listing : market.listings())
-            {
-                Shares.addAsset(operator, listing.base(), listing.decimals());
-                resultOf(operator.addInstrument(listing.symbol(), listing.base(), DemoMarket.CURRENCY,
-                    new BigDecimal(listing.tick()), new BigDecimal(listing.lot())));
-            }
-            final List<Funded> funded = new ArrayList<>();
-            for (final String trader : traders)
-            {
-                funded.add(fund(operator, trader, TRADER_CASH, TRADER_LOTS));
-            }
-            funded.add(fund(operator, PERSON, PERSON_CASH, PERSON_LOTS));
-            return funded;
+            Shares.addAsset(operator, listing.base(), listing.decimals());
+            resultOf(operator.addInstrument(listing.symbol(), listing.base(), DemoMarket.CURRENCY,
+                new BigDecimal(listing.tick()), new BigDecimal(listing.lot())));
         }
     }
 
-    /** Logs on as the venue's operator, on a connection that no command of a person uses. */
-    static GavelClient connectOperator(final LocalVenue venue)
+    /** Has everybody pay fees but the simulated traders, who would run out of money in a long demo. */
+    void setFees(final List<Funded> simulated) throws InterruptedException
     {
-        return GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
-            .participant(VenueFile.OPERATOR).password(venue.operatorPassword()).connectionId(0));
+        final int house = (int)resultOf(operator.addParticipant("house", Secrets.random().toCharArray(), Role.TRADER));
+        resultOf(operator.ledger().setFeeAccount(resultOf(operator.addAccount(house))));
+        resultOf(operator.ledger().setFees(
+            new FeeRates(GavelOperator.NO_PARTICIPANT, 0, MAKER_MILLIONTHS, TAKER_MILLIONTHS, MAKER_MILLIONTHS)));
+        for (final Funded trader : simulated)
+        {
+            resultOf(operator.ledger().setFees(new FeeRates(trader.participantId(), 0, 0, 0, 0)));
+        }
     }
 
-    private Funded fund(final GavelOperator operator, final String name, final BigDecimal cash, final long lots)
+    Funded addSimulated(final String name) throws IOException, InterruptedException
+    {
+        return fund(name, TRADER_CASH, TRADER_LOTS);
+    }
+
+    Funded addPerson(final String name) throws IOException, InterruptedException
+    {
+        return fund(name, PERSON_CASH, PERSON_LOTS);
+    }
+
+    private Funded fund(final String name, final BigDecimal cash, final long lots)
         throws IOException, InterruptedException
     {
-        final char[] password = secret().toCharArray();
-        final long participantId = resultOf(operator.addParticipant(name, password, Role.TRADER));
-        final long accountId = resultOf(operator.addAccount((int)participantId));
+        final char[] password = Secrets.random().toCharArray();
+        final int participantId = (int)resultOf(operator.addParticipant(name, password, Role.TRADER));
+        final long accountId = resultOf(operator.addAccount(participantId));
         final List<CompletableFuture<AdminReport>> deposits = new ArrayList<>();
         deposits.add(operator.deposit(accountId, DemoMarket.CURRENCY, cash));
         for (final DemoMarket.Listing listing : market.listings())
@@ -90,15 +98,7 @@ final class DemoAccounts
             resultOf(deposit);
         }
         venue.putPassword(name, password, PERSON.equals(name));
-        return new Funded(name, password, accountId);
-    }
-
-    /** A new password, or a key. */
-    static String secret()
-    {
-        final byte[] secret = new byte[18];
-        new SecureRandom().nextBytes(secret);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+        return new Funded(name, password, participantId, accountId);
     }
 
     private static long resultOf(final CompletableFuture<AdminReport> answer) throws InterruptedException

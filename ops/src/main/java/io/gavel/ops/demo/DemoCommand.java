@@ -19,12 +19,12 @@ import picocli.CommandLine.Option;
 /** Runs a whole exchange on this machine, with simulated traders, until Ctrl-C or for a time. */
 @Command(
     name = "demo",
-    description = "Run three nodes, a gateway and simulated traders on this machine.",
+    description = "Run three nodes, both gateways and simulated traders on this machine.",
     footer = {
         "",
         "A node or gateway that dies (try kill -9) is started again after a moment, and trading goes on.",
         "With --for, the exit status is 0 only where every command was answered once, all nodes have the same state",
-        "hash, and the gateway has every event without a gap."
+        "hash, and the gateways have every event without a gap."
     })
 public final class DemoCommand implements Callable<Integer>
 {
@@ -50,7 +50,7 @@ public final class DemoCommand implements Callable<Integer>
     @Option(names = "--seed", paramLabel = "N", description = "Of everything random (default: a new one, printed).")
     private Long seed;
 
-    @Option(names = "--tls", description = "Serve the market page over https, too, with a self-signed certificate.")
+    @Option(names = "--tls", description = "Serve page and APIs over https, too, with a self-signed certificate.")
     private boolean isTls;
 
     @Option(names = "--keep", description = "Leave data, configurations and logs on disk at the end.")
@@ -70,16 +70,16 @@ public final class DemoCommand implements Callable<Integer>
             throw output.wrongArgument("--rate " + rate + ": expected 1 to " + RATE_MAX);
         }
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
-        output.progress("seed " + chosen + "; starting three nodes and a gateway");
+        output.progress("seed " + chosen + "; starting three nodes and two gateways");
         final VenueContext context = new VenueContext().keep(isKept)
-            .gatewayProperty("gavel.gateway.tls.self.signed", Boolean.toString(isTls));
+            .withClientGateway(isTls ? new String[]{ "--tls-self-signed" } : new String[0]);
         try (Demo demo = Demo.start(chosen, symbols, rate, context, this::progress))
         {
             final Path pointer = VenuePointer.ofProject();
-            final Path venueFile = demo.venue().venueFile();
-            final Thread hook = new Thread(() -> onSignal(demo, pointer, venueFile), "demo-signal");
+            final Thread hook = new Thread(() -> onSignal(demo, pointer), "demo-signal");
             Runtime.getRuntime().addShutdownHook(hook);
-            VenuePointer.write(pointer, venueFile);
+            demo.access().write(pointer.resolveSibling(DemoAccess.FILE_NAME));
+            VenuePointer.write(pointer, demo.venue().venueFile());
             try
             {
                 introduce(demo);
@@ -91,10 +91,16 @@ public final class DemoCommand implements Callable<Integer>
                 if (!isInterrupted)
                 {
                     Runtime.getRuntime().removeShutdownHook(hook);
-                    VenuePointer.remove(pointer, venueFile);
+                    removeFiles(demo, pointer);
                 }
             }
         }
+    }
+
+    private static void removeFiles(final Demo demo, final Path pointer) throws IOException
+    {
+        VenuePointer.remove(pointer, demo.venue().venueFile());
+        demo.access().remove(pointer.resolveSibling(DemoAccess.FILE_NAME));
     }
 
     private void progress(final String line)
@@ -105,13 +111,13 @@ public final class DemoCommand implements Callable<Integer>
         }
     }
 
-    private void onSignal(final Demo demo, final Path pointer, final Path venueFile)
+    private void onSignal(final Demo demo, final Path pointer)
     {
         isInterrupted = true;
         output.progress("cleaning up");
         try
         {
-            VenuePointer.remove(pointer, venueFile);
+            removeFiles(demo, pointer);
         }
         catch (final IOException e)
         {
@@ -127,14 +133,20 @@ public final class DemoCommand implements Callable<Integer>
     private void introduce(final Demo demo)
     {
         final String page = demo.page();
+        final DemoAccess access = demo.access();
         final String text = "The exchange is open. Market page: " +
             (isTls ? page.replaceFirst("http", "https") : page) + "\n" +
+            "  address    " + access.url() + "\n" +
+            "  API key    " + access.apiKey() + "\n" +
+            "  secret     " + access.secret() + "\n" +
             "  nodes      " + demo.venue().members() + "\n" +
             "  directory  " + demo.venue().directory() + "\n" +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +
             "  ./gavel order new AAPL buy 100 325.00\n" +
+            "Or paste into node, after npm install ccxt (scripts find address and key in .gavel/demo.json):\n" +
+            access.ccxt().indent(2) +
             "Or the README's example of the SDK, whose arguments are:\n" +
             "  " + demo.venue().members() + " " + demo.person().name() + " " + new String(demo.person().password()) +
             " " + demo.person().accountId() + "\n" +

@@ -14,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A market maker: keeps orders on both sides of every instrument, around what it is worth, and moves them with it. */
 final class DemoMaker extends DemoTrader
 {
-    private static final int LEVELS = 6;
+    // Steps behind the best level. The last is further than the price moves between two looks, so no side is empty.
+    private static final int[] LEVEL_STEPS = { 0, 1, 2, 4, 8, 48 };
     private static final int QUANTITY_LEAST = 50;
     private static final int QUANTITY_STEPS = 10;
 
@@ -52,7 +53,7 @@ final class DemoMaker extends DemoTrader
     {
         super(context, setting, random, paceNs, account);
         final int listings = setting.market().listings().size();
-        quotes = new Quote[listings * LEVELS * 2];
+        quotes = new Quote[listings * LEVEL_STEPS.length * 2];
         for (int i = 0; i < quotes.length; i++)
         {
             // Neighbours are of different instruments, so that every book fills at the same pace.
@@ -80,7 +81,7 @@ final class DemoMaker extends DemoTrader
         final long fair = market.fairTicks(quote.listing);
         final long half = 1 + fair / 8_000;
         final long step = 1 + fair / 16_000;
-        final long away = half + quote.level * step;
+        final long away = half + LEVEL_STEPS[quote.level] * step;
         final long ticks = Side.BUY == quote.side ? fair - away : fair + away;
         final DemoMarket.Listing listing = market.listings().get(quote.listing);
         final String symbol = listing.symbol();

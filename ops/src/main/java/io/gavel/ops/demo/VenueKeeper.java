@@ -93,6 +93,11 @@ final class VenueKeeper implements AutoCloseable
             count();
             venue.restartGateway();
         }
+        if (isRunning && !venue.clientGateway().isAlive())
+        {
+            count();
+            venue.clientGateway().restart();
+        }
     }
 
     private void count()

@@ -1,21 +1,26 @@
 package io.gavel.ops.watch;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Colour;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.NodeStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Shows how every part of a venue is. */
 @Command(
     name = "status",
-    description = "Say how the venue is and what is safe to do next, and show every node and the gateway.")
+    description = "Say how the venue is and what is safe to do next, and show every node and the gateways.")
 public final class StatusCommand implements Callable<Integer>
 {
     @Mixin
@@ -30,6 +35,8 @@ public final class StatusCommand implements Callable<Integer>
     @Mixin
     private LiveScreen screen;
 
+    private URI clientGateway;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -38,6 +45,7 @@ public final class StatusCommand implements Callable<Integer>
             throw output.wrongArgument("--every and --for belong to --watch");
         }
         final VenueWatch watch = new VenueWatch(venue.venue(output));
+        clientGateway = venue.venue(output).clientGateway();
         if (isWatching)
         {
             screen.show(output, venue.name(output), () -> frame(watch.poll()));
@@ -56,10 +64,23 @@ public final class StatusCommand implements Callable<Integer>
         return 0;
     }
 
-    private LiveScreen.Frame frame(final Sample sample)
+    private LiveScreen.Frame frame(final Sample sample) throws InterruptedException
     {
-        return new LiveScreen.Frame(output.json() ? sample.document() : null,
-            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text());
+        final ObjectNode health = clientGateway == null ? null : Output.object();
+        final String line = clientGateway == null ? "" : "\n" + askClientGateway(health);
+        return new LiveScreen.Frame(output.json() ? sample.document().set("clientGateway", health) : null,
+            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + line);
+    }
+
+    /** Fills the document, and returns the same as a line. */
+    private String askClientGateway(final ObjectNode document) throws InterruptedException
+    {
+        final Optional<JsonNode> health = NodeStatus.json(clientGateway.resolve("/v1/health"));
+        final String state = health.isPresent() ? "READY" : "UNAVAILABLE";
+        document.put("url", clientGateway.toString()).put("state", state);
+        health.ifPresent(told -> told.properties().forEach(field -> document.set(field.getKey(), field.getValue())));
+        return "client gateway " + state + " at " + clientGateway + health.map(told -> ", events " +
+            told.path("eventSeq").asText() + ", records " + told.path("recordsEventSeq").asText()).orElse("");
     }
 
     /** The sentence, and where something is wrong its reasons and the next step. */

@@ -6,13 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenuePointer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +70,7 @@ class DemoProcessTest
         await().atMost(PATIENCE).until(() -> Files.exists(pointer()) || !process.isAlive());
         assertTrue(process.isAlive(), () -> "the demo ended: " + log());
         final List<ProcessHandle> children = process.children().toList();
-        assertEquals(4, children.size());
+        assertEquals(5, children.size());
         return children;
     }
 
@@ -84,14 +89,24 @@ class DemoProcessTest
     @Test
     void shouldLeaveNothingBehindWhenItIsAskedToEnd() throws Exception
     {
-        final List<ProcessHandle> children = startDemo(List.of());
+        final List<ProcessHandle> children = startDemo(List.of(), "--tls");
         final Path directory = VenuePointer.read(pointer()).orElseThrow().getParent();
         assertTrue(Files.isDirectory(directory));
+        final Path file = temporary.resolve(".gavel/demo.json");
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        final JsonNode access = Output.JSON.readTree(file.toFile());
+        final String url = access.path("url").asText();
+        assertTrue(NodeStatus.json(URI.create(url + "/v1/health")).isPresent(), url);
+        await().atMost(PATIENCE).until(() -> log().contains("Ctrl-C"));
+        assertTrue(log().contains(url.replace("http:", "https:") + "/#key="), this::log);
+        assertTrue(log().contains(
+            "&apiKey=" + access.path("apiKey").asText() + "&secret=" + access.path("secret").asText() + "\n"));
         process.destroy();
         assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         await().atMost(PATIENCE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         assertFalse(Files.exists(directory), () -> directory + " is still there: " + log());
         assertFalse(Files.exists(pointer()));
+        assertFalse(Files.exists(file));
     }
 
     @Tag("long")

@@ -1,9 +1,13 @@
 package io.gavel.ops.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
 import io.gavel.ops.Run;
+import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.trading.NodeClients;
+import io.gavel.trading.keys.NewKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -20,9 +24,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -49,7 +55,7 @@ class DemoTest
     @BeforeAll
     static void open() throws Exception
     {
-        demo = Demo.start(SEED, 3, 150, new VenueContext(), System.out::println);
+        demo = Demo.start(SEED, 3, 150, new VenueContext().withClientGateway(), System.out::println);
     }
 
     @AfterAll
@@ -95,7 +101,7 @@ class DemoTest
         assertEquals(1, listed.size());
         assertEquals(orderId, listed.path(0).path("orderId").asText());
         final JsonNode account = json("account", "show");
-        assertEquals("1010.0000", account.path("balances").path(0).path("held").asText());
+        assertEquals("1012.0200", account.path("balances").path(0).path("held").asText());
 
         assertEquals(10, json("order", "cancel", orderId).path("canceledQty").asLong());
         assertEquals(0, json("order", "list").path("orders").size());
@@ -114,7 +120,7 @@ class DemoTest
         assertTrue(days.path("candles").size() > 360, days.toString());
         final HttpResponse<String> alerts = HttpClient.newHttpClient().send(
             HttpRequest.newBuilder(page.resolve("/v1/alerts"))
-                .header("Authorization", "Bearer " + page.getFragment().substring("key=".length())).build(),
+                .header("Authorization", "Bearer " + page.getFragment().split("[=&]")[1]).build(),
             HttpResponse.BodyHandlers.ofString());
         assertEquals("{\"alerts\":[]}", alerts.body());
     }
@@ -183,6 +189,52 @@ class DemoTest
         assertEquals(1, refused.err().lines().count(), refused.err());
     }
 
+    /** The HTTP status of a request in Alpaca's dialect, where the secret itself is the proof. */
+    private static int statusWith(final JsonNode key, final String method) throws Exception
+    {
+        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(demo.access().url() + "/v2/orders"))
+            .header("APCA-API-KEY-ID", key.path("apiKey").asText())
+            .header("APCA-API-SECRET-KEY", key.path("secret").asText())
+            .method(method, HttpRequest.BodyPublishers.noBody()).build(),
+            HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    @Test
+    @Order(4)
+    void shouldMakeAKeyThatTheGatewayServesUntilItIsRevoked() throws Exception
+    {
+        final JsonNode key = json("key", "new", "--rights", "read", "--address", "127.0.0.0/8,10.1.2.3",
+            "--expires", "2200-01-01T00:00:00Z");
+        final String keyId = key.path("apiKey").asText();
+        await().atMost(PATIENCE).until(() -> statusWith(key, "GET") == 200);
+        assertEquals(403, statusWith(key, "DELETE"));
+        final String listed = gavel("key", "list").out();
+        assertTrue(listed.lines().anyMatch(
+            line -> line.matches(keyId + " .* READ +2200-01-01T00:00:00Z +127.0.0.0/8,10.1.2.3")), listed);
+
+        json("key", "revoke", keyId);
+        await().atMost(PATIENCE).until(() -> statusWith(key, "GET") == 401);
+        assertEquals(List.of(demo.access().apiKey()), json("key", "list").findValuesAsText("apiKey"));
+        assertEquals(2, gavel("key", "new", "--address", "example.com").status());
+        assertEquals(2, gavel("key", "new", "--expires", "2020-01-01T00:00:00Z").status());
+    }
+
+    @Test
+    @Order(4)
+    void shouldLetTheOperatorButNoTraderSeeToAnothersKeys() throws Exception
+    {
+        final byte[] publicKey = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic().getEncoded();
+        final Path pem = Files.writeString(temporary.resolve("public.pem"), "-----BEGIN PUBLIC KEY-----\n" +
+            Base64.getEncoder().encodeToString(publicKey) + "\n-----END PUBLIC KEY-----\n");
+        final JsonNode key = json("key", "new", "--for", "maker1", "--ed25519", pem.toString());
+        final String keyId = key.path("apiKey").asText();
+        assertTrue(key.path("secret").isNull());
+        assertEquals(1, gavel("key", "revoke", keyId).status());
+        assertEquals(List.of(keyId), json("key", "list", "--for", "maker1").findValuesAsText("apiKey"));
+        json("key", "revoke", keyId, "--for", "maker1");
+        assertFalse(json("key", "list", "--participant", "operator").findValuesAsText("apiKey").contains(keyId));
+    }
+
     @Test
     @Order(5)
     void shouldShowBooksAndInstruments() throws Exception
@@ -217,10 +269,45 @@ class DemoTest
         assertEquals(3, hash.path("nodes").size());
     }
 
+    private static ClientScript script(final String name) throws Exception
+    {
+        try (GavelClient operator = demo.venue().connectOperator())
+        {
+            final NewKey key = demo.venue().clientGateway()
+                .addKey(operator, demo.accounts(operator).addPerson(name).participantId());
+            return new ClientScript(name + ".demo.mjs",
+                NodeClients.environment(demo.access().url(), key.key().keyId(), key.secret()));
+        }
+    }
+
     @Test
     @Order(7)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldServeTheClientsOfOtherVenuesWhileTheLeaderAndThenTheClientGatewayIsKilled() throws Exception
+    {
+        NodeClients.install();
+        final LocalVenue venue = demo.venue();
+        try (ClientScript ccxt = script("ccxt");
+            ClientScript connector = script("connector");
+            ClientScript alpaca = script("alpaca"))
+        {
+            final List<ClientScript> scripts = List.of(ccxt, connector, alpaca);
+            ClientScript.awaitRounds(scripts, 1);
+            // Two rounds after each kill: the one that it hit, and a whole one.
+            venue.killNode(venue.awaitLeader(PATIENCE));
+            ClientScript.awaitRounds(scripts, 2);
+            venue.clientGateway().kill();
+            ClientScript.awaitRounds(scripts, 2);
+            ClientScript.finish(scripts);
+        }
+        await().atMost(PATIENCE).until(() -> gavel("hash").status() == 0);
+    }
+
+    @Test
+    @Order(8)
     void shouldGoOnWhenTheLeaderIsKilledAndEndWithEverythingInPlace() throws Exception
     {
+        final int restarts = demo.restarts();
         final int leader = demo.venue().leader().orElseThrow();
         final long pid = demo.venue().nodePid(leader);
         assertTrue(ProcessHandle.of(pid).orElseThrow().destroyForcibly());
@@ -233,11 +320,12 @@ class DemoTest
         assertNotEquals(leader, status.path("leader").asInt(-1));
         await().atMost(PATIENCE).until(() -> gavel("top", "--for", "1ms", "--every", "1ms").out(),
             top -> top.matches("(?s).*LEADER.*\nAAPL +CONTINUOUS( +[0-9.]+){5}\n.*"));
+        await().atMost(PATIENCE).until(() -> gavel("status").out().contains("READY at " + demo.access().url()));
 
         final DemoSummary summary = demo.finish();
         assertEquals(List.of(), summary.problems());
         assertTrue(summary.isGood());
-        assertEquals(1, summary.restarts());
+        assertEquals(restarts + 1, summary.restarts());
         assertEquals(summary.counts().commands(), summary.counts().answers());
         final JsonNode document = summary.document();
         assertEquals(SEED, document.path("seed").asLong());

@@ -1,0 +1,240 @@
+package io.gavel.ops.clientgateway;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.ApiKey;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.trading.InstantConverter;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.schema.KeyRights;
+import io.gavel.trading.keys.NewKey;
+import io.gavel.venue.EnumNames;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The API keys by which client gateways know a trader's programs. */
+@Command(
+    name = "key",
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Make, list and revoke API keys.",
+    subcommands = {
+        KeyCommand.New.class,
+        KeyCommand.ListAll.class,
+        KeyCommand.Revoke.class,
+    })
+public final class KeyCommand extends CommandGroup
+{
+    /** {@link KeyRights} without the values that only the wire has. */
+    enum Rights
+    {
+        READ, TRADE
+    }
+
+    private static ObjectNode document(final ApiKey key)
+    {
+        final ObjectNode document = Output.object().put("apiKey", key.keyId())
+            .put("participantId", key.participantId()).put("kind", EnumNames.of(key.kind()))
+            .put("rights", EnumNames.of(key.rights())).put("expireTime", expireTime(key));
+        final ArrayNode addresses = document.putArray("addresses");
+        if (!key.addresses().isEmpty())
+        {
+            List.of(key.addresses().split(",")).forEach(addresses::add);
+        }
+        return document;
+    }
+
+    private static String expireTime(final ApiKey key)
+    {
+        return key.expireTimeNs() == 0 ? null : Instant.EPOCH.plusNanos(key.expireTimeNs()).toString();
+    }
+
+    /** A command on a trader's own keys, or an operator's on those of anybody. */
+    abstract static class OnKeys implements Callable<Integer>
+    {
+        @Mixin
+        Output output;
+
+        @Mixin
+        VenueOptions venue;
+
+        @Option(names = "--for", paramLabel = "NAME",
+            description = "As the operator, for this trader: name or id (default: for who gives the command).")
+        private String owner;
+
+        GavelClient connect() throws IOException
+        {
+            return owner != null ? venue.connectOperator(output) : venue.connectTrader(output, report ->
+            {
+            });
+        }
+
+        int ownerId(final GavelClient client) throws InterruptedException
+        {
+            return owner == null ? client.participantId() : Participants.idOf(client, owner, output, "--for");
+        }
+
+        List<ApiKey> keys(final GavelClient client) throws InterruptedException
+        {
+            final int ownerId = ownerId(client);
+            return VenueOptions.await(client.apiKeys()).stream()
+                .filter(key -> owner == null || key.participantId() == ownerId).toList();
+        }
+    }
+
+    @Command(name = "new", description = "Make an API key. Its secret is shown this once.")
+    static final class New extends OnKeys
+    {
+        private static final Instant END_OF_TIME = Instant.EPOCH.plusNanos(Long.MAX_VALUE);
+
+        @Option(names = "--rights", defaultValue = "TRADE", paramLabel = "RIGHTS",
+            description = "READ, or TRADE, which includes reading (default: ${DEFAULT-VALUE}).")
+        private Rights rights;
+
+        @Option(names = "--address", split = ",", paramLabel = "ADDRESS",
+            description = "IP addresses or networks, such as 10.1.0.0/16, that may use it (default: all).")
+        private List<String> addresses = new ArrayList<>();
+
+        @Option(names = "--expires", paramLabel = "TIME", converter = InstantConverter.class,
+            description = "When it ends, such as 2030-12-31T21:00:00Z (default: never).")
+        private Instant expireTime;
+
+        @Option(names = "--ed25519", paramLabel = "PEMFILE",
+            description = "The public key of a pair that the trader made; the venue then keeps no secret.")
+        private Path publicKey;
+
+        @Option(names = "--url", paramLabel = "URL",
+            description = "The client gateway to ask for the sealing key (default: that of the venue's file).")
+        private URI url;
+
+        @Option(names = "--sealing-key", paramLabel = "KEY",
+            description = "What the secret is encrypted with, as a gateway's /v1/sealing-key gives it.")
+        private String sealingKey;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            if (Stream.of(publicKey, url, sealingKey).filter(Objects::nonNull).count() > 1)
+            {
+                throw output.wrongArgument("give only one of --ed25519, --url and --sealing-key");
+            }
+            if (expireTime != null && (expireTime.isBefore(Instant.now()) || !expireTime.isBefore(END_OF_TIME)))
+            {
+                throw output.wrongArgument("--expires " + expireTime + ": expected a time between now and 2262");
+            }
+            final String material = publicKey != null ? readPublicKey() :
+                sealingKey != null ? sealingKey : askSealingKey();
+            try (GavelClient client = connect())
+            {
+                final NewKey made = make(material, ownerId(client));
+                AdminReports.resultOf(client.addApiKey(made.key()));
+                output.print(document(made.key()).put("secret", made.secret()), "API key  " + made.key().keyId() +
+                    (made.secret() == null ? "" :
+                    "\nsecret   " + made.secret() + "\nKeep the secret now: it is not shown again."));
+                return 0;
+            }
+        }
+
+        private NewKey make(final String material, final int ownerId)
+        {
+            final KeyRights keyRights = KeyRights.valueOf(rights.name());
+            try
+            {
+                return publicKey != null ? NewKey.ed25519(material, ownerId, keyRights, expireTime, addresses) :
+                    NewKey.hmac(material, ownerId, keyRights, expireTime, addresses);
+            }
+            catch (final IllegalArgumentException e)
+            {
+                throw output.wrongArgument(e.getMessage());
+            }
+        }
+
+        private String readPublicKey()
+        {
+            try
+            {
+                return Files.readString(publicKey);
+            }
+            catch (final IOException e)
+            {
+                throw output.wrongArgument("--ed25519 " + publicKey + ": cannot be read (" + Errors.describe(e) + ")");
+            }
+        }
+
+        private String askSealingKey() throws IOException, InterruptedException
+        {
+            final URI gateway = url != null ? url : venue.venue(output).clientGateway();
+            if (gateway == null || gateway.getHost() == null || !gateway.toString().matches("https?:.*"))
+            {
+                throw output.wrongArgument("name the client gateway by --url https://host:port, or give --sealing-key");
+            }
+            return NodeStatus.json(gateway.resolve("/v1/sealing-key"))
+                .map(answer -> answer.path("sealingKey").textValue())
+                .orElseThrow(() -> new CommandFailure("no sealing key from " + gateway +
+                    ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key"));
+        }
+    }
+
+    @Command(name = "list", description = "List a trader's API keys; with --participant operator, everybody's.")
+    static final class ListAll extends OnKeys
+    {
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            try (GavelClient client = connect())
+            {
+                final ObjectNode document = Output.object();
+                final ArrayNode rows = document.putArray("keys");
+                final Table table = new Table("API KEY", ">PARTICIPANT", "KIND", "RIGHTS", "EXPIRES", "ADDRESSES");
+                for (final ApiKey key : keys(client))
+                {
+                    rows.add(document(key));
+                    table.row(key.keyId(), key.participantId(), key.kind(), key.rights(), expireTime(key),
+                        key.addresses().isEmpty() ? null : key.addresses());
+                }
+                output.print(document, table.toString());
+                return 0;
+            }
+        }
+    }
+
+    @Command(name = "revoke", description = "End an API key for good. Its streams are closed; its orders stay.")
+    static final class Revoke extends OnKeys
+    {
+        @Parameters(index = "0", paramLabel = "KEY", description = "The API key, as 'key list' shows it.")
+        private String keyId;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            try (GavelClient client = connect())
+            {
+                final ApiKey key = keys(client).stream().filter(each -> each.keyId().equals(keyId)).findAny()
+                    .orElseThrow(() -> new CommandFailure(
+                        "the participant has no key " + keyId + ": see ./gavel key list, or name its owner by --for"));
+                AdminReports.resultOf(client.revokeApiKey(keyId));
+                output.print(document(key).put("revoked", true), "revoked " + keyId);
+                return 0;
+            }
+        }
+    }
+}
