@@ -2,7 +2,11 @@ package io.gavel.chaos.check;
 
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
+import io.gavel.chaos.load.HttpJournal;
 import io.gavel.schema.*;
+import io.gavel.schema.ExecType;
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
@@ -31,6 +35,7 @@ final class StreamModel
     private final PublicBooks books = new PublicBooks(violations);
     private final LedgerModel ledger = new LedgerModel(books, violations);
     private final AnswerLog answers = new AnswerLog(violations);
+    private final Map<Integer, HttpJournalCheck> httpTraders = new HashMap<>();
     private long lastStateHash;
 
     void onEvent(final int templateId, final DirectBuffer buffer, final int offset)
@@ -103,6 +108,10 @@ final class StreamModel
     {
         answers.onReport(event);
         orders.onReport(event);
+        if (event.senderId() != event.participantId())
+        {
+            httpTrader(event.participantId()).onEvent(HttpJournal.Report.of(event), HttpJournal.Order.of(event));
+        }
         if (event.execType() == ExecType.TRADE)
         {
             trades.onExecution(event);
@@ -141,6 +150,12 @@ final class StreamModel
     long lastStateHash()
     {
         return lastStateHash;
+    }
+
+    /** What a gateway did for a trader. */
+    HttpJournalCheck httpTrader(final int participantId)
+    {
+        return httpTraders.computeIfAbsent(participantId, id -> new HttpJournalCheck());
     }
 
     OrderLives orders()

@@ -4,6 +4,7 @@ import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.chaos.load.HttpTrader;
 import io.gavel.chaos.load.Journal;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.client.AdminReport;
@@ -46,7 +47,7 @@ public final class VenueCheck implements AutoCloseable
      * What a check found.
      *
      * @param violations empty where all is well.
-     * @param commands   that the brokers sent since the last check.
+     * @param commands   on orders that were executed since the last check.
      * @param orders     that were accepted since the beginning.
      */
     public record Result(
@@ -78,7 +79,13 @@ public final class VenueCheck implements AutoCloseable
             "the last StateHashed event is " +
             Long.toHexString(model.lastStateHash()) + ", the nodes say " + hash.hash());
         final List<Journal.Pages> journals = load.takeJournals();
+        final long commands = model.answers().logs().values().stream().mapToLong(log -> log.executed().size()).sum();
         checkJournals(journals, violations);
+        for (final HttpTrader trader : load.httpTraders())
+        {
+            final HttpJournalCheck check = model.httpTrader(trader.participantId());
+            check.check(trader.journal(check.lastEventSeq()), violations);
+        }
         violations.addAll(model.takeViolations());
         final AccountCheck accounts = new AccountCheck(model, violations);
         accounts.checkAccounts(load.operator());
@@ -90,7 +97,7 @@ public final class VenueCheck implements AutoCloseable
         {
             new GatewayCheck(model, violations).check(venue.gatewayUri(), eventSeq);
         }
-        return new Result(violations, journals.stream().mapToLong(pages -> pages.commands().size()).sum(), events,
+        return new Result(violations, commands, events,
             model.orders().orders(), model.trades().trades(), eventSeq, hash.hash());
     }
 
@@ -156,6 +163,12 @@ public final class VenueCheck implements AutoCloseable
                 new AnswerLog.Connection(pages.journal().participantId(), pages.journal().connectionId());
             known.add(connection);
             check.check(pages, model.answers().log(connection));
+        }
+        if (venue.hasClientGateway())
+        {
+            model.answers().logs().keySet().stream()
+                .filter(connection -> connection.participantId() == venue.clientGateway().participantId())
+                .forEach(known::add);
         }
         model.answers().logs().forEach((connection, log) -> violations.check(
             known.contains(connection) || log.executed().isEmpty(), DIVERGED, connection + ": " +

@@ -54,7 +54,7 @@ final class OrderFlow
         if (target != null)
         {
             final ReplaceOrder replace = ReplaceOrder.of(target.orderId()).symbol(target.symbol()).clOrdId(clOrdId)
-                .price(price()).quantity(target.cumQtyLots() + 1 + random.nextInt(LOTS_MAX));
+                .price(price(random)).quantity(target.cumQtyLots() + 1 + random.nextInt(LOTS_MAX));
             recorder.sending(CommandKind.REPLACE, clOrdId, target.orderId());
             return client.replaceOrder(replace);
         }
@@ -72,11 +72,12 @@ final class OrderFlow
         {
             return NewOrder.market(symbol, side, quantity);
         }
-        return NewOrder.limit(symbol, side, quantity, price()).timeInForce(
+        return NewOrder.limit(symbol, side, quantity, price(random)).timeInForce(
             dice >= 88 ? TimeInForce.IOC : dice >= 85 ? TimeInForce.FOK : TimeInForce.GTC);
     }
 
-    private BigDecimal price()
+    /** Near the one price around which everybody trades. */
+    static BigDecimal price(final SplittableRandom random)
     {
         return BigDecimal.valueOf(MID_TICKS - SPREAD_TICKS + random.nextInt(2 * SPREAD_TICKS + 1), 2);
     }

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Brokers that trade with each other through the SDK, and keep journals of what they sent and what they were told. */
+/**
+ * Brokers that trade with each other through the SDK, and keep journals of what they sent and what they were told.
+ * Where the venue has a client gateway, traders join them over HTTP, and the clock measures their answers instead.
+ */
 public final class TradingLoad implements AutoCloseable
 {
     /** The symbols that are traded. */
@@ -26,8 +29,10 @@ public final class TradingLoad implements AutoCloseable
     private static final long SHARES = 10_000_000;
     private static final int MAKER_MILLIONTHS = 100;
     private static final int TAKER_MILLIONTHS = 300;
+    private static final int HTTP_TRADERS = 6;
 
     private final List<Broker> brokers = new ArrayList<>();
+    private final List<HttpTrader> httpTraders = new ArrayList<>();
     private final List<Journal> journals = new ArrayList<>();
     private volatile Consumer<String> watcher = line ->
     {
@@ -61,20 +66,23 @@ public final class TradingLoad implements AutoCloseable
         done(admin.ledger().setFeeAccount(done(admin.addAccount(house))));
         done(admin.ledger().setFees(
             new FeeRates(GavelOperator.NO_PARTICIPANT, 0, MAKER_MILLIONTHS, TAKER_MILLIONTHS, 0)));
+        for (int i = 0; venue.hasClientGateway() && i < HTTP_TRADERS; i++)
+        {
+            final String name = "http" + i;
+            final int participantId = (int)done(admin.addParticipant(name, "http-secret".toCharArray(), Role.TRADER));
+            fund(admin, participantId);
+            httpTraders.add(new HttpTrader(name, venue.clientGateway().url(),
+                venue.clientGateway().addKey(operator, participantId), seed + brokerCount + i, clock));
+        }
         for (int i = 0; i < brokerCount; i++)
         {
             final String name = "broker" + i;
             final String password = "broker-secret-" + i;
             final int participantId = (int)done(admin.addParticipant(name, password.toCharArray(), Role.TRADER));
-            final long accountId = done(admin.addAccount(participantId));
-            done(admin.deposit(accountId, Shares.CURRENCY, CASH));
-            for (final String symbol : SYMBOLS)
-            {
-                done(admin.deposit(accountId, symbol, BigDecimal.valueOf(SHARES)));
-            }
+            final long accountId = fund(admin, participantId);
             final BrokerSettings settings = new BrokerSettings(name, password, venue.members().toString(), accountId,
                 commandsPerSecond, seed + i, SYMBOLS);
-            journals.add(new Journal(name, participantId, 0, clock));
+            journals.add(new Journal(name, participantId, 0, venue.hasClientGateway() ? new FaultClock() : clock));
             if (i < brokerCount - 1)
             {
                 brokers.add(new Broker(settings, journals.get(i), settings.context(), this::onEvent));
@@ -86,6 +94,17 @@ public final class TradingLoad implements AutoCloseable
                 process.awaitUp();
             }
         }
+    }
+
+    private static long fund(final GavelOperator admin, final int participantId) throws Exception
+    {
+        final long accountId = done(admin.addAccount(participantId));
+        done(admin.deposit(accountId, Shares.CURRENCY, CASH));
+        for (final String symbol : SYMBOLS)
+        {
+            done(admin.deposit(accountId, symbol, BigDecimal.valueOf(SHARES)));
+        }
+        return accountId;
     }
 
     private void onEvent(final String line)
@@ -127,10 +146,16 @@ public final class TradingLoad implements AutoCloseable
         return clock;
     }
 
-    /** How many brokers trade: 1 or more. */
+    /** Who trades through the client gateway: nobody where there is none. */
+    public List<HttpTrader> httpTraders()
+    {
+        return httpTraders;
+    }
+
+    /** Of how many the clock measures the answers: 1 or more. */
     public int brokerCount()
     {
-        return journals.size();
+        return httpTraders.isEmpty() ? journals.size() : httpTraders.size();
     }
 
     /** The broker that is a process of its own: alive, unless a drill killed it. */
@@ -156,11 +181,16 @@ public final class TradingLoad implements AutoCloseable
     {
         brokers.forEach(broker -> broker.trade(true));
         process.trade();
+        httpTraders.forEach(HttpTrader::trade);
     }
 
     /** No more commands; waits until every one that was sent is answered: false where some have no answer. */
     public boolean rest(final Duration timeout) throws InterruptedException
     {
+        for (final HttpTrader trader : httpTraders)
+        {
+            trader.rest();
+        }
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         brokers.forEach(broker -> broker.trade(false));
         process.rest();
@@ -187,6 +217,7 @@ public final class TradingLoad implements AutoCloseable
             process.close();
         }
         brokers.forEach(Broker::close);
+        httpTraders.forEach(HttpTrader::close);
         operator.close();
     }
 }

@@ -28,7 +28,7 @@ class DrillsTest
     private static final int BOUND_FACTOR = 10;
     private static final Set<String> DRILLS = Set.of("leader-kill", "snapshot-under-load", "gateway-kill",
         "broker-kill", "flipped-byte-in-log", "partition-leader", "full-disk-leader", "clock-jump-leader",
-        "returning-leader");
+        "returning-leader", "client-gateway-kill");
 
     private final DrillRun run = new DrillRun(
         new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line)));

@@ -1,8 +1,8 @@
 package io.gavel.chaos.drill.catalog;
 
 import io.gavel.chaos.drill.Drill;
-import io.gavel.chaos.fault.BridgedNetwork.Direction;
 import io.gavel.chaos.fault.BridgedNetwork;
+import io.gavel.chaos.fault.BridgedNetwork.Direction;
 import io.gavel.chaos.fault.SlowDisk;
 import io.gavel.chaos.fault.SmallDisk;
 import io.gavel.chaos.fault.WallClock;
@@ -40,6 +40,9 @@ public final class DrillCatalog
         new Drill("gateway-kill",
             "kill -9 of the gateway; trading goes on, and its books equal the engine's when it is back",
             1, KillDrills::gateway),
+        new Drill("client-gateway-kill",
+            "kill -9 of the client gateway, at times with the leader or its files; HTTP clients resend, ask and resume",
+            30, KillDrills::clientGateway).ownVenue(() -> new VenueContext().withClientGateway("--requests=0")),
         new Drill("broker-kill",
             "kill -9 of a broker's process; it comes back with its journal, resolves all, and gets what it missed",
             1, KillDrills::broker),

@@ -3,11 +3,15 @@ package io.gavel.chaos.drill.catalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.BrokerProcess;
+import io.gavel.chaos.load.HttpTrader;
 import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.NodeStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
 
 /** Kills processes (SIGKILL). */
 final class KillDrills
@@ -92,6 +96,47 @@ final class KillDrills
         GatewayBook.awaitEvent(stage.venue().gatewayUri(), Math.max(before, target), PATIENCE);
         stage.progress("the gateway is live at event " + served(stage) + " again");
         stage.awaitAnswers(100);
+    }
+
+    /**
+     * The client gateway is killed with requests in flight. In a third of the rounds the leader dies just before, so
+     * that they are in the gateway's journal and perhaps nowhere else. In a third it comes back without its files.
+     */
+    static void clientGateway(final DrillStage stage) throws Exception
+    {
+        final LocalClientGateway gateway = stage.venue().clientGateway();
+        awaitHttpAnswers(stage, 10 + stage.random().nextInt(20));
+        if (stage.random().nextInt(3) == 0)
+        {
+            final int leader = stage.awaitLeader();
+            stage.fault("kill -9 of the leader, node " + leader);
+            stage.killNode(leader);
+            stage.sleepUntil(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(stage.random().nextInt(1_200)));
+        }
+        stage.fault("kill -9 of the client gateway");
+        gateway.kill();
+        // The brokers fill resting orders meanwhile, of which the streams have to tell later.
+        stage.awaitAnswers(100);
+        final boolean isBlank = stage.random().nextInt(3) == 0;
+        if (isBlank)
+        {
+            IoUtil.delete(gateway.data().toFile(), false);
+        }
+        gateway.restart();
+        stage.faultEnds("started the client gateway" + (isBlank ? " on a blank directory" : ""));
+        gateway.awaitReady(PATIENCE);
+        awaitHttpAnswers(stage, 30);
+        stage.awaitNewAnswer();
+    }
+
+    private static void awaitHttpAnswers(final DrillStage stage, final int ofEach) throws InterruptedException
+    {
+        final List<HttpTrader> traders = stage.load().httpTraders();
+        for (final HttpTrader trader : traders)
+        {
+            // They all trade while one is waited for.
+            trader.awaitAnswers(ofEach / traders.size());
+        }
     }
 
     private static long served(final DrillStage stage) throws InterruptedException

@@ -1,0 +1,231 @@
+package io.gavel.chaos.load;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.chaos.load.HttpJournal.Claim;
+import io.gavel.chaos.load.HttpJournal.Entry;
+import io.gavel.chaos.load.SignedHttp.Reply;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.Patience;
+import io.gavel.trading.keys.NewKey;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+
+/**
+ * Trades through the client gateway, one request after the other, and writes down every answer. It settles an order
+ * that got no answer in one of the two ways that the API promises: it sends it again under the same id, or it asks for
+ * it by that id and believes what it hears.
+ */
+public final class HttpTrader implements AutoCloseable
+{
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration STREAM_PATIENCE = Duration.ofSeconds(20);
+    private static final long RETRY_MS = 50;
+    private static final int KEPT_ORDERS = 20;
+    private static final int LOTS_MAX = 100;
+    private static final String ORDER = "/v1/order";
+
+    private final String name;
+    private final int participantId;
+    private final SignedHttp http;
+    private final ResumingStream stream;
+    private final SplittableRandom random;
+    private final FaultClock clock;
+    private final List<Entry> answers = Collections.synchronizedList(new ArrayList<>());
+    private final Deque<Placed> kept = new ArrayDeque<>();
+    private FutureTask<Void> trading;
+    private volatile boolean isTrading;
+    private long orders;
+
+    private record Placed(String clOrdId, String body, long orderId)
+    {
+    }
+
+    HttpTrader(final String name, final String url, final NewKey key, final long seed, final FaultClock clock)
+    {
+        this.name = name;
+        this.clock = clock;
+        participantId = key.key().participantId();
+        random = new SplittableRandom(seed);
+        http = new SignedHttp(url, key);
+        stream = new ResumingStream(http);
+    }
+
+    public int participantId()
+    {
+        return participantId;
+    }
+
+    /** Waits for so many more answers; fails where the trader has had to give up. */
+    public void awaitAnswers(final int more) throws InterruptedException
+    {
+        final int target = answers.size() + more;
+        new Patience(PATIENCE, RETRY_MS).await(() -> answers.size() >= target || trading.isDone(),
+            () -> new IllegalStateException(name + " got no " + more + " answers in " + PATIENCE.toSeconds() + " s"));
+        if (trading.isDone())
+        {
+            rest();
+        }
+    }
+
+    void trade()
+    {
+        isTrading = true;
+        trading = new FutureTask<>(() ->
+        {
+            while (isTrading)
+            {
+                act();
+            }
+            return null;
+        });
+        new Thread(trading, "drill-" + name).start();
+    }
+
+    /** Returns when the last request is settled; fails where one got an answer that it should never get, or none. */
+    void rest() throws InterruptedException
+    {
+        isTrading = false;
+        try
+        {
+            trading.get();
+        }
+        catch (final ExecutionException e)
+        {
+            throw new IllegalStateException(name + ": " + e.getCause().getMessage(), e);
+        }
+    }
+
+    private void act() throws InterruptedException
+    {
+        if (kept.size() > KEPT_ORDERS)
+        {
+            final Placed oldest = kept.removeFirst();
+            if (random.nextInt(4) == 0)
+            {
+                // Whatever became of the order and of the gateway since, its id still means it.
+                accept(oldest.clOrdId(), insist("POST", ORDER, "", oldest.body()));
+            }
+            if (random.nextInt(3) == 0)
+            {
+                cancel(oldest);
+            }
+        }
+        place();
+    }
+
+    private void place() throws InterruptedException
+    {
+        final String clOrdId = name + "-" + ++orders;
+        final String body = Output.object().put("clOrdId", clOrdId)
+            .put("symbol", TradingLoad.SYMBOLS.get(random.nextInt(TradingLoad.SYMBOLS.size())))
+            .put("side", random.nextBoolean() ? "BUY" : "SELL").put("ordType", "LIMIT")
+            .put("timeInForce", random.nextInt(8) == 0 ? "IOC" : "GTC")
+            .put("price", OrderFlow.price(random).toPlainString())
+            .put("orderQty", Integer.toString(1 + random.nextInt(LOTS_MAX))).toString();
+        final long sentNs = System.nanoTime();
+        Reply reply = http.send("POST", ORDER, "", body);
+        if (!reply.isInDoubt())
+        {
+            clock.onAnswer(name, sentNs, System.nanoTime());
+        }
+        else if (random.nextBoolean())
+        {
+            reply = insist("POST", ORDER, "", body);
+        }
+        else
+        {
+            reply = insist("GET", ORDER, "clOrdId=" + clOrdId, "");
+            if (reply.isUnknownOrder())
+            {
+                answers.add(new Entry(Claim.ABSENT, clOrdId, 0));
+                return;
+            }
+        }
+        kept.addLast(new Placed(clOrdId, body, accept(clOrdId, reply)));
+    }
+
+    private long accept(final String clOrdId, final Reply reply)
+    {
+        final long orderId = expectOk("order " + clOrdId, reply).path("orderId").asLong();
+        answers.add(new Entry(Claim.ACCEPTED, clOrdId, orderId));
+        return orderId;
+    }
+
+    private void cancel(final Placed order) throws InterruptedException
+    {
+        final Reply reply = insist("DELETE", ORDER + "/" + order.orderId(), "", "");
+        if (!reply.isUnknownOrder())
+        {
+            expectOk("the cancel of " + order.clOrdId(), reply);
+        }
+        answers.add(new Entry(reply.isOk() ? Claim.CANCELED : Claim.CLOSED, order.clOrdId(), order.orderId()));
+    }
+
+    private Reply insist(final String method, final String path, final String query, final String body)
+        throws InterruptedException
+    {
+        final Patience patience = new Patience(PATIENCE, RETRY_MS);
+        Reply reply = http.send(method, path, query, body);
+        while (reply.isInDoubt() && !patience.isOver())
+        {
+            patience.pause();
+            reply = http.send(method, path, query, body);
+        }
+        return reply;
+    }
+
+    private static JsonNode expectOk(final String what, final Reply reply)
+    {
+        if (!reply.isOk())
+        {
+            throw new IllegalStateException(what + " was answered by " + reply.status() + " " + reply.body());
+        }
+        return reply.body();
+    }
+
+    /** At rest: gives the stream time to bring the report of an event, and reads the gateway's records. */
+    public HttpJournal journal(final long lastEventSeq) throws InterruptedException
+    {
+        final boolean isWhole = new Patience(STREAM_PATIENCE, RETRY_MS).await(() -> stream.seq() >= lastEventSeq);
+        return new HttpJournal(isWhole ? name : name + " (whose stream is stuck: " + stream.lastEnd() + ")",
+            List.copyOf(answers), stream.reports(), list("orders", "status=all&limit=1000", HttpJournal.Order::of),
+            list("executions", "limit=1000", HttpJournal.Report::of));
+    }
+
+    /** All pages of a list, oldest row first. */
+    private <T> List<T> list(final String what, final String query, final Function<JsonNode, T> reader)
+        throws InterruptedException
+    {
+        final Deque<T> rows = new ArrayDeque<>();
+        String cursor = "";
+        while (cursor != null)
+        {
+            final JsonNode page = expectOk("the list of " + what, insist("GET", "/v1/" + what, query + cursor, ""));
+            page.path(what).forEach(row -> rows.addFirst(reader.apply(row)));
+            cursor = page.hasNonNull("next") ?
+                "&cursor=" + URLEncoder.encode(page.get("next").asText(), StandardCharsets.UTF_8) : null;
+        }
+        return List.copyOf(rows);
+    }
+
+    @Override
+    public void close()
+    {
+        isTrading = false;
+        if (trading != null)
+        {
+            trading.cancel(true);
+        }
+        stream.close();
+    }
+}

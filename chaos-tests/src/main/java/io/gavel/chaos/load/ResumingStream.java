@@ -1,0 +1,157 @@
+package io.gavel.chaos.load;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.cli.Output;
+import java.io.UncheckedIOException;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** A trader's private stream. Whenever its connection ends, it opens another behind the last message that it got. */
+final class ResumingStream implements AutoCloseable
+{
+    private static final long RETRY_MS = 100;
+    private static final long PING_MS = 1_000;
+
+    private final SignedHttp http;
+    private final Thread thread = new Thread(this::run, "drill-private-stream");
+    private final List<HttpJournal.Report> reports = new ArrayList<>();
+    private volatile long seq;
+    private volatile String lastEnd = "it never ended";
+
+    ResumingStream(final SignedHttp http)
+    {
+        this.http = http;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run()
+    {
+        try
+        {
+            while (true)
+            {
+                new Connection().follow();
+                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+            }
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The event of the newest report. */
+    long seq()
+    {
+        return seq;
+    }
+
+    /** Why it had to connect anew the last time. */
+    String lastEnd()
+    {
+        return lastEnd;
+    }
+
+    /** As they came: one that came twice is there twice. */
+    synchronized List<HttpJournal.Report> reports()
+    {
+        return reports.stream().filter(HttpJournal.Report::changesOrder).toList();
+    }
+
+    @Override
+    public void close()
+    {
+        thread.interrupt();
+    }
+
+    private final class Connection implements WebSocket.Listener
+    {
+        private final StringBuilder text = new StringBuilder();
+        private final CountDownLatch ended = new CountDownLatch(1);
+
+        void follow() throws InterruptedException
+        {
+            final CompletableFuture<WebSocket> socket = http.follow(seq, this);
+            try
+            {
+                // The JDK's client may miss an end that comes right behind a message. A ping finds it.
+                do
+                {
+                    socket.get().sendPing(ByteBuffer.allocate(0)).get();
+                }
+                while (!ended.await(PING_MS, TimeUnit.MILLISECONDS));
+            }
+            catch (final ExecutionException e)
+            {
+                end(e.getCause().toString());
+            }
+            finally
+            {
+                socket.thenAccept(WebSocket::abort);
+            }
+        }
+
+        @Override
+        public CompletionStage<?> onText(final WebSocket socket, final CharSequence part, final boolean isLast)
+        {
+            text.append(part);
+            if (isLast)
+            {
+                try
+                {
+                    onMessage(Output.JSON.readTree(text.toString()));
+                }
+                catch (final JsonProcessingException e)
+                {
+                    throw new UncheckedIOException(e);
+                }
+                text.setLength(0);
+            }
+            socket.request(1);
+            return null;
+        }
+
+        private void onMessage(final JsonNode message)
+        {
+            synchronized (ResumingStream.this)
+            {
+                if (ended.getCount() > 0 && "execution".equals(message.path("type").asText()))
+                {
+                    reports.add(HttpJournal.Report.of(message.path("execution")));
+                    seq = message.path("seq").asLong();
+                }
+            }
+        }
+
+        @Override
+        public CompletionStage<?> onClose(final WebSocket socket, final int status, final String reason)
+        {
+            end("closed with " + status + " " + reason);
+            return null;
+        }
+
+        @Override
+        public void onError(final WebSocket socket, final Throwable error)
+        {
+            end(error.toString());
+        }
+
+        private void end(final String why)
+        {
+            synchronized (ResumingStream.this)
+            {
+                lastEnd = why;
+                ended.countDown();
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.gavel.chaos.load;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.cli.Output;
+import io.gavel.trading.keys.NewKey;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Speaks {@code /v1} with one key, as its documentation has it and without the gateway's code. Any thread may call. */
+final class SignedHttp
+{
+    // Longer than the gateway's patience: a request that is given up here might still be on its way to the gateway.
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final String STREAM = "/v1/private";
+    private static final String ALGORITHM = "HmacSHA256";
+
+    private final String url;
+    private final NewKey key;
+
+    /** An answer; its status is 0 where the connection failed. */
+    record Reply(int status, JsonNode body)
+    {
+        boolean isOk()
+        {
+            return status / 100 == 2;
+        }
+
+        /** Whether it leaves open what became of the request. */
+        boolean isInDoubt()
+        {
+            return status == 0 || status == 503 || status == 504;
+        }
+
+        boolean isUnknownOrder()
+        {
+            return "UNKNOWN_ORDER".equals(body.path("code").asText());
+        }
+    }
+
+    SignedHttp(final String url, final NewKey key)
+    {
+        this.url = url;
+        this.key = key;
+    }
+
+    Reply send(final String method, final String path, final String query, final String body)
+        throws InterruptedException
+    {
+        final String timeUs = nowUs();
+        try
+        {
+            final HttpResponse<String> response = HTTP.send(
+                HttpRequest.newBuilder(URI.create(url + path + (query.isEmpty() ? "" : "?" + query))).timeout(TIMEOUT)
+                    .header("Gavel-Key", key.key().keyId()).header("Gavel-Time", timeUs)
+                    .header("Gavel-Signature", sign(method, path, query, timeUs, body))
+                    .method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
+                HttpResponse.BodyHandlers.ofString());
+            return new Reply(response.statusCode(), Output.JSON.readTree(response.body()));
+        }
+        catch (final IOException e)
+        {
+            return new Reply(0, Output.object().put("detail", e.toString()));
+        }
+    }
+
+    /** Opens the private stream behind an event. */
+    CompletableFuture<WebSocket> follow(final long afterSeq, final WebSocket.Listener listener)
+    {
+        return HTTP.newWebSocketBuilder().connectTimeout(TIMEOUT)
+            .buildAsync(URI.create(url.replaceFirst("http", "ws") + STREAM), listener).thenCompose(socket ->
+            {
+                final String timeUs = nowUs();
+                return socket.sendText(Output.object().put("op", "logon").put("key", key.key().keyId())
+                    .put("time", timeUs).put("signature", sign("GET", STREAM, "", timeUs, ""))
+                    .put("afterSeq", afterSeq).put("balances", false).toString(), true);
+            });
+    }
+
+    private static String nowUs()
+    {
+        return Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+    }
+
+    private String sign(final String... lines)
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(key.secret().getBytes(StandardCharsets.UTF_8), ALGORITHM));
+            return HexFormat.of().formatHex(mac.doFinal(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)));
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalStateException("this JDK cannot sign by " + ALGORITHM, e);
+        }
+    }
+}
