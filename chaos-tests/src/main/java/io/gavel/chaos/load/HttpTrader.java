@@ -27,7 +27,9 @@ import java.util.function.Function;
  */
 public final class HttpTrader implements AutoCloseable
 {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** How long the gateway may be away. On a machine that does much else its JVM alone takes a minute. */
+    public static final Duration PATIENCE = Duration.ofMinutes(3);
+
     private static final Duration STREAM_PATIENCE = Duration.ofSeconds(20);
     private static final long RETRY_MS = 50;
     private static final int KEPT_ORDERS = 20;
@@ -82,6 +84,9 @@ public final class HttpTrader implements AutoCloseable
         isTrading = true;
         trading = new FutureTask<>(() ->
         {
+            // The gateway learns of a new key a moment after the venue.
+            new Patience(PATIENCE, RETRY_MS).await(() -> http.send("GET", "/v1/accounts", "", "").isOk(),
+                () -> new IllegalStateException("the gateway does not take the key"));
             while (isTrading)
             {
                 act();

@@ -131,6 +131,7 @@ final class Demo implements AutoCloseable
         walk.setDaemon(true);
         walk.start();
         traders.forEach(DemoTrader::start);
+        venue.clientGateway().awaitReady(START_TIMEOUT);
         keeper = new VenueKeeper(venue, progress);
     }
 

@@ -128,7 +128,7 @@ public final class LocalClientGateway
     }
 
     /**
-     * Waits until it serves.
+     * Waits until it serves, and has read the events so far, such as those of new keys.
      *
      * @throws IllegalStateException where its process ends, or the time is over.
      */

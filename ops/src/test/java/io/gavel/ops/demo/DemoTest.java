@@ -275,6 +275,7 @@ class DemoTest
         {
             final NewKey key = demo.venue().clientGateway()
                 .addKey(operator, demo.accounts(operator).addPerson(name).participantId());
+            demo.venue().clientGateway().awaitReady(PATIENCE);
             return new ClientScript(name + ".demo.mjs",
                 NodeClients.environment(demo.access().url(), key.key().keyId(), key.secret()));
         }

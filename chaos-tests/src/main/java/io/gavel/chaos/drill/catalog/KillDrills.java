@@ -124,7 +124,7 @@ final class KillDrills
         }
         gateway.restart();
         stage.faultEnds("started the client gateway" + (isBlank ? " on a blank directory" : ""));
-        gateway.awaitReady(PATIENCE);
+        gateway.awaitReady(HttpTrader.PATIENCE);
         awaitHttpAnswers(stage, 30);
         stage.awaitNewAnswer();
     }
