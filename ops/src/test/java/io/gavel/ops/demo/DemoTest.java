@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import static org.awaitility.Awaitility.await;
@@ -115,8 +116,9 @@ class DemoTest
     void shouldOpenWithChartsAndWithAKeyToAlerts() throws Exception
     {
         final URI page = URI.create(demo.page());
-        final JsonNode days =
-            NodeStatus.json(page.resolve("/v1/marketdata/candles?symbol=MSFT&interval=1d")).orElseThrow();
+        final JsonNode days = await().atMost(PATIENCE).until(
+            () -> NodeStatus.json(page.resolve("/v1/marketdata/candles?symbol=MSFT&interval=1d")), Optional::isPresent)
+            .orElseThrow();
         assertTrue(days.path("candles").size() > 360, days.toString());
         final HttpResponse<String> alerts = HttpClient.newHttpClient().send(
             HttpRequest.newBuilder(page.resolve("/v1/alerts"))
@@ -247,9 +249,12 @@ class DemoTest
             assertEquals(2, book.path("asks").size());
         });
         assertTrue(gavel("book", "AAPL").out().startsWith("AAPL at event "));
-        final Run live = gavel("book", "AAPL", "--live", "--for", "2s", "--json");
-        assertEquals(0, live.status(), live.err());
-        assertTrue(live.out().lines().count() >= 2, live.out());
+        await().atMost(PATIENCE).untilAsserted(() ->
+        {
+            final Run live = gavel("book", "AAPL", "--live", "--for", "2s", "--json");
+            assertEquals(0, live.status(), live.err());
+            assertTrue(live.out().lines().count() >= 2, live.out());
+        });
     }
 
     @Test
