@@ -2,6 +2,8 @@ package io.gavel.trading;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
+import io.gavel.monitoring.Meters;
+import io.gavel.monitoring.Monitored;
 import io.gavel.trading.alpaca.AlpacaDialect;
 import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.http.WebServer;
@@ -14,10 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A running client gateway: one trading service, and its dialects on one port. */
-public final class ClientGateway implements AutoCloseable
+public final class ClientGateway implements Monitored, AutoCloseable
 {
     private final TradingService service;
     private final WebServer server;
+    private final Path directory;
 
     /** How a gateway runs. Logon, directory and master key have no default. */
     public static final class Settings extends WebServer.Settings
@@ -34,8 +37,9 @@ public final class ClientGateway implements AutoCloseable
         public int recordsDays;
     }
 
-    private ClientGateway(final TradingService service, final WebServer server)
+    private ClientGateway(final Path directory, final TradingService service, final WebServer server)
     {
+        this.directory = directory;
         this.service = service;
         this.server = server;
     }
@@ -48,10 +52,11 @@ public final class ClientGateway implements AutoCloseable
      */
     public static ClientGateway launch(final Settings settings) throws IOException
     {
+        final Path directory = settings.directory;
         final TradingService service = new TradingService(settings);
         try
         {
-            return new ClientGateway(service, new WebServer(settings, service.keys()::find, requests ->
+            return new ClientGateway(directory, service, new WebServer(settings, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 return List.of(new TradingRoutes(service, requests), alpaca,
@@ -74,6 +79,20 @@ public final class ClientGateway implements AutoCloseable
     public TradingService service()
     {
         return service;
+    }
+
+    @Override
+    public boolean isReady()
+    {
+        return service.isReady();
+    }
+
+    @Override
+    public void register(final Meters meters)
+    {
+        service.register(meters);
+        server.register(meters);
+        meters.disk(directory.toFile());
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.monitoring.Meters;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.Keys;
@@ -403,6 +404,19 @@ public final class TradingService implements AutoCloseable
     public CompletableFuture<Long> eventSeq()
     {
         return newestSeq.ask();
+    }
+
+    /** Whether the venue answers within a second, and the records have all its events by then. */
+    boolean isReady()
+    {
+        return read(reader -> true).exceptionally(failure -> false)
+            .completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+    }
+
+    void register(final Meters meters)
+    {
+        meters.gauge("gavel_trading_unanswered", "Commands that wait for the venue.", unanswered::size);
+        records.register(meters);
     }
 
     /** The newest event that the records have. */

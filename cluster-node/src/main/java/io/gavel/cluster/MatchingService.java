@@ -51,6 +51,7 @@ final class MatchingService implements ClusteredService
     private long lastCheckNs;
     private long matchIdAtStart;
     private boolean isLogBegun;
+    private boolean isLeader;
 
     /** A service. */
     MatchingService(final ServiceParts parts)
@@ -233,6 +234,7 @@ final class MatchingService implements ClusteredService
             figures.eventRecordedPosition(events.recordedPosition());
             new SnapshotStream(cluster.idleStrategy()).write(snapshotPublication, exchange, events.position());
             figures.snapshotTimes().written(snapshotPublication.position());
+            errors.tell("wrote a snapshot at log position " + cluster.logPosition());
         }
         catch (final RuntimeException | Error e)
         {
@@ -249,6 +251,11 @@ final class MatchingService implements ClusteredService
             if (Cluster.Role.LEADER == newRole)
             {
                 events.checkLeader();
+            }
+            if (isLeader != (Cluster.Role.LEADER == newRole))
+            {
+                isLeader = !isLeader;
+                errors.tell(isLeader ? "leads" : "leads no more");
             }
         }
         catch (final RuntimeException e)

@@ -4,13 +4,14 @@ import io.aeron.cluster.service.ClusteredService;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.venue.Members;
+import org.agrona.concurrent.ShutdownSignalBarrier;
+
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.agrona.concurrent.ShutdownSignalBarrier;
 
 /**
  * Runs one node until it is told to stop. Exit status 0 after a stop by the cluster, 1 where the node failed, 2 where
@@ -55,7 +56,7 @@ public final class NodeMain
     }
 
     static int run(
-        final Path configuration, final Function<ServiceParts, ClusteredService> services, final PrintStream out)
+        final Path configuration, final Function<ServiceParts, ClusteredService> services, final PrintStream err)
     {
         final NodeContext context;
         try
@@ -64,9 +65,10 @@ public final class NodeMain
         }
         catch (final ConfigurationException e)
         {
-            out.println(e.getMessage());
+            err.println(e.getMessage());
             return STATUS_CONFIGURATION;
         }
+        final PrintStream out = new NodeLog(err);
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier())
         {
             final GavelNode node = GavelNode.launch(context, NodeBuild.read(), services,

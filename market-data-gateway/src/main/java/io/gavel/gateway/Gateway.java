@@ -8,9 +8,13 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.monitoring.Meters;
+import io.gavel.monitoring.MonitorServer;
+import io.gavel.monitoring.Monitored;
 import io.gavel.venue.DriverDirectory;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -19,12 +23,14 @@ import org.agrona.concurrent.AgentRunner;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -36,7 +42,7 @@ import java.util.function.Supplier;
  * that writes and two that read; each of both feeds has one more that talks to the nodes' archives; Netty's event loops
  * decode requests, and write what the feed's thread hands over.
  */
-public final class Gateway implements AutoCloseable
+public final class Gateway implements Monitored, AutoCloseable
 {
     /** Name of the file in the data directory that tells the port. */
     public static final String PORT_FILE_NAME = "gateway.port";
@@ -52,6 +58,7 @@ public final class Gateway implements AutoCloseable
     private FeedDriver driver;
     private AgentRunner runner;
     private HttpServer server;
+    private MonitorServer monitor;
     private AlertAccess alerts = AlertAccess.NONE;
     private FeedCounters counters;
     private boolean isClosed;
@@ -104,7 +111,23 @@ public final class Gateway implements AutoCloseable
             new FeedThread(feed, republisher, checkpoints, feed::checkpoint, alerts.desk()));
         server = openServer(republisher);
         AgentRunner.startOnThread(runner);
+        monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
         writePort();
+    }
+
+    private MonitorServer openMonitor()
+    {
+        final InetSocketAddress address = context.metricsAddress();
+        try
+        {
+            return new MonitorServer(address, "gateway", this, Map.of());
+        }
+        catch (final IOException e)
+        {
+            throw new GatewayConfigurationException("cannot listen on " + GatewayContext.METRICS_HOST + "='" +
+                address.getHostString() + "' " + GatewayContext.METRICS_PORT + "='" + address.getPort() + "' (" +
+                e.getMessage() + "): choose another port or address, or end the process that has it", e);
+        }
     }
 
     /** Two gateways that write to the same files would spoil them. */
@@ -256,6 +279,27 @@ public final class Gateway implements AutoCloseable
         return counters;
     }
 
+    @Override
+    public boolean isLive()
+    {
+        return !runner.isClosed();
+    }
+
+    @Override
+    public boolean isReady()
+    {
+        return isLive() && FeedState.LIVE == counters.state();
+    }
+
+    @Override
+    public void register(final Meters meters)
+    {
+        FeedCounters.register(meters, this::counters);
+        server.register(meters);
+        history.register(meters);
+        meters.disk(context.dataDir().toFile());
+    }
+
     /** Stops serving and following; a last checkpoint is written. */
     @Override
     public synchronized void close()
@@ -268,7 +312,7 @@ public final class Gateway implements AutoCloseable
                 deletePort();
             }
             // Clients are told by the runner's thread.
-            CloseHelper.quietCloseAll(runner, history, server, alerts.desk(), driver, lock);
+            CloseHelper.quietCloseAll(monitor, runner, history, server, alerts.desk(), driver, lock);
         }
     }
 

@@ -8,9 +8,11 @@ import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.venue.Members;
 import io.netty.handler.ssl.SslContext;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
+import java.net.InetSocketAddress;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,6 +38,12 @@ public final class GatewayContext
 
     /** Port to serve HTTP on; 0 for any that is free. */
     public static final String HTTP_PORT = "gavel.gateway.http.port";
+
+    /** Address to serve metrics and probes on. */
+    public static final String METRICS_HOST = "gavel.gateway.metrics.host";
+
+    /** Port to serve metrics and probes on; 0 for none. */
+    public static final String METRICS_PORT = "gavel.gateway.metrics.port";
 
     /** Directory of the checkpoint and of the file that tells the port. */
     public static final String DATA_DIR = "gavel.gateway.data.dir";
@@ -89,11 +97,12 @@ public final class GatewayContext
     private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX,
-        WEBHOOK_NETWORKS);
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT);
 
     private final Properties properties = new Properties();
     private Members members;
     private HttpSettings http;
+    private InetSocketAddress metricsAddress;
     private int historyDays;
     private Users users;
     private int alertsMax;
@@ -188,6 +197,8 @@ public final class GatewayContext
         }
         historyDays = historyDays(properties.getProperty(HISTORY_DAYS, "30").trim());
         checkHistoryUrl(historyUrl());
+        metricsAddress = new InetSocketAddress(
+            text(METRICS_HOST, "127.0.0.1"), number(METRICS_PORT, 0, 65_535, "0 (none) to 65535"));
         dataDir = path(DATA_DIR, properties.getProperty(DATA_DIR, "gateway-data").trim());
         try
         {
@@ -399,6 +410,12 @@ public final class GatewayContext
     public int httpPort()
     {
         return http.port();
+    }
+
+    /** Where to serve metrics, once concluded: nowhere if the port is 0. */
+    InetSocketAddress metricsAddress()
+    {
+        return metricsAddress;
     }
 
     /** How to serve, once concluded. */

@@ -1,5 +1,7 @@
 package io.gavel.gateway;
 
+import io.gavel.monitoring.LogFormat;
+
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -25,6 +27,7 @@ public final class GatewayMain
      */
     public static void main(final String[] args) throws InterruptedException
     {
+        LogFormat.install();
         final Gateway gateway;
         try
         {

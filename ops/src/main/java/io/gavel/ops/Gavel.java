@@ -1,6 +1,7 @@
 package io.gavel.ops;
 
 import io.gavel.client.GavelClient;
+import io.gavel.monitoring.LogFormat;
 import io.gavel.ops.backup.BackupCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
@@ -142,6 +143,7 @@ public final class Gavel implements Runnable
     /** Runs one command, and ends the process with its exit status. */
     public static void main(final String[] args)
     {
+        LogFormat.install();
         System.exit(execute(Caller.ofProcess(),
             new PrintWriter(System.out, true, StandardCharsets.UTF_8),
             new PrintWriter(System.err, true, StandardCharsets.UTF_8), args));

@@ -117,11 +117,6 @@ public final class MonitorServer implements AutoCloseable
         }
     }
 
-    public int port()
-    {
-        return server.getAddress().getPort();
-    }
-
     @Override
     public void close()
     {

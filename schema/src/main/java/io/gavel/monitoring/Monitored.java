@@ -1,6 +1,6 @@
 package io.gavel.monitoring;
 
-/** A server as a {@link MonitorServer} sees it. Any thread may ask, and no answer waits for the server's own work. */
+/** A server as a {@link MonitorServer} sees it. Any thread may ask, and no answer holds the server's work up. */
 public interface Monitored
 {
     /** Whether it can do its work now. A load balancer sends clients elsewhere while it cannot. */

@@ -3,11 +3,15 @@ package io.gavel.trading.dropcopy;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,8 +23,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
 
 /**
  * Gives every reader its executions. One live feed keeps the newest executions of all participants; a reader that
@@ -49,6 +51,7 @@ final class DropCopyDesk implements Agent, EventListener
     private final RecentExecutions recent;
     private CompletableFuture<Checkpoint> liveSearch;
     private EventFeed live;
+    private volatile FeedCounters counters = new FeedCounters();
     private long nextSearchNs = System.nanoTime();
     private boolean isClosed;
 
@@ -111,6 +114,12 @@ final class DropCopyDesk implements Agent, EventListener
         return work;
     }
 
+    /** Any thread: what the live feed has been through. */
+    FeedCounters counters()
+    {
+        return counters;
+    }
+
     private int startLive()
     {
         if (null != liveSearch && liveSearch.isDone())
@@ -120,6 +129,7 @@ final class DropCopyDesk implements Agent, EventListener
             if (null != checkpoint)
             {
                 live = new EventFeed(feeds.get().from(checkpoint).listener(this));
+                counters = live.counters();
                 live.onStart();
                 return 1;
             }

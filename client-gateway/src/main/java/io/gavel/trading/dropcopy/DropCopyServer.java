@@ -3,8 +3,12 @@ package io.gavel.trading.dropcopy;
 import io.aeron.Aeron;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventSearch;
+import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.http.SilenceHandler;
+import io.gavel.monitoring.Meters;
+import io.gavel.monitoring.Monitored;
 import io.gavel.venue.DriverDirectory;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -44,7 +48,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: the desk's reads the streams and decides what is sent to whom; one more talks to the archives; each logon
  * has one of at most sixteen; Netty's event loops decode requests, and write what the desk hands over.
  */
-public final class DropCopyServer implements AutoCloseable
+public final class DropCopyServer implements Monitored, AutoCloseable
 {
     /** Where the WebSocket is. */
     public static final String PATH = "/v1/drop-copy";
@@ -171,6 +175,25 @@ public final class DropCopyServer implements AutoCloseable
     public String url()
     {
         return "ws://" + context.host() + ":" + ((InetSocketAddress)server.localAddress()).getPort() + PATH;
+    }
+
+    @Override
+    public boolean isLive()
+    {
+        return !runner.isClosed();
+    }
+
+    @Override
+    public boolean isReady()
+    {
+        return isLive() && FeedState.LIVE == desk.counters().state();
+    }
+
+    @Override
+    public void register(final Meters meters)
+    {
+        FeedCounters.register(meters, desk::counters);
+        meters.gauge("gavel_stream_clients", "Open WebSockets.", connections::size);
     }
 
     /** Stops serving. */

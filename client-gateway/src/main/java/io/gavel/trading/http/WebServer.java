@@ -3,6 +3,7 @@ package io.gavel.trading.http;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.monitoring.Meters;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Networks;
 import io.gavel.trading.market.MarketDataProxy;
@@ -30,9 +31,11 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
 /** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
@@ -50,6 +53,8 @@ public final class WebServer implements AutoCloseable
         TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
     }
 
+    // By the first digit of the status.
+    private final AtomicLongArray responses = new AtomicLongArray(10);
     private final Settings settings;
     private final QueuedThreadPool threads = new QueuedThreadPool(THREADS);
     private final ScheduledExecutorService clock =
@@ -134,6 +139,7 @@ public final class WebServer implements AutoCloseable
             // A request is looked at once its body is there, or more than a body may have.
             jetty.setHandler(new EagerContentHandler(withMarketData(new BufferedAnswers()),
                 new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
+            jetty.setRequestLog((request, response) -> responses.incrementAndGet(response.getStatus() / 100));
             jetty.setErrorHandler(WebServer::refuseMalformed);
         });
         config.jetty.modifyWebSocketServletFactory(sockets ->
@@ -176,6 +182,16 @@ public final class WebServer implements AutoCloseable
         Content.Sink.write(response, true, new ApiException(response.getStatus(), "MALFORMED_REQUEST",
             "expected HTTP/1.1 with at most " + HEADERS_BYTES_MAX + " bytes of path and headers").problem(), callback);
         return true;
+    }
+
+    /** Adds the metrics of its clients. */
+    public void register(final Meters meters)
+    {
+        meters.gauge("gavel_http_connections", "Open connections, WebSockets included.",
+            () -> server.jettyServer().server().getConnectors()[0].getConnectedEndPoints().size());
+        meters.gauge("gavel_stream_clients", "Open WebSockets.", requests::webSockets);
+        IntStream.rangeClosed(2, 5).forEach(digit -> meters.counter("gavel_http_responses_total",
+            "Responses by class of status.", () -> responses.get(digit), "status", digit + "xx"));
     }
 
     /** Where it listens, without a slash at the end. */

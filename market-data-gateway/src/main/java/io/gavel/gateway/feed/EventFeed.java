@@ -6,15 +6,16 @@ import io.aeron.logbuffer.Header;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
-import java.lang.System.Logger.Level;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
 
 /**
  * Follows the venue's event stream: replays the recording of one node, and once that is live, follows as many nodes at
@@ -232,9 +233,14 @@ public final class EventFeed implements Agent
     public int doWork()
     {
         int work = add(selector.poll());
+        final long seqBefore = eventSeq;
         for (int i = sources.size() - 1; i >= 0; i--)
         {
             work += sources.get(i).poll(FRAGMENT_LIMIT);
+        }
+        if (eventSeq > seqBefore)
+        {
+            counters.onDelivered(eventTimeNs);
         }
         if (0 == work)
         {

@@ -1,12 +1,18 @@
 package io.gavel.gateway.feed;
 
+import io.gavel.monitoring.Meters;
+
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * What a feed has been through, for other threads to read. Written by the feed's own threads only.
  */
 public final class FeedCounters
 {
+    private static final long QUIET_MS = 1_000;
+
     final AtomicLong switches = new AtomicLong();
     final AtomicLong gaps = new AtomicLong();
     final AtomicLong duplicates = new AtomicLong();
@@ -16,10 +22,41 @@ public final class FeedCounters
     volatile int node = -1;
     volatile int nodes;
     volatile FeedState state = FeedState.CATCHING_UP;
+    private volatile long lagMs;
+    private volatile long deliveredAtMs;
 
     /** Nothing yet. */
     public FeedCounters()
     {
+    }
+
+    /** Adds the metrics of a process's live feed. */
+    public static void register(final Meters meters, final Supplier<FeedCounters> feed)
+    {
+        meters.gauge("gavel_feed_event_seq", "The last event that was delivered.", () -> feed.get().eventSeq());
+        meters.gauge("gavel_feed_lag_seconds", "Age of the last event at its delivery; 0 once none is left to come.",
+            () -> feed.get().lagSeconds());
+        meters.gauge("gavel_feed_nodes", "Nodes that are followed.", () -> feed.get().nodes());
+        meters.counter("gavel_feed_switches_total", "Changes of node.", () -> feed.get().switches());
+        meters.counter("gavel_feed_gaps_total", "Times that a node left events out.", () -> feed.get().gaps());
+        meters.counter("gavel_feed_mismatches_total", "Times that nodes had different events.",
+            () -> feed.get().mismatches());
+        meters.counter("gavel_feed_errors_total", "Events that could not be handled.",
+            () -> feed.get().listenerErrors());
+    }
+
+    // The first events after a start may be days old, and a quiet venue sends no newer ones.
+    private double lagSeconds()
+    {
+        final boolean isQuiet = FeedState.LIVE == state && System.currentTimeMillis() - deliveredAtMs > QUIET_MS;
+        return isQuiet ? 0 : lagMs / 1e3;
+    }
+
+    /** Events were delivered, the last of them with this log time. */
+    void onDelivered(final long eventTimeNs)
+    {
+        deliveredAtMs = System.currentTimeMillis();
+        lagMs = Math.max(0, deliveredAtMs - TimeUnit.NANOSECONDS.toMillis(eventTimeNs));
     }
 
     /** How often the feed went on with another node, or with the same one anew, after its first: from 0. */

@@ -4,6 +4,7 @@ import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.gateway.republish.Topic;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -65,7 +66,7 @@ final class Audience
             if (client.isUpToDate())
             {
                 // A pooled duplicate would come out of cold memory for each of thousands of clients.
-                client.write(frames.duplicate().retain());
+                client.write(frames.duplicate().retain(), told.size());
             }
             else
             {

@@ -3,6 +3,7 @@ package io.gavel.gateway.http;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.republish.Republisher;
+import io.gavel.monitoring.Meters;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -28,6 +29,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -60,6 +62,7 @@ public final class HttpServer implements AutoCloseable
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Map<EventExecutor, Fanout> fanouts = new HashMap<>();
     private final List<Route> routes;
+    private final StreamLimits limits;
     private final Channel server;
 
     /** Binds and serves without limits and TLS. */
@@ -93,7 +96,7 @@ public final class HttpServer implements AutoCloseable
         final AlertAccess alerts)
         throws IOException
     {
-        final StreamLimits limits = new StreamLimits(settings.limits());
+        limits = new StreamLimits(settings.limits());
         final ClientLimits clients = new ClientLimits(settings.limits());
         routes = new ArrayList<>(new MarketDataRoutes(republisher, counters, limits, settings, clients).routes());
         routes.addAll(new AlertRoutes(republisher, alerts).routes());
@@ -175,6 +178,13 @@ public final class HttpServer implements AutoCloseable
     List<Route> routes()
     {
         return routes;
+    }
+
+    /** Adds the metrics of its clients. */
+    public void register(final Meters meters)
+    {
+        meters.gauge("gavel_http_connections", "Open connections, WebSockets included.", connections::size);
+        limits.register(meters);
     }
 
     /** The port that was bound: 1..65535. */

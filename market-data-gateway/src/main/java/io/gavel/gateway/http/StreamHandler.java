@@ -33,6 +33,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateEvent;
+
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -251,6 +252,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         else if (null != topic)
         {
+            limits.onMissed(topic.key().channel());
             missed.add(topic);
         }
     }
@@ -302,19 +304,21 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         {
             final ByteBuf finished = channel.alloc().directBuffer(frameBytes);
             frames.forEach(finished::writeBytes);
+            final int count = frames.size();
             // First, as the client may be told more once it has room again.
             frames.clear();
             frameBytes = 0;
-            write(finished);
+            write(finished, count);
         }
     }
 
     /** Writes finished frames, behind those that were added. */
-    void write(final ByteBuf finished)
+    void write(final ByteBuf finished, final int count)
     {
         flushFrames();
         if (channel.isActive() && !isClosing)
         {
+            limits.onWritten(count);
             out.writeAndFlush(finished, channel.voidPromise());
         }
         else

@@ -1,7 +1,11 @@
 package io.gavel.gateway.http;
 
+import io.gavel.gateway.republish.StreamChannel;
+import io.gavel.monitoring.Meters;
+
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * What WebSocket clients may take, and how many there are.
@@ -40,6 +44,9 @@ final class StreamLimits
     private final int messagesPerSecond;
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong dropped = new AtomicLong();
+    private final LongAdder frames = new LongAdder();
+    private final LongAdder conflated = new LongAdder();
+    private final LongAdder skipped = new LongAdder();
 
     StreamLimits(final HttpSettings.Limits limits)
     {
@@ -70,6 +77,26 @@ final class StreamLimits
     void onClosed()
     {
         open.decrementAndGet();
+    }
+
+    void onWritten(final int frameCount)
+    {
+        frames.add(frameCount);
+    }
+
+    /** A client had no room for a frame. */
+    void onMissed(final StreamChannel channel)
+    {
+        (channel.isConflated() ? conflated : skipped).increment();
+    }
+
+    void register(final Meters meters)
+    {
+        meters.gauge("gavel_stream_clients", "Open WebSockets.", this::open);
+        meters.counter("gavel_stream_clients_dropped_total", "Clients that read too slowly.", this::dropped);
+        meters.counter("gavel_stream_frames_total", "Frames written to clients.", frames::sum);
+        meters.counter("gavel_stream_conflated_total", "Frames that a newer state replaces.", conflated::sum);
+        meters.counter("gavel_stream_skipped_total", "Frames that a notice of a gap replaces.", skipped::sum);
     }
 
     void onDropped()

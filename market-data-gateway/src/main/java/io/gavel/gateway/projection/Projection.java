@@ -5,6 +5,7 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.monitoring.Meters;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -165,6 +166,11 @@ public abstract class Projection<R> implements AutoCloseable
     public final long eventSeq()
     {
         return eventSeq;
+    }
+
+    public final void register(final Meters meters)
+    {
+        meters.gauge("gavel_database_event_seq", "The last event that the database has.", this::eventSeq);
     }
 
     /** Any thread: has everything written anew, as the venue has other events than before. */

@@ -6,11 +6,16 @@ import io.gavel.cluster.backup.BackupException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -18,12 +23,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Follows a venue in the foreground, until it is asked to end. */
 @Command(name = "backup", description = "Copy a venue's log, snapshots and events, and follow them.",
@@ -42,6 +45,9 @@ public final class BackupCommand implements Callable<Integer>
 
     @Mixin
     private VenueOptions venue;
+
+    @Mixin
+    private MetricsOptions metrics;
 
     @Option(names = "--dir", required = true, paramLabel = "DIR",
         description = "Where the copy is kept: a blank directory, or that of an older backup of the same venue.")
@@ -65,6 +71,8 @@ public final class BackupCommand implements Callable<Integer>
     @Option(names = "--for", paramLabel = "DURATION", converter = DurationConverter.class,
         description = "End after this time.")
     private Duration duration;
+
+    private volatile BackupReport report;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -91,7 +99,8 @@ public final class BackupCommand implements Callable<Integer>
         {
             final Thread hook = new Thread(backup::close, "backup-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            follow(backup, members);
+            report = new BackupReport(backup.status(), -1, -1, Instant.now());
+            metrics.serveDuring("backup", new BackupMonitor(dir, () -> report), output, () -> follow(backup, members));
             Runtime.getRuntime().removeShutdownHook(hook);
             return 0;
         }
@@ -115,7 +124,7 @@ public final class BackupCommand implements Callable<Integer>
                 throw new CommandFailure("the backup in " + dir + " cannot go on (" +
                     Errors.describe(backup.failure()) + "): look after the disk, and start it again", backup.failure());
             }
-            final BackupReport report = BackupReport.of(backup.status(), VenueStatus.ask(members, null));
+            report = BackupReport.of(backup.status(), VenueStatus.ask(members, null));
             report.write(dir);
             output.print(report.document(), report.line());
         }

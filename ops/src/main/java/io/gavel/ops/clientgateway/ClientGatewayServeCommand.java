@@ -4,6 +4,7 @@ import io.gavel.client.ConnectionListener;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerOptions;
@@ -31,6 +32,9 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
 
     @Mixin
     private VenueOptions venue;
+
+    @Mixin
+    private MetricsOptions metrics;
 
     @Option(names = "--master-key-file", required = true, paramLabel = "FILE",
         description = "Its first line opens the secrets of API keys: 32 or more random characters, the same for all " +
@@ -71,16 +75,20 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
         try (ClientGateway gateway = ClientGateway.launch(settings(isFenced)))
         {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "client-gateway-shutdown"));
-            output.print(Output.object().put("url", gateway.url()), "client gateway listening on " + gateway.url());
-            if (duration == null)
+            metrics.serveDuring("client-gateway", gateway, output, () ->
             {
-                isFenced.await();
-            }
-            if (duration == null || isFenced.await(duration.toMillis(), TimeUnit.MILLISECONDS))
-            {
-                throw new CommandFailure("another session has taken the participant's connection over: give each " +
-                    "gateway one of its own by --connection");
-            }
+                output.print(Output.object().put("url", gateway.url()),
+                    "client gateway listening on " + gateway.url());
+                if (duration == null)
+                {
+                    isFenced.await();
+                }
+                if (duration == null || isFenced.await(duration.toMillis(), TimeUnit.MILLISECONDS))
+                {
+                    throw new CommandFailure("another session has taken the participant's connection over: " +
+                        "give each gateway one of its own by --connection");
+                }
+            });
         }
         catch (final IOException e)
         {

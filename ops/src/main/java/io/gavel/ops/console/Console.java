@@ -1,5 +1,7 @@
 package io.gavel.ops.console;
 
+import io.gavel.monitoring.Meters;
+import io.gavel.monitoring.Monitored;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.trading.http.WebServer;
 import org.agrona.CloseHelper;
@@ -17,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** A running console. It has no session of its own with the venue, and starts whether the venue answers or not. */
-public final class Console implements AutoCloseable
+public final class Console implements Monitored, AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Console.class.getName());
 
@@ -98,6 +100,19 @@ public final class Console implements AutoCloseable
     public String url()
     {
         return server.url();
+    }
+
+    /** Always: it is needed most when the venue does not answer. */
+    @Override
+    public boolean isReady()
+    {
+        return true;
+    }
+
+    @Override
+    public void register(final Meters meters)
+    {
+        server.register(meters);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gavel.ops.console;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.VenueOptions;
@@ -27,6 +28,9 @@ public final class ConsoleCommand implements Callable<Integer>
     private VenueOptions venue;
 
     @Mixin
+    private MetricsOptions metrics;
+
+    @Mixin
     private ServerOptions server;
 
     @Option(names = "--data", paramLabel = "DIR",
@@ -48,8 +52,11 @@ public final class ConsoleCommand implements Callable<Integer>
         try (Console console = new Console(settings()))
         {
             Runtime.getRuntime().addShutdownHook(new Thread(console::close, "console-shutdown"));
-            output.print(Output.object().put("url", console.url()), "console listening on " + console.url());
-            Thread.sleep(duration == null ? Long.MAX_VALUE : duration.toMillis());
+            metrics.serveDuring("console", console, output, () ->
+            {
+                output.print(Output.object().put("url", console.url()), "console listening on " + console.url());
+                Thread.sleep(duration == null ? Long.MAX_VALUE : duration.toMillis());
+            });
             return 0;
         }
         catch (final IOException e)

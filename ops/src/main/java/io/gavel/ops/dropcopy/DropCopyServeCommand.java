@@ -2,19 +2,21 @@ package io.gavel.ops.dropcopy;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
+import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
 import io.gavel.venue.Members;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs a drop copy server in the foreground, until it is asked to end. */
 @Command(name = "serve", description = "Serve the executions of a venue's participants to their readers.")
@@ -28,6 +30,9 @@ public final class DropCopyServeCommand implements Callable<Integer>
 
     @Mixin
     private VenueOptions venue;
+
+    @Mixin
+    private MetricsOptions metrics;
 
     @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
         description = "Address to serve on; from a network only through a proxy that does TLS " +
@@ -62,16 +67,19 @@ public final class DropCopyServeCommand implements Callable<Integer>
         {
             final Thread hook = new Thread(server::close, "drop-copy-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            output.print(Output.object().put("url", server.url()), "drop copy listening on " + server.url());
-            final CountDownLatch never = new CountDownLatch(1);
-            if (null == duration)
+            metrics.serveDuring("drop-copy", server, output, () ->
             {
-                never.await();
-            }
-            else if (!never.await(duration.toMillis(), TimeUnit.MILLISECONDS))
-            {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            }
+                output.print(Output.object().put("url", server.url()), "drop copy listening on " + server.url());
+                final CountDownLatch never = new CountDownLatch(1);
+                if (null == duration)
+                {
+                    never.await();
+                }
+                else if (!never.await(duration.toMillis(), TimeUnit.MILLISECONDS))
+                {
+                    Runtime.getRuntime().removeShutdownHook(hook);
+                }
+            });
         }
         return 0;
     }

@@ -1,0 +1,22 @@
+# promtool test rules alerts-test.yml
+rule_files: [alerts.yml]
+tests:
+  - name: node b stalls after five minutes, and the leader a dies after ten
+    interval: 1m
+    input_series:
+      - {series: 'up{job="gavel", venue="v", instance="a"}', values: 1+0x10 0+0x5}
+      - {series: 'gavel_cluster_role{venue="v", instance="a", role="leader"}', values: 1+0x10 stale}
+      - {series: 'gavel_cluster_role{venue="v", instance="b", role="leader"}', values: 0+0x15}
+      - {series: 'gavel_cluster_commit_position_bytes{venue="v", instance="a"}', values: 10+100x10 stale}
+      - {series: 'gavel_cluster_commit_position_bytes{venue="v", instance="b"}', values: 0+100x5 500+0x10}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 5m, exp_samples: []}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="GavelNodeBehind", instance="b"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="GavelNoLeader"}', value: 1}
+          - {labels: '{alertname="GavelProcessDown", instance="a"}', value: 1}

@@ -1,0 +1,135 @@
+# Alert rules for Prometheus. They expect the job and the label "venue" of prometheus.yml.
+groups:
+  - name: gavel
+    rules:
+      - alert: GavelNoLeader
+        expr: count by (venue) (up{job="gavel"}) unless on (venue) gavel_cluster_role{role="leader"} == 1
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: Venue {{ $labels.venue }} has no leader and takes no orders.
+          action: Run gavel status, and start the nodes that are down. Delete no data.
+
+      - alert: GavelProcessDown
+        expr: up{job="gavel"} == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Process {{ $labels.instance }} does not answer.
+          action: Read the last lines of its log, and start it again.
+
+      - alert: GavelNotReady
+        expr: gavel_ready == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The {{ $labels.process }} at {{ $labels.instance }} cannot do its work.
+          action: Run gavel status. A process that catches up needs only time.
+
+      - alert: GavelNodeBehind
+        expr: gavel_cluster_commit_position_bytes < on (venue) group_left max by (venue) (gavel_cluster_commit_position_bytes offset 1m)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} is more than a minute behind.
+          action: Look at its disk and network. Stop no other node meanwhile.
+
+      - alert: GavelFrequentElections
+        expr: max by (venue) (delta(gavel_cluster_term[10m]) and process_uptime_seconds > 900) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: Venue {{ $labels.venue }} changed its leader more than three times in ten minutes.
+          action: Run gavel doctor on each machine, and look for long pauses.
+
+      - alert: GavelNodeErrors
+        expr: increase(gavel_node_errors_total[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} has errors.
+          action: Read its log.
+
+      - alert: GavelEventsDiffer
+        expr: gavel_feed_mismatches_total > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Process {{ $labels.instance }} got different events from two nodes.
+          action: Run gavel hash, and keep the files of all nodes.
+
+      - alert: GavelSnapshotOld
+        expr: process_uptime_seconds{process="node"} > 26 * 3600 unless gavel_snapshot_age_seconds < 26 * 3600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} has no snapshot of the last day, so its next start is slow.
+          action: Run gavel snapshot.
+
+      - alert: GavelDiskFilling
+        expr: gavel_disk_free_bytes / gavel_disk_size_bytes < 0.05 or predict_linear(gavel_disk_free_bytes[30m], 4 * 3600) < 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The disk of {{ $labels.instance }} is nearly full, or will be in four hours.
+          action: Make room. On a node, run gavel snapshot and gavel purge.
+
+      - alert: GavelTableFilling
+        expr: max by (venue, table) (gavel_engine_table_rows / gavel_engine_table_capacity_rows) > 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Table {{ $labels.table }} is more than 80 % full.
+          action: Find who fills it. Commands are rejected once it is full.
+
+      - alert: GavelSessionsFilling
+        expr: max by (venue) (gavel_sessions / gavel_sessions_capacity) > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Venue {{ $labels.venue }} has few places for sessions left.
+          action: Raise gavel.sessions.max, one node at a time.
+
+      - alert: GavelSlowAnswers
+        expr: gavel_command_stage_seconds{stage="answer", percentile="99"} > 0.05
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Leader {{ $labels.instance }} takes more than 50 ms for one answer in a hundred.
+          action: Compare the stages. Commit points to network, disk or overload, and execute to the engine.
+
+      - alert: GavelEgressDropped
+        expr: rate(gavel_egress_dropped_total[1m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A client of {{ $labels.instance }} does not take its reports in time.
+          action: Tell the brokers. They get the reports by resuming.
+
+      - alert: GavelPasswordGuessing
+        expr: increase(gavel_logons_failed_total[5m]) > 50
+        labels: {severity: warning}
+        annotations:
+          summary: Many logons fail at {{ $labels.instance }}.
+          action: Read failedLogonsByName in the node's status.
+
+      - alert: GavelFeedLagging
+        expr: gavel_feed_lag_seconds > 2
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Process {{ $labels.instance }} gets its events more than two seconds late.
+          action: Look at its CPU and its clock, or add a gateway.
+
+      - alert: GavelDatabaseBehind
+        expr: gavel_database_event_seq < on (venue) group_left max by (venue) (gavel_engine_event_seq offset 1m)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The database of {{ $labels.instance }} is more than a minute behind.
+          action: Read its log, and look at its disk or its database server.
+
+      - alert: GavelBackupLagging
+        expr: gavel_backup_lag_bytes > 64 * 1024 * 1024
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Backup {{ $labels.instance }} lacks more than 64 MiB.
+          action: Look at its link and its disk.

@@ -1,0 +1,10 @@
+# Put in the status port of each node and the metrics port of each other process.
+global:
+  scrape_interval: 5s
+  evaluation_interval: 5s
+rule_files: [alerts.yml]
+scrape_configs:
+  - job_name: gavel
+    static_configs:
+      - labels: {venue: main}
+        targets: ["10.0.0.1:9006", "10.0.0.2:9006", "10.0.0.3:9006", "10.0.0.4:9101"]

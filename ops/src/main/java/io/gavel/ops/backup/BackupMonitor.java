@@ -1,0 +1,33 @@
+package io.gavel.ops.backup;
+
+import io.gavel.monitoring.Meters;
+import io.gavel.monitoring.Monitored;
+
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/** A backup's health and metrics, as of its newest report. It is ready while it follows a node. */
+record BackupMonitor(Path dir, Supplier<BackupReport> newest) implements Monitored
+{
+    @Override
+    public boolean isReady()
+    {
+        return newest.get().backup().followedNode() >= 0;
+    }
+
+    @Override
+    public void register(final Meters meters)
+    {
+        final String help = "What the venue has and the backup lacks.";
+        meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().lagBytes()), "stream", "log");
+        meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().eventLagBytes()), "stream", "events");
+        meters.gauge("gavel_backup_snapshots", "Snapshots held.",
+            () -> newest.get().backup().snapshotPositions().size());
+        meters.disk(dir.toFile());
+    }
+
+    private static double known(final long bytes)
+    {
+        return bytes < 0 ? Double.NaN : bytes;
+    }
+}

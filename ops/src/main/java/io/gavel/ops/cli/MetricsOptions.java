@@ -1,0 +1,52 @@
+package io.gavel.ops.cli;
+
+import io.gavel.monitoring.MonitorServer;
+import io.gavel.monitoring.Monitored;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+
+/** Where a server shows its metrics and its health. A mixin. */
+public final class MetricsOptions
+{
+    @Option(names = "--metrics-port", defaultValue = "0", paramLabel = "PORT",
+        description = "Port for /metrics, /health/live and /health/ready (default: none).")
+    private int port;
+
+    @Option(names = "--metrics-host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
+        description = "Address of that port, which asks for no logon (default: ${DEFAULT-VALUE}).")
+    private String host;
+
+    /** What a command does for as long as its server runs. */
+    public interface Work
+    {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Does the work, and serves the metrics meanwhile where a port is given. */
+    public void serveDuring(final String process, final Monitored server, final Output output, final Work work)
+        throws IOException, InterruptedException
+    {
+        output.checkRange("--metrics-port", port, 0, 65_535);
+        final MonitorServer monitor = port == 0 ? null : open(process, server);
+        try (monitor)
+        {
+            work.run();
+        }
+    }
+
+    private MonitorServer open(final String process, final Monitored server)
+    {
+        try
+        {
+            return new MonitorServer(new InetSocketAddress(host, port), process, server, Map.of());
+        }
+        catch (final IOException e)
+        {
+            throw new CommandFailure("cannot serve metrics on " + host + ":" + port + " (" + e.getMessage() +
+                "): choose another --metrics-port or --metrics-host", e);
+        }
+    }
+}

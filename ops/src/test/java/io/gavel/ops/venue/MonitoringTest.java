@@ -1,0 +1,306 @@
+package io.gavel.ops.venue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
+import io.gavel.monitoring.LogFormat;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import org.agrona.CloseHelper;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** One process of each kind, as Prometheus and a supervisor see it. */
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MonitoringTest
+{
+    private static final Path FILES = Path.of("deploy/monitoring").toAbsolutePath();
+    private static final Pattern NAME = Pattern.compile("\\b(gavel|jvm|process)_[a-z_]+");
+    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Map<String, Integer> PORTS = new TreeMap<>();
+    private static final List<Process> PROCESSES = new ArrayList<>();
+
+    @TempDir
+    private static Path dir;
+    private static LocalVenue venue;
+
+    @BeforeAll
+    static void start() throws Exception
+    {
+        final int base = FreePorts.blocks(1);
+        List.of("gateway", "client-gateway", "drop-copy", "backup", "console")
+            .forEach(process -> PORTS.put(process, base + PORTS.size()));
+        venue = LocalVenue.start(new VenueContext().nodes(1).directoryIn(dir).startTimeout(BOUND)
+            .gatewayProperty("gavel.gateway.metrics.port", PORTS.get("gateway").toString())
+            .withClientGateway("--metrics-port=" + PORTS.get("client-gateway")));
+        PORTS.put("node", venue.members().nodes().get(0).statusPort());
+        serve("drop-copy", "serve");
+        serve("backup", "--any-node\n--dir=" + dir.resolve("backup"));
+        serve("console", "--data=" + dir.resolve("console"));
+        PORTS.keySet().forEach(process -> awaitProbe(process, "ready", 200));
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        PROCESSES.forEach(Process::destroy);
+        PROCESSES.forEach(process -> process.onExit().join());
+        CloseHelper.close(venue);
+    }
+
+    @Test
+    void shouldCountWhatIsTraded() throws Exception
+    {
+        try (GavelClient client = venue.connectOperator())
+        {
+            final GavelOperator desk = client.operator().because("test");
+            Shares.list(desk, "ACME", BigDecimal.ONE);
+            place(desk, Side.SELL, "ACME", 5);
+            place(desk, Side.BUY, Shares.CURRENCY, 2, 1_000);
+            soon().untilAsserted(() ->
+            {
+                VenueOptions.await(client.self());
+                final JsonNode status = Output.JSON.readTree(get(PORTS.get("node"), "/status").body());
+                assertEquals(List.of(3, 1, 1),
+                    Stream.of("orders", "trades", "rejects").map(name -> status.path(name).asInt()).toList());
+                assertTrue(status.at("/answerUs/p50").asLong() > 0);
+                assertTrue(value("node", "gavel_command_stage_seconds.*\"50\".*execute") > 0);
+                assertEquals(status.path("eventSeq").asLong(), value("gateway", "gavel_feed_event_seq"));
+            });
+        }
+        assertEquals(2, value("node", "gavel_engine_commands_total.*new_order.*accepted"));
+        assertEquals(1, value("node", "gavel_engine_rejects_total.*insufficient"));
+        assertEquals(1, value("node", "gavel_engine_table_rows.*orders_of_a_participant"));
+        assertTrue(value("node", "gavel_archive_written_bytes_total") > 0);
+    }
+
+    @Test
+    void shouldCountClients() throws Exception
+    {
+        final WebSocket socket = HTTP.newWebSocketBuilder().buildAsync(
+            URI.create("ws://" + venue.gatewayUri().getAuthority() + "/v1/stream"), new WebSocket.Listener()
+            {
+            }).join();
+        get(URI.create(venue.clientGateway().url()).getPort(), "/v1/orders");
+
+        soon().untilAsserted(() ->
+        {
+            assertTrue(value("gateway", "gavel_stream_clients\\{") > 0);
+            assertTrue(value("gateway", "gavel_stream_frames_total") > 0);
+            assertTrue(value("client-gateway", "gavel_http_connections") > 0);
+            assertEquals(1, value("client-gateway", "gavel_http_responses_total.*4xx"));
+        });
+        socket.abort();
+    }
+
+    @Test
+    void shouldServeTheNamesOfRulesDashboardAndDocument() throws Exception
+    {
+        final Set<String> served = new TreeSet<>();
+        for (final int port : PORTS.values())
+        {
+            served.addAll(names(get(port, "/metrics").body()));
+        }
+        final Path document = Path.of("../docs/METRICS.md");
+        for (final Path file : List.of(FILES.resolve("alerts.yml"), FILES.resolve("dashboard.json"), document))
+        {
+            final Set<String> named = names(Files.readString(file));
+            assertTrue(named.removeAll(served), file::toString);
+            assertEquals(Set.of(), named, "named by " + file + ", and not served");
+        }
+        served.removeAll(names(Files.readString(document)));
+        assertEquals(List.of(), served.stream().filter(name -> name.startsWith("gavel")).toList(), "not documented");
+    }
+
+    @Test
+    void shouldPassPromtool() throws Exception
+    {
+        assumeInstalled("promtool");
+        promtool("", "check", "config", "prometheus.yml");
+        promtool("", "test", "rules", "alerts-test.yml");
+        for (final int port : PORTS.values())
+        {
+            promtool(get(port, "/metrics").body(), "check", "metrics");
+        }
+    }
+
+    @Test
+    void shouldGivePrometheusAnAnswerToEachQueryOfTheDashboard() throws Exception
+    {
+        assumeInstalled("prometheus");
+        final int port = FreePorts.blocks(1);
+        Files.copy(FILES.resolve("alerts.yml"), dir.resolve("alerts.yml"));
+        final Path config = Files.writeString(dir.resolve("prometheus.yml"),
+            Files.readString(FILES.resolve("prometheus.yml")).replace("5s", "1s").replaceAll("targets: .*",
+                "targets: " + PORTS.values().stream().map(target -> "'127.0.0.1:" + target + "'").toList()));
+        launch("prometheus", List.of("prometheus", "--config.file=" + config,
+            "--storage.tsdb.path=" + dir.resolve("series"), "--web.listen-address=127.0.0.1:" + port));
+
+        soon().untilAsserted(() ->
+            assertEquals(PORTS.keySet(), Set.copyOf(query(port, "gavel_ready == 1").findValuesAsText("process"))));
+        for (final String panel :
+            Output.JSON.readTree(FILES.resolve("dashboard.json").toFile()).findValuesAsText("expr"))
+        {
+            final String expression = panel.replace("$venue", "main").replace("$__rate_interval", "1m");
+            soon().alias(expression).until(() -> !query(port, expression).isEmpty());
+        }
+        soon().untilAsserted(() -> assertEquals(Set.of("ok"),
+            Set.copyOf(Output.JSON.readTree(get(port, "/api/v1/rules").body()).findValuesAsText("health"))));
+    }
+
+    @Test
+    void shouldLogTextOrJson()
+    {
+        soon().untilAsserted(() ->
+        {
+            assertTrue(Files.readString(venue.directory().resolve("node0.log")).contains("Z INFO node 0 leads"));
+            assertTrue(Files.readString(venue.directory().resolve("gateway.log")).contains("Z INFO event feed: LIVE"));
+            assertTrue(Files.readString(dir.resolve("drop-copy.log")).contains("\"message\":\"event feed: LIVE"));
+        });
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void shouldBeLiveButNotReadyWithoutTheVenue() throws InterruptedException
+    {
+        awaitProbe("node", "leader", 200);
+        venue.killNode(0);
+
+        for (final String process : List.of("client-gateway", "gateway", "drop-copy"))
+        {
+            awaitProbe(process, "ready", 503);
+            awaitProbe(process, "live", 200);
+        }
+    }
+
+    private static void place(final GavelOperator desk, final Side side, final String asset, final int... quantities)
+        throws InterruptedException
+    {
+        final char[] password = Secrets.random().toCharArray();
+        final long accountId = VenueOptions.done(
+            desk.addAccount((int)VenueOptions.done(desk.addParticipant(side.name(), password, Role.TRADER))));
+        VenueOptions.done(desk.deposit(accountId, asset, BigDecimal.TEN));
+        try (GavelClient trader = GavelClient.connect(new GavelClient.Context()
+            .members(venue.members().toString()).participant(side.name()).password(password).connectTimeout(BOUND)))
+        {
+            for (final int quantity : quantities)
+            {
+                trader.placeOrder(NewOrder.limit("ACME", side, quantity, BigDecimal.ONE).account(accountId)).join();
+            }
+        }
+    }
+
+    private static void serve(final String process, final String arguments) throws IOException
+    {
+        final Path file = Files.write(dir.resolve(process + ".arguments"),
+            List.of(process, arguments, "--venue=" + venue.venueFile(), "--metrics-port=" + PORTS.get(process)));
+        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(argument -> argument.startsWith("--")).forEach(command::add);
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
+            System.getProperty("java.class.path"), VenueChild.class.getName(), VenueChild.COMMAND, file.toString()));
+        launch(process, command);
+    }
+
+    private static void launch(final String name, final List<String> command) throws IOException
+    {
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put(LogFormat.VARIABLE, "json");
+        PROCESSES.add(builder.redirectOutput(dir.resolve(name + ".log").toFile()).start());
+    }
+
+    private static void promtool(final String input, final String... arguments) throws Exception
+    {
+        final Process process = new ProcessBuilder(Stream.concat(Stream.of("promtool"), Stream.of(arguments)).toList())
+            .directory(FILES.toFile()).redirectErrorStream(true)
+            .redirectInput(Files.writeString(dir.resolve("input"), input).toFile()).start();
+        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), said);
+    }
+
+    private static void assumeInstalled(final String program)
+    {
+        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, program))),
+            program + " is not installed: apt-get install prometheus");
+    }
+
+    private static JsonNode query(final int port, final String expression) throws Exception
+    {
+        return Output.JSON.readTree(get(port, "/api/v1/query?query=" +
+            URLEncoder.encode(expression, StandardCharsets.UTF_8)).body()).at("/data/result");
+    }
+
+    /** The sum of the series whose lines begin as a pattern says. */
+    private static double value(final String process, final String series) throws Exception
+    {
+        return get(PORTS.get(process), "/metrics").body().lines().filter(line -> line.matches(series + ".*"))
+            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
+    }
+
+    private static Set<String> names(final String text)
+    {
+        return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static void awaitProbe(final String process, final String probe, final int status)
+    {
+        soon().alias(process + " " + probe)
+            .until(() -> get(PORTS.get(process), "/health/" + probe).statusCode() == status);
+    }
+
+    private static HttpResponse<String> get(final int port, final String path) throws Exception
+    {
+        return HTTP.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(BOUND).build(),
+            HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static ConditionFactory soon()
+    {
+        return Awaitility.await().atMost(BOUND).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(250))
+            .ignoreExceptionsInstanceOf(IOException.class);
+    }
+}
