@@ -10,14 +10,17 @@ import io.gavel.ops.cli.Progress;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.HdrHistogram.Histogram;
+
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.HdrHistogram.Histogram;
 
 /**
  * A closed loop: so many orders are under way at all times, each of which is placed, replaced where that is wanted, and
@@ -37,6 +40,11 @@ public final class OrderLoop
     private final int window;
     private final boolean withReplaces;
     private final Set<Long> openIds = new HashSet<>();
+    // Slots whose next order is not due yet.
+    private final Queue<Integer> early = new ArrayDeque<>();
+    private int ordersPerSecond;
+    private long startNs;
+    private long placed;
     private Histogram latencyNs;
     private GavelClient client;
     private String failure;
@@ -74,6 +82,12 @@ public final class OrderLoop
         this.withReplaces = withReplaces;
     }
 
+    /** Holds the next runs to a rate. Latencies still count from the sending, not from when an order was due. */
+    public synchronized void pace(final int ordersPerSecondMax)
+    {
+        ordersPerSecond = ordersPerSecondMax;
+    }
+
     /** The listener of the client: what it is told has to be the answers, and nothing else. */
     public synchronized void onExecution(final ExecutionReport report)
     {
@@ -104,7 +118,8 @@ public final class OrderLoop
         latencyNs = new Histogram(LATENCY_NS_MAX, DIGITS);
         orders = 0;
         firstNs = 0;
-        final long startNs = System.nanoTime();
+        placed = 0;
+        startNs = System.nanoTime();
         lastAnswerNs = startNs;
         endNs = startNs + time.toNanos();
         commandsLeft = commands;
@@ -115,7 +130,11 @@ public final class OrderLoop
         }
         while (active > 0 && null == failure)
         {
-            wait(WAIT_MS);
+            wait(0 == ordersPerSecond ? WAIT_MS : 1);
+            while (!early.isEmpty() && isDue())
+            {
+                place(early.remove());
+            }
             final long nowNs = System.nanoTime();
             if (nowNs - lastAnswerNs > STALL_NS)
             {
@@ -134,6 +153,11 @@ public final class OrderLoop
         return new Run(orders, firstNs - startNs, lastAnswerNs - startNs, latencyNs);
     }
 
+    private boolean isDue()
+    {
+        return 0 == ordersPerSecond || placed * 1e9 <= (double)(System.nanoTime() - startNs) * ordersPerSecond;
+    }
+
     private void place(final int slot)
     {
         if (commandsLeft <= 0 || lastAnswerNs - endNs >= 0)
@@ -142,6 +166,12 @@ public final class OrderLoop
             notifyAll();
             return;
         }
+        if (!isDue())
+        {
+            early.add(slot);
+            return;
+        }
+        placed++;
         final String clOrdId = client.nextClOrdId();
         final NewOrder order = NewOrder.limit(TraderVenue.SYMBOL, Side.BUY, 1, price(slot)).account(accountId)
             .clOrdId(clOrdId).timeInForce(TimeInForce.DAY);

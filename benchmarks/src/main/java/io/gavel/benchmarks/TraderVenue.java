@@ -1,7 +1,5 @@
 package io.gavel.benchmarks;
 
-import static io.gavel.ops.cli.VenueOptions.done;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.Account;
 import io.gavel.client.GavelClient;
@@ -15,10 +13,13 @@ import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.function.Consumer;
+
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /** Three node processes with one trader, who has one account with money. */
 public final class TraderVenue implements AutoCloseable
@@ -76,6 +77,17 @@ public final class TraderVenue implements AutoCloseable
     public long startMs()
     {
         return startMs;
+    }
+
+    public LocalVenue processes()
+    {
+        return venue;
+    }
+
+    /** Has the venue forget the client order ids, of which a day has room for only so many. */
+    public void beginDay() throws InterruptedException
+    {
+        done(operator.operator().because("benchmark").closeDay());
     }
 
     public long accountId()

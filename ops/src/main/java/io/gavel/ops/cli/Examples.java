@@ -121,6 +121,7 @@ public final class Examples
         bench fanout --clients 1000 --seconds 30
         bench gateway-restart --events 10000000
         bench growth
+        bench observed --rounds 30
         bench recovery --orders 100000
         bench rest
         bench rest --traders 100 --warm-up 20

@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -9,7 +10,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Finds ports of the loopback address that nobody uses, in blocks as nodes take them. */
-final class FreePorts
+public final class FreePorts
 {
     // Below the range from which Linux, macOS and Windows give out ports by themselves.
     private static final int FIRST = 20_000;
@@ -27,7 +28,7 @@ final class FreePorts
      * @return the first port of the first one.
      * @throws IllegalStateException where none was found.
      */
-    static int blocks(final int count)
+    public static int blocks(final int count)
     {
         final int ports = count * Members.PORTS_PER_NODE;
         final int starts = (LAST - FIRST - ports) / Members.PORTS_PER_NODE;
