@@ -1,17 +1,18 @@
 package io.gavel.client;
 
-import io.gavel.venue.Listing;
-import static io.gavel.client.transport.Message.message;
-
 import io.gavel.client.query.Queries;
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
 import io.gavel.venue.ScramSha256;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
 import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.agrona.sbe.MessageEncoderFlyweight;
+
+import static io.gavel.client.transport.Message.message;
 
 /**
  * What an operator may do. Commands go through the same log, and are executed exactly once, as orders are; the venue
@@ -217,6 +218,12 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> closeDay()
     {
         return submit(message(new CloseDayEncoder()).why(why));
+    }
+
+    /** Revokes anybody's API key for good. */
+    public CompletableFuture<AdminReport> revokeApiKey(final String keyId)
+    {
+        return submit(message(new RevokeApiKeyEncoder()).keyId(keyId).why(why));
     }
 
     /** Everyone who may log on, by ascending id. */

@@ -1,9 +1,11 @@
 package io.gavel.client;
 
-import io.gavel.venue.Listing;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 
@@ -25,6 +27,7 @@ import java.time.Instant;
  * @param expireTimeNs   when a GTD order ends, log time; else 0.
  * @param ordType        of the order.
  * @param isWaiting      whether it is in no book: a stop order that was not triggered, or one for the close.
+ * @param heldMinor      what it binds of {@link #heldAsset()}, fees included.
  * @param instrument     what it trades.
  */
 public record OpenOrder(
@@ -43,8 +46,21 @@ public record OpenOrder(
     long expireTimeNs,
     OrdType ordType,
     boolean isWaiting,
+    long heldMinor,
     Listing instrument)
 {
+    /** The base asset for a sell, the quote asset for a buy. */
+    public Asset heldAsset()
+    {
+        return side == Side.SELL ? instrument.base() : instrument.quote();
+    }
+
+    /** What it binds of {@link #heldAsset()}, fees included. */
+    public BigDecimal held()
+    {
+        return heldAsset().toDecimal(heldMinor);
+    }
+
     /** Symbol of the instrument. */
     public String symbol()
     {

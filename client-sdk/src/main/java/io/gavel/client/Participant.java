@@ -2,6 +2,8 @@ package io.gavel.client;
 
 import io.gavel.schema.Role;
 
+import java.util.List;
+
 /**
  * Who may log on.
  *
@@ -10,7 +12,9 @@ import io.gavel.schema.Role;
  * @param role            what the participant may do.
  * @param ofParticipantId whose executions a drop copy reader reads; else -1.
  * @param isKilled        whether a kill switch binds the participant.
+ * @param connectionIds   the connections that have a session now, ascending.
  */
-public record Participant(int participantId, String name, Role role, int ofParticipantId, boolean isKilled)
+public record Participant(
+    int participantId, String name, Role role, int ofParticipantId, boolean isKilled, List<Integer> connectionIds)
 {
 }

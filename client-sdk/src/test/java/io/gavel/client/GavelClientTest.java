@@ -1,14 +1,5 @@
 package io.gavel.client;
 
-import static io.gavel.client.TradingVenue.SYMBOL;
-import static io.gavel.client.TradingVenue.done;
-import static io.gavel.client.TradingVenue.get;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gavel.client.examples.FirstOrder;
@@ -20,6 +11,16 @@ import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Asset;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.math.BigDecimal;
@@ -40,15 +41,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static io.gavel.client.TradingVenue.SYMBOL;
+import static io.gavel.client.TradingVenue.done;
+import static io.gavel.client.TradingVenue.get;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two brokers and an operator against three nodes. */
 @Tag("slow")
@@ -269,7 +270,8 @@ class GavelClientTest
         assertEquals(0, venue.operator().participantId());
         final List<Participant> participants = get(operator.participants());
         assertEquals(
-            new Participant(0, "operator", Role.OPERATOR, GavelOperator.NO_PARTICIPANT, false), participants.get(0));
+            new Participant(0, "operator", Role.OPERATOR, GavelOperator.NO_PARTICIPANT, false, List.of(0)),
+            participants.get(0));
         assertEquals(Role.TRADER, participants.get(alice.participantId()).role());
         final long eurId = done(operator.addAsset("EUR", 4));
         final long balance = done(operator.deposit(venue.aliceAccount(), "EUR", new BigDecimal("12.3456")));

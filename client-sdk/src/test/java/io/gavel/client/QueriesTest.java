@@ -1,10 +1,5 @@
 package io.gavel.client;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.schema.AccountQueryDecoder;
 import io.gavel.schema.AccountReplyEncoder;
 import io.gavel.schema.AccountStatus;
@@ -35,13 +30,19 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TradingStateReplyEncoder;
 import io.gavel.venue.Asset;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.junit.jupiter.api.Test;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import org.agrona.sbe.MessageDecoderFlyweight;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the venue answers is what the application reads, over as many pages as it takes. */
 class QueriesTest
@@ -213,13 +214,13 @@ class QueriesTest
                 .cumQtyLots(0).leavesQtyLots(10).entryTimeNs(1)
                 .instrumentId(2).side(Side.SELL).timeInForce(TimeInForce.GTD)
                 .stopPriceTicks(30).displayQtyLots(2).expireTimeNs(7_000_000_001L).ordType(OrdType.STOP_LIMIT)
-                .waiting((short)1).clOrdId("my-order/9");
+                .waiting((short)1).heldMinor(1_000).clOrdId("my-order/9");
             return HEADER + reply.encodedLength();
         });
         final OpenOrder order = client.now(client.client().openOrders(0)).get(0);
         assertEquals(new OpenOrder(42, "my-order/9", 3, 21, 10, 0, 10, 1, Side.SELL, TimeInForce.GTD, 30, 2,
             7_000_000_001L,
-            OrdType.STOP_LIMIT, true, client.core().instrument("LOTS")), order);
+            OrdType.STOP_LIMIT, true, 1_000, client.core().instrument("LOTS")), order);
         assertEquals(new BigDecimal("1.50"), order.stopPrice());
         assertEquals(BigDecimal.valueOf(200), order.displayQty());
         assertEquals(Instant.ofEpochSecond(7, 1), order.expireTime());
@@ -247,10 +248,11 @@ class QueriesTest
                 .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
                 .correlationId(correlationId).nextParticipantId(-1);
             reply.participantsCount(1).next().participantId(8).role(Role.RISK_OFFICER).name("risk")
-                .ofParticipantId(-1).killed((short)1);
+                .ofParticipantId(-1).killed((short)1).connections(0x8001);
             return HEADER + reply.encodedLength();
         });
-        assertEquals(List.of(new Participant(8, "risk", Role.RISK_OFFICER, GavelOperator.NO_PARTICIPANT, true)),
+        assertEquals(
+            List.of(new Participant(8, "risk", Role.RISK_OFFICER, GavelOperator.NO_PARTICIPANT, true, List.of(0, 15))),
             client.now(client.client().operator().participants()));
     }
 }

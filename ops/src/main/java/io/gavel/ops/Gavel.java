@@ -47,6 +47,7 @@ import io.gavel.ops.trading.AssetCommand;
 import io.gavel.ops.trading.InstrumentCommand;
 import io.gavel.ops.trading.OrderCommand;
 import io.gavel.ops.trading.ParticipantCommand;
+import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.NodeCommand;
@@ -106,6 +107,7 @@ import java.nio.charset.StandardCharsets;
         BookCommand.class,
         TradesCommand.class,
         OrderCommand.class,
+        WhyCommand.class,
         AccountCommand.class,
         AssetCommand.class,
         ParticipantCommand.class,

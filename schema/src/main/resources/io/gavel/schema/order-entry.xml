@@ -235,6 +235,7 @@
             <field name="expireTimeNs" id="17" type="int64"/>
             <field name="ordType" id="18" type="OrdType"/>
             <field name="waiting" id="19" type="uint8" description="1 where it is in no book: a stop that was not triggered, or at the close"/>
+            <field name="heldMinor" id="20" type="int64" description="what it binds: of the base asset for a sell, else of the quote asset, fees included"/>
             <data name="clOrdId" id="5" type="ClOrdId"/>
         </group>
     </sbe:message>
@@ -265,6 +266,7 @@
             <field name="name" id="6" type="Name"/>
             <field name="ofParticipantId" id="7" type="int32" description="whose executions a drop copy reader reads; else -1"/>
             <field name="killed" id="8" type="uint8"/>
+            <field name="connections" id="9" type="uint16" description="bit n is set where a session has connection n"/>
         </group>
     </sbe:message>
 

@@ -1,7 +1,5 @@
 package io.gavel.client.query;
 
-import static io.gavel.client.transport.Message.message;
-
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.ApiKey;
@@ -16,11 +14,13 @@ import io.gavel.client.TradingStates;
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +29,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+
+import static io.gavel.client.transport.Message.message;
 
 /** What can be asked of the venue. */
 public final class Queries
@@ -193,7 +195,7 @@ public final class Queries
             rows.add(new OpenOrder(row.orderId(), row.clOrdId(), row.accountId(), row.priceTicks(), row.orderQtyLots(),
                 row.cumQtyLots(), row.leavesQtyLots(), row.entryTimeNs(), WireEnum.SIDE.get(row.sideRaw()),
                 WireEnum.TIME_IN_FORCE.get(row.timeInForceRaw()), row.stopPriceTicks(), row.displayQtyLots(),
-                row.expireTimeNs(), WireEnum.ORD_TYPE.get(row.ordTypeRaw()), row.waiting() == 1,
+                row.expireTimeNs(), WireEnum.ORD_TYPE.get(row.ordTypeRaw()), row.waiting() == 1, row.heldMinor(),
                 instruments.require(row.instrumentId())));
         }
         return reply.nextCursor();
@@ -209,7 +211,8 @@ public final class Queries
             (reply, instruments, rows) ->
             {
                 reply.participants().forEach((row) -> rows.add(new Participant(row.participantId(), row.name(),
-                    WireEnum.ROLE.get(row.roleRaw()), row.ofParticipantId(), row.killed() == 1)));
+                    WireEnum.ROLE.get(row.roleRaw()), row.ofParticipantId(), row.killed() == 1,
+                    BitSet.valueOf(new long[]{row.connections()}).stream().boxed().toList())));
                 return reply.nextParticipantId();
             },
             List::copyOf);

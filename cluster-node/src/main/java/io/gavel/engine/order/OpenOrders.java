@@ -370,14 +370,14 @@ public final class OpenOrders
     /** Binds what an order needs. */
     void hold(final int slot, final Instrument instrument)
     {
-        venue.accounts().balances().hold(heldRow(slot), heldMinor(slot, instrument));
+        venue.accounts().balances().hold(heldRow(slot), heldMinor(venue.orders(), slot, instrument));
         open(slot, instrument);
     }
 
     /** Frees what an order still binds. */
     void release(final int slot, final Instrument instrument)
     {
-        venue.accounts().balances().hold(heldRow(slot), -heldMinor(slot, instrument));
+        venue.accounts().balances().hold(heldRow(slot), -heldMinor(venue.orders(), slot, instrument));
         close(slot, instrument, venue.orders().leavesQty(slot));
     }
 
@@ -387,9 +387,9 @@ public final class OpenOrders
         return Side.BUY == orders.side(slot) ? orders.quoteRow(slot) : orders.baseRow(slot);
     }
 
-    private long heldMinor(final int slot, final Instrument instrument)
+    /** What an order binds: of the base asset for a sell, else of the quote asset, fees included. */
+    public static long heldMinor(final Orders orders, final int slot, final Instrument instrument)
     {
-        final Orders orders = venue.orders();
         return Side.SELL == orders.side(slot) ? orders.leavesQty(slot) * instrument.lotSize() :
             neededMinor(instrument, orders.heldTicks(slot), orders.leavesQty(slot), orders.feeRate(slot));
     }

@@ -47,6 +47,20 @@ public record Participant(
         return connections[connectionId];
     }
 
+    /** Bit n is set where a session has connection n. */
+    public int connectedBits()
+    {
+        int bits = 0;
+        for (int id = 0; id < connections.length; id++)
+        {
+            if (null != connections[id] && Connection.NO_SESSION != connections[id].ownerSessionId())
+            {
+                bits |= 1 << id;
+            }
+        }
+        return bits;
+    }
+
     /** One of its connections, made where it is not there. */
     public Connection obtainConnection(final int connectionId)
     {

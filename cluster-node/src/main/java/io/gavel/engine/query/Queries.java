@@ -12,6 +12,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Markets;
+import io.gavel.engine.order.OpenOrders;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Participant;
@@ -20,11 +21,12 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.schema.*;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.nio.ByteOrder;
 
 /**
  * Answers queries, a bounded page at a time, to the asker alone; nothing changes. A trader sees what is its own, an
@@ -39,6 +41,9 @@ public final class Queries
     /** Slots of orders that one page looks at, so that no query holds trading up for long. */
     private static final int PAGE_SLOTS = 8_192;
     private static final int PAGE_BYTES_MAX = 8 * 1024;
+    // Orders with the longest ids fill a page before it has all its rows.
+    private static final int LAST_ORDER_OFFSET =
+        PAGE_BYTES_MAX - OrderReplyEncoder.OrdersEncoder.sbeBlockLength() - ClOrdId.ENCODED_LENGTH_MAX;
     private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final Venue venue;
@@ -207,7 +212,7 @@ public final class Queries
         {
             final Participant participant = venue.participants().get(id);
             rows.next().participantId(id).role(participant.role()).name(participant.credential().name())
-                .ofParticipantId(participant.ofParticipantId())
+                .ofParticipantId(participant.ofParticipantId()).connections(participant.connectedBits())
                 .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, id)));
         }
         send(reply);
@@ -445,7 +450,7 @@ public final class Queries
         final int stop = Math.min(slots, slot + PAGE_SLOTS);
         final OrderReplyEncoder reply = begin(new OrderReplyEncoder());
         final OrderReplyEncoder.OrdersEncoder rows = reply.ordersCount(PAGE_ROWS);
-        for (int count = 0; slot < stop && count < PAGE_ROWS; slot++)
+        for (int count = 0; slot < stop && count < PAGE_ROWS && reply.limit() <= LAST_ORDER_OFFSET; slot++)
         {
             if (venue.isOpen(slot) && isVisible(slot) &&
                 (0 == query.instrumentId() || venue.orders().instrumentId(slot) == query.instrumentId()) &&
@@ -473,7 +478,8 @@ public final class Queries
             .entryTimeNs(orders.entryTimeNs(slot)).instrumentId(orders.instrumentId(slot)).side(orders.side(slot))
             .timeInForce(orders.timeInForce(slot)).stopPriceTicks(orders.stopTicks(slot))
             .displayQtyLots(orders.displayQty(slot)).expireTimeNs(orders.expireTimeNs(slot))
-            .ordType(orders.ordType(slot)).waiting(flag(Orders.PLACE_BOOK != orders.place(slot)));
+            .ordType(orders.ordType(slot)).waiting(flag(Orders.PLACE_BOOK != orders.place(slot)))
+            .heldMinor(OpenOrders.heldMinor(orders, slot, venue.instruments().get(orders.instrumentId(slot))));
         reply.limit(orders.clOrdId(slot, clOrdId).write(buffer, reply.limit()));
     }
 

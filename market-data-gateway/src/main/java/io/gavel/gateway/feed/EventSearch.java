@@ -3,13 +3,19 @@ package io.gavel.gateway.feed;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
+import io.gavel.gateway.feed.ReplayConnector.FirstEvent;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
-import java.lang.System.Logger.Level;
+import org.agrona.DirectBuffer;
+
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Finds where to begin to replay, so that an event is among what comes: by a binary search over the starts of the
@@ -20,7 +26,7 @@ public final class EventSearch
 {
     private static final Logger LOGGER = System.getLogger(EventSearch.class.getName());
 
-    private final Map<Long, Long> firstSeqByPosition = new ConcurrentHashMap<>();
+    private final Map<Long, FirstEvent> firstByPosition = new ConcurrentHashMap<>();
     private final Members members;
     private final ReplayConnector connector;
     // The node that answered last: one that is dead costs a timeout.
@@ -48,6 +54,23 @@ public final class EventSearch
      */
     public Checkpoint find(final long eventSeq)
     {
+        return find(first -> first.eventSeq() <= eventSeq);
+    }
+
+    /** The same for the events after a log time, in nanoseconds since 1970. */
+    public Checkpoint findTime(final long timeNs)
+    {
+        return find(first -> first.timeNs() <= timeNs);
+    }
+
+    /** The log time of any event: it follows the eventSeq. */
+    public static long timeNs(final DirectBuffer buffer, final int offset)
+    {
+        return buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private Checkpoint find(final Predicate<FirstEvent> isEarly)
+    {
         final int size = members.nodes().size();
         for (int i = 0; i < size; i++)
         {
@@ -58,7 +81,7 @@ public final class EventSearch
                 {
                     return null;
                 }
-                final Checkpoint checkpoint = find(archive, node, eventSeq);
+                final Checkpoint checkpoint = find(archive, node, isEarly);
                 firstNode = node.nodeId();
                 return checkpoint;
             }
@@ -70,7 +93,7 @@ public final class EventSearch
         return null;
     }
 
-    private Checkpoint find(final AeronArchive archive, final Members.Node node, final long eventSeq)
+    private Checkpoint find(final AeronArchive archive, final Members.Node node, final Predicate<FirstEvent> isEarly)
         throws SourceUnavailableException
     {
         final ReplayConnector.Recording recording = connector.find(archive, node.nodeId());
@@ -87,7 +110,7 @@ public final class EventSearch
         while (low < high)
         {
             final long middle = low + high + 1 >>> 1;
-            if (firstSeq(archive, node, recording, middle * EventStream.TERM_LENGTH) <= eventSeq)
+            if (isEarly.test(first(archive, node, recording, middle * EventStream.TERM_LENGTH)))
             {
                 low = middle;
             }
@@ -97,20 +120,20 @@ public final class EventSearch
             }
         }
         final long position = Math.max(recording.startPosition(), low * EventStream.TERM_LENGTH);
-        return new Checkpoint(firstSeq(archive, node, recording, position) - 1, position);
+        return new Checkpoint(first(archive, node, recording, position).eventSeq() - 1, position);
     }
 
-    private long firstSeq(
+    private FirstEvent first(
         final AeronArchive archive,
         final Members.Node node,
         final ReplayConnector.Recording recording,
         final long position) throws SourceUnavailableException
     {
-        Long first = firstSeqByPosition.get(position);
+        FirstEvent first = firstByPosition.get(position);
         if (null == first)
         {
-            first = connector.firstSeq(archive, node, recording, position);
-            firstSeqByPosition.put(position, first);
+            first = connector.first(archive, node, recording, position);
+            firstByPosition.put(position, first);
         }
         return first;
     }

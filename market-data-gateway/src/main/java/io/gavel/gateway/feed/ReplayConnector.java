@@ -1,8 +1,5 @@
 package io.gavel.gateway.feed;
 
-import static io.aeron.archive.client.AeronArchive.NULL_POSITION;
-import static io.aeron.archive.client.AeronArchive.REPLAY_ALL_AND_FOLLOW;
-
 import io.aeron.Aeron;
 import io.aeron.ChannelUri;
 import io.aeron.FragmentAssembler;
@@ -16,6 +13,8 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
@@ -26,7 +25,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.agrona.CloseHelper;
+
+import static io.aeron.archive.client.AeronArchive.NULL_POSITION;
+import static io.aeron.archive.client.AeronArchive.REPLAY_ALL_AND_FOLLOW;
 
 /**
  * Speaks to the nodes' archives: finds the recording of the events and starts its replay. Every call blocks for a
@@ -199,7 +200,7 @@ final class ReplayConnector
         {
             final long position = recording.startPosition();
             return new VenueSnapshot(
-                new Checkpoint(firstSeq(archive, node, recording, position) - 1, position), List.of());
+                new Checkpoint(first(archive, node, recording, position).eventSeq() - 1, position), List.of());
         }
         if (!isPurged && (from.eventSeq() > 0 || recording.recordedPosition() <= missing.replayMax()))
         {
@@ -248,17 +249,22 @@ final class ReplayConnector
         return found;
     }
 
-    /** Reads the number of the first event of the first batch that begins at a position or behind it. */
-    long firstSeq(
+    record FirstEvent(long eventSeq, long timeNs)
+    {
+    }
+
+    /** Reads number and time of the first event of the first batch that begins at a position or behind it. */
+    FirstEvent first(
         final AeronArchive archive, final Members.Node node, final Recording recording, final long position)
         throws SourceUnavailableException
     {
-        final long[] first = {0};
+        final FirstEvent[] first = {new FirstEvent(0, 0)};
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         replay(archive, node, recording.recordingId(), position,
             Math.min(PROBE_LENGTH, recording.recordedPosition() - position), (buffer, offset, length, frame) ->
             EventStream.forEachEvent(header, buffer, offset, length, (template, event, at, bytes, seq) ->
-                first[0] = 0 == first[0] ? seq : first[0]), () -> 0 != first[0]);
+                first[0] = 0 == first[0].eventSeq ? new FirstEvent(seq, EventSearch.timeNs(event, at)) : first[0]),
+            () -> 0 != first[0].eventSeq);
         return first[0];
     }
 

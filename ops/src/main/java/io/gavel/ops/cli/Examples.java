@@ -34,6 +34,8 @@ public final class Examples
         restore --from /var/backups/gavel --to node0,node1,node2
         rebuild-node --config node1.properties
         purge --backup /var/backups/gavel --dry-run
+        why 4294967297
+        why --account 3 --from 2026-12-01T14:30:00Z
         book AAPL --live
         trades AAPL --from 2026-12-01T09:30:00-05:00
         order new AAPL buy 100 320.14

@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Who did what, when, why and with which result, in an SQLite file. For any thread. */
 final class AuditTrail implements AutoCloseable
@@ -58,6 +60,7 @@ final class AuditTrail implements AutoCloseable
             database.claim(connection, "audit", REACHED.definition(),
                 "CREATE TABLE IF NOT EXISTS audit (id INTEGER PRIMARY KEY, time_ns BIGINT, who TEXT, source TEXT, " +
                 "action TEXT, detail TEXT, why TEXT, outcome TEXT, result TEXT, event_seq BIGINT)",
+                "CREATE TABLE IF NOT EXISTS names (id TEXT PRIMARY KEY, name TEXT)",
                 // A command of the console comes by the events too. The console's row knows more, and stays.
                 "CREATE UNIQUE INDEX IF NOT EXISTS audit_event ON audit (event_seq, time_ns) WHERE event_seq > 0",
                 "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
@@ -104,6 +107,31 @@ final class AuditTrail implements AutoCloseable
             }
             REACHED.commit(connection, reached);
             return null;
+        });
+    }
+
+    /** Keeps names for ids such as "participant 3": an event tells a name only once. */
+    void putNames(final Map<String, String> names)
+    {
+        transaction(() ->
+        {
+            for (final Map.Entry<String, String> name : names.entrySet())
+            {
+                update("INSERT OR REPLACE INTO names VALUES (?, ?)", name.getKey(), name.getValue());
+            }
+            return null;
+        });
+    }
+
+    Optional<String> name(final String id)
+    {
+        return transaction(() ->
+        {
+            try (PreparedStatement query = prepare("SELECT name FROM names WHERE id = ?", id);
+                ResultSet row = query.executeQuery())
+            {
+                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+            }
         });
     }
 

@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.ops.console.Cell.Tone;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,10 +12,12 @@ final class AuditView implements View
     private static final int ROWS = 100;
 
     private final AuditTrail audit;
+    private final AuditAdapter adapter;
 
-    AuditView(final AuditTrail audit)
+    AuditView(final AuditTrail audit, final AuditAdapter adapter)
     {
         this.audit = audit;
+        this.adapter = adapter;
     }
 
     @Override
@@ -24,11 +27,16 @@ final class AuditView implements View
     }
 
     @Override
-    public Page page(final Call call)
+    public Page page(final Call call) throws InterruptedException
     {
         final String text = call.has("text") ? call.text("text") : "";
         final long skipped = call.has("skip") ? call.number("skip", 0, Integer.MAX_VALUE) : 0;
-        final Page page = new Page(title(), 10);
+        final Page page = new Page(title(), 30);
+        if (!adapter.catchUp(Duration.ofSeconds(5)))
+        {
+            page.banner(Tone.WARN, "What other tools did lately may be missing.",
+                List.of("The venue's events are read up to number " + audit.reached().eventSeq() + " so far."));
+        }
         final Page.Panel panel = page.panel("Actions")
             .search(Field.text("text", "Text", "a name, a symbol, a reason, refused"))
             .columns("Time (UTC)", "Who", "From", "Action", "On", "Why", "Outcome", "Result");

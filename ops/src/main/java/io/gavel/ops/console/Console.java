@@ -4,6 +4,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.trading.http.WebServer;
+import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 public final class Console implements Monitored, AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Console.class.getName());
+    private static final int AUDIT_SECONDS = 60;
 
     private final ScheduledExecutorService chores =
         Executors.newScheduledThreadPool(2, task -> new Thread(task, "console-chores"));
@@ -78,16 +80,31 @@ public final class Console implements Monitored, AutoCloseable
     /** In the order of the navigation. */
     private void addViews(final Settings settings)
     {
-        views.add(new AuditView(audit));
+        final Members members = Members.parse(settings.venue.members());
+        views.add(new MarketsView(settings.venue.gateway()));
+        views.add(new ParticipantsView());
+        views.add(new OrdersView(members));
+        final AuditAdapter adapter = new AuditAdapter(members, audit);
+        views.add(new AuditView(audit, adapter));
+        every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }
 
-    private void every(final int seconds, final Runnable chore)
+    private interface Chore
+    {
+        void run() throws InterruptedException;
+    }
+
+    private void every(final int seconds, final Chore chore)
     {
         chores.scheduleWithFixedDelay(() ->
         {
             try
             {
                 chore.run();
+            }
+            catch (final InterruptedException e)
+            {
+                Thread.currentThread().interrupt();
             }
             catch (final RuntimeException e)
             {

@@ -14,13 +14,14 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.LimitType;
 import io.gavel.venue.EnumNames;
-import java.io.IOException;
-import java.math.BigDecimal;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.concurrent.Callable;
 
 /** Limits of accounts and participants. */
 @Command(
@@ -49,13 +50,14 @@ public final class LimitCommand extends CommandGroup
         }
     }
 
-    private static boolean isNotional(final LimitType type)
+    /** Whether it bounds money. */
+    public static boolean isNotional(final LimitType type)
     {
         return type == LimitType.MAX_ORDER_NOTIONAL || type == LimitType.MAX_DAY_NOTIONAL;
     }
 
     /** The bound as people read it. */
-    private static String valueOf(final RiskLimit limit, final GavelClient client)
+    public static String valueOf(final RiskLimit limit, final GavelClient client)
     {
         return isNotional(limit.type()) && limit.symbol() != null ?
             client.instrument(limit.symbol()).quote().toDecimal(limit.value()).toPlainString() :

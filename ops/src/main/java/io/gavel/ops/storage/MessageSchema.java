@@ -5,6 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.BracketDecoder;
 import io.gavel.schema.NewOrderSingleDecoder;
+import org.agrona.DirectBuffer;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteOrder;
@@ -16,16 +21,12 @@ import java.util.Map;
 import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
-import org.agrona.DirectBuffer;
-import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
 
 /**
  * Turns the messages of a schema into words, by the schema itself: whatever it says of its messages is shown without
  * another line of code. What a password is checked by is never shown.
  */
-final class MessageSchema
+public final class MessageSchema
 {
     private static final String FOLDER = "/io/gavel/schema/";
     private static final Set<String> SECRETS = Set.of("salt", "storedKey", "serverKey");
@@ -69,7 +70,7 @@ final class MessageSchema
     }
 
     /** Reads a schema of this build. */
-    static MessageSchema load(final String file)
+    public static MessageSchema load(final String file)
     {
         try
         {
@@ -162,7 +163,7 @@ final class MessageSchema
     }
 
     /** The name of a message: null where the schema has none. */
-    String name(final int templateId)
+    public String name(final int templateId)
     {
         final Message message = messages.get(templateId);
         return null == message ? null : message.name;
@@ -174,7 +175,7 @@ final class MessageSchema
      * @param length of it, bytes.
      * @return its fields by name, or null where it is none of the schema or not whole.
      */
-    ObjectNode read(final DirectBuffer buffer, final int offset, final int length)
+    public ObjectNode read(final DirectBuffer buffer, final int offset, final int length)
     {
         final int blockLength = length < HEADER_LENGTH ? 0 : uint16(buffer, offset);
         final Message message = length < HEADER_LENGTH ? null : messages.get(uint16(buffer, offset + 2));

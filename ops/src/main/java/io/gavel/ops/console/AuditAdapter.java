@@ -1,0 +1,178 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.gateway.feed.EventSearch;
+import io.gavel.ops.console.AuditTrail.Outcome;
+import io.gavel.ops.storage.MessageSchema;
+import io.gavel.ops.storage.RecordedEvents;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.schema.AdminReportDecoder;
+import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.CommandReportDecoder;
+import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.Members;
+import org.agrona.DirectBuffer;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Copies the admin commands of all tools from the venue's events into the audit trail. It reads now and then in bulk,
+ * which costs a node far less than one more live reader does.
+ */
+final class AuditAdapter
+{
+    private static final int COMMANDS_MAX = 10_000;
+    private static final Map<Integer, String> NAMING_EVENTS = Map.of(
+        ParticipantAddedDecoder.TEMPLATE_ID, "participant", InstrumentAddedDecoder.TEMPLATE_ID, "instrument",
+        AssetAddedDecoder.TEMPLATE_ID, "asset");
+
+    private final MessageSchema events = MessageSchema.load("events.xml");
+    private final MessageSchema admin = MessageSchema.load("admin.xml");
+    private final ReentrantLock lock = new ReentrantLock();
+    private final List<Answered> commands = new ArrayList<>();
+    private final Map<String, String> newNames = new HashMap<>();
+    private final Members members;
+    private final AuditTrail audit;
+    // The command whose effects may still follow; else null.
+    private Answered open;
+    private long lastSeq;
+
+    /** A report says who sent a command, and why. What it was about is in the event behind it. */
+    private static final class Answered
+    {
+        private ObjectNode report;
+        private ObjectNode effect;
+        private int effectTemplateId;
+        private int effects;
+    }
+
+    AuditAdapter(final Members members, final AuditTrail audit)
+    {
+        this.members = members;
+        this.audit = audit;
+    }
+
+    /** Any thread: gives whether the trail has reached the newest event in the time. */
+    boolean catchUp(final Duration patience) throws InterruptedException
+    {
+        if (!lock.tryLock(patience.toMillis(), TimeUnit.MILLISECONDS))
+        {
+            return false;
+        }
+        try (RecordedEvents recorded = new RecordedEvents(members))
+        {
+            lastSeq = audit.reached().eventSeq();
+            final RecordedEvents.End end =
+                recorded.read(audit.reached(), 0, patience, this::onEvent, () -> commands.size() > COMMANDS_MAX);
+            audit.putNames(newNames);
+            audit.add(commands.stream().map(this::entry).toList(), end.place());
+            return end.isNewest();
+        }
+        finally
+        {
+            commands.clear();
+            newNames.clear();
+            open = null;
+            lock.unlock();
+        }
+    }
+
+    private void onEvent(
+        final int templateId, final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
+    {
+        if (eventSeq > lastSeq + 1)
+        {
+            audit.add(List.of(new AuditTrail.Entry(EventSearch.timeNs(buffer, offset) - 1, "", "events", "Gap", "", "",
+                Outcome.FAILED, "Events " + (lastSeq + 1) + " to " + (eventSeq - 1) +
+                " were purged before the console read them.", eventSeq - 1)), audit.reached());
+        }
+        lastSeq = eventSeq;
+        if (NAMING_EVENTS.containsKey(templateId))
+        {
+            final String kind = NAMING_EVENTS.get(templateId);
+            final ObjectNode added = events.read(buffer, offset, length);
+            newNames.put(kind + " " + added.path(kind + "Id"),
+                added.path(added.has("name") ? "name" : "symbol").asText());
+        }
+        if (templateId == AdminReportDecoder.TEMPLATE_ID)
+        {
+            open = new Answered();
+            open.report = events.read(buffer, offset, length);
+            commands.add(open);
+        }
+        else if (open != null)
+        {
+            onEffect(templateId, buffer, offset, length);
+        }
+    }
+
+    private void onEffect(final int templateId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (templateId == ExecutionReportDecoder.TEMPLATE_ID || templateId == CommandReportDecoder.TEMPLATE_ID ||
+            templateId == OrderTermsDecoder.TEMPLATE_ID ||
+            EventSearch.timeNs(buffer, offset) != open.report.path("timeNs").asLong())
+        {
+            open = null;
+        }
+        else if (open.effect == null)
+        {
+            open.effect = events.read(buffer, offset, length);
+            open.effectTemplateId = templateId;
+            open.effects = 1;
+        }
+        else if (templateId == open.effectTemplateId)
+        {
+            open.effects++;
+        }
+    }
+
+    private AuditTrail.Entry entry(final Answered command)
+    {
+        final ObjectNode report = command.report;
+        final String reason = report.path("rejectReason").asText();
+        final boolean isDone = RejectReason.NONE.name().equals(reason);
+        final String action = Pattern.compile("\\B[A-Z]")
+            .matcher(Objects.toString(admin.name(report.path("commandTemplateId").asInt()), "Unknown"))
+            .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT));
+        final String through = report.path("senderId").equals(report.path("participantId")) ? "" :
+            name("participant", report.path("senderId")) + ", ";
+        return new AuditTrail.Entry(report.path("timeNs").asLong(), name("participant", report.path("participantId")),
+            through + "connection " + report.path("connectionId"), action,
+            isDone && command.effect != null ? detail(command) : "", report.path("why").asText(),
+            isDone ? Outcome.DONE : Outcome.REFUSED, isDone ? "Event " + report.path("eventSeq") : reason,
+            report.path("eventSeq").asLong());
+    }
+
+    private String detail(final Answered command)
+    {
+        final boolean isOfParticipant = "PARTICIPANT".equals(command.effect.path("scope").asText());
+        return command.effect.remove(List.of("eventSeq", "timeNs", "untilNs")).properties().stream().map(field ->
+        {
+            final String kind = isOfParticipant && "ownerId".equals(field.getKey()) ? "participant" :
+                field.getKey().replaceFirst("Id$", "");
+            return kind + "=" +
+                (NAMING_EVENTS.containsValue(kind) ? name(kind, field.getValue()) : field.getValue().asText());
+        }).collect(Collectors.joining(", ")) + (command.effects > 1 ? ", and " + (command.effects - 1) + " more" : "");
+    }
+
+    private String name(final String kind, final JsonNode id)
+    {
+        return "participant".equals(kind) && id.asInt() == 0 ? VenueFile.OPERATOR :
+            audit.name(kind + " " + id).orElse("#" + id);
+    }
+}

@@ -1,0 +1,225 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.InstrumentGroup;
+import io.gavel.client.TradingHours;
+import io.gavel.client.TradingState;
+import io.gavel.client.TradingStates;
+import io.gavel.ops.console.Cell.Tone;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Instruments and calendars as the venue has them, with prices and books of the market data gateway. */
+final class MarketsView implements View
+{
+    private static final int ROWS = 100;
+    private static final int LEVELS = 12;
+
+    private final URI gateway;
+
+    /** The gateway is null where the venue's file names none. */
+    MarketsView(final URI gateway)
+    {
+        this.gateway = gateway;
+    }
+
+    @Override
+    public String title()
+    {
+        return "Markets";
+    }
+
+    @Override
+    public List<Action> actions()
+    {
+        return MarketActions.all();
+    }
+
+    @Override
+    public Page page(final Call call) throws InterruptedException
+    {
+        if (call.has("symbol"))
+        {
+            return instrument(MarketActions.state(call));
+        }
+        final TradingStates states = Call.await(call.client().tradingStates());
+        final Page page = new Page(title(), 2).buttons(
+            Cell.button("Add an asset", "add-asset"), Cell.button("Add an instrument", "add-instrument"),
+            Cell.button("Halt the market", "halt-market"), Cell.button("Kill the market", "kill", "scope", "MARKET"));
+        if (states.isMarketHalted())
+        {
+            page.banner(Tone.BAD, "The market is halted.", List.of(Cell.button("Resume the market", "resume-market")));
+        }
+        if (states.isMarketKilled())
+        {
+            page.banner(Tone.BAD, "The market's kill switch is engaged.",
+                List.of(Cell.button("Release the market", "release", "scope", "MARKET")));
+        }
+        final String part = call.has("text") ? call.text("text").toUpperCase(Locale.ROOT) : "";
+        instruments(page, states.instruments().stream()
+            .filter(state -> state.instrument().symbol().contains(part)).limit(ROWS).toList())
+            .note("Listed are up to " + ROWS + " of the venue's instruments; it has " + states.instruments().size() +
+                ". A symbol leads to its book and collars.");
+        calendars(page, call.client());
+        return page;
+    }
+
+    private Page.Panel instruments(final Page page, final List<TradingState> states) throws InterruptedException
+    {
+        final Map<String, JsonNode> quotes = new HashMap<>();
+        if (!states.isEmpty())
+        {
+            marketData(page, "quotes?statistics=1&symbols=", states.stream().map(each -> each.instrument().symbol())
+                .collect(Collectors.joining(","))).path("quotes")
+                .forEach(quote -> quotes.put(quote.path("symbol").asText(), quote));
+        }
+        final Page.Panel panel = page.panel("Instruments").search(Field.text("text", "Symbol", "or a part of it"))
+            .columns("Symbol", "Phase", "#Bid size", "#Bid", "#Ask", "#Ask size", "#Last", "#Volume", "#Group", "");
+        for (final TradingState state : states)
+        {
+            final String symbol = state.instrument().symbol();
+            final JsonNode quote = quotes.getOrDefault(symbol, MissingNode.getInstance());
+            panel.row(Cell.link(symbol, "markets", "symbol", symbol), phase(state.phase()),
+                decimal(quote.path("bidSize")), decimal(quote.path("bid")), decimal(quote.path("ask")),
+                decimal(quote.path("askSize")), price(state, state.lastPriceTicks()),
+                decimal(quote.at("/statistics/volume")), state.groupId(), haltOrResume(state));
+        }
+        return panel;
+    }
+
+    private static void calendars(final Page page, final GavelClient client)
+    {
+        final Page.Panel panel = page.panel("Calendars").note("./gavel calendar sets a group's calendar from a file.")
+            .columns("Group", "Phase", "Trading date", "Next phase", "At (UTC)", "Hours", "");
+        for (final InstrumentGroup group : Call.await(client.groups()))
+        {
+            final boolean isDue = group.nextPhaseNs() > 0;
+            panel.row(group.groupId(), phase(group.phase()), group.tradingDate(), isDue ? group.nextPhase() : null,
+                isDue ? group.nextPhaseAt() : null,
+                Call.await(client.tradingHours(group.groupId())).map(MarketsView::hours).orElse("No calendar"),
+                Cell.button("Set the phase", "phase", "group", group.groupId(), "phase", group.phase()));
+        }
+    }
+
+    private static String hours(final TradingHours hours)
+    {
+        final TradingHours.Times times = hours.times();
+        final LocalDate today = LocalDate.now(hours.zone());
+        return hours.zone() + ": pre-open " + times.preOpen() + ", auction " + times.openingAuction() +
+            ", continuous " + times.continuous() + ", auction " + times.closingAuction() + ", post-close " +
+            times.postClose() + ", closed " + times.closed() + "." +
+            next("holiday", hours.holidays().tailSet(today)) +
+            next("half day", hours.halfDays().tailMap(today).keySet());
+    }
+
+    private static String next(final String kind, final Set<LocalDate> days)
+    {
+        return days.stream().findFirst().map(day -> " The next " + kind + " is " + day + ".").orElse("");
+    }
+
+    private Page instrument(final TradingState state) throws InterruptedException
+    {
+        final Listing listing = state.instrument();
+        final Page page = new Page(listing.symbol(), 1).buttons(haltOrResume(state));
+        page.panel("Instrument").half().fact("Phase", phase(state.phase()))
+            .fact("Until (UTC)", state.phaseUntilNs() > 0 ? state.phaseUntil() : null)
+            .fact("Last", price(state, state.lastPriceTicks())).fact("Paid in", listing.quote().symbol())
+            .fact("Tick", listing.tick()).fact("Lot", listing.lot()).fact("Group", state.groupId());
+        page.panel("Collars").half().fact("Reference price", price(state, state.referencePriceTicks()))
+            .fact("Static band", MarketActions.band(state.staticBandBps()))
+            .fact("Dynamic band", MarketActions.band(state.dynamicBandBps()))
+            .fact("Pause", state.pause().toSeconds() + " s")
+            .buttons(Cell.button("Set the collars", "collar", "symbol", listing.symbol(),
+                "static", state.staticBandBps(), "dynamic", state.dynamicBandBps(),
+                "pause", state.pause().toSeconds()));
+        final JsonNode book =
+            marketData(page, "marketdata/orderBook/L2?depth=" + LEVELS + "&symbol=", listing.symbol());
+        if (!book.isMissingNode())
+        {
+            book(page, book);
+            final Page.Panel trades = page.panel("Trades").half().columns("Trade", "Time (UTC)", "#Price", "#Quantity");
+            marketData(page, "marketdata/trades?limit=" + LEVELS + "&symbol=", listing.symbol()).path("trades")
+                .forEach(trade -> trades.row(List.of(
+                    Cell.link(trade.path("matchId"), "orders", "trade", trade.path("matchId")),
+                    trade.path("busted").asBoolean() ? Cell.badge("Busted", Tone.BAD) : ""),
+                    Instant.EPOCH.plusNanos(trade.path("timeNs").asLong()), decimal(trade.path("price")),
+                    decimal(trade.path("quantity"))));
+        }
+        return page;
+    }
+
+    private static void book(final Page page, final JsonNode book)
+    {
+        final Page.Panel panel = page.panel("Book").half().empty("The book is empty.")
+            .columns("#Orders", "#Size", "#Bid", "#Ask", "#Size", "#Orders");
+        for (int i = 0; book.path("bids").has(i) || book.path("asks").has(i); i++)
+        {
+            final JsonNode bid = book.path("bids").path(i);
+            final JsonNode ask = book.path("asks").path(i);
+            panel.row(bid.get(2), decimal(bid.path(1)), level(bid, Tone.GOOD), level(ask, Tone.BAD),
+                decimal(ask.path(1)), ask.get(2));
+        }
+    }
+
+    private static Cell level(final JsonNode level, final Tone tone)
+    {
+        return level.isMissingNode() ? null : Cell.badge(decimal(level.path(0)), tone);
+    }
+
+    /** Says on the page where the data is missing or old. */
+    private JsonNode marketData(final Page page, final String path, final String symbols) throws InterruptedException
+    {
+        final JsonNode answer = gateway == null ? null : NodeStatus.json(
+            gateway.resolve("/v1/" + path + URLEncoder.encode(symbols, StandardCharsets.UTF_8))).orElse(null);
+        if (answer == null || answer.findValuesAsText("stale").contains("true"))
+        {
+            page.banner(Tone.WARN, "Quotes and books are missing or old.", List.of(gateway == null ?
+                "Name a market data gateway by --gateway." : "The market data gateway is away or behind."));
+        }
+        return answer == null ? MissingNode.getInstance() : answer;
+    }
+
+    private static Cell haltOrResume(final TradingState state)
+    {
+        final String symbol = state.instrument().symbol();
+        return state.isHalted() ? Cell.button("Resume", "resume", "symbol", symbol) :
+            Cell.button("Halt", "halt", "symbol", symbol);
+    }
+
+    private static Cell phase(final TradingPhase phase)
+    {
+        return Cell.badge(phase, switch (phase)
+        {
+            case CONTINUOUS -> Tone.GOOD;
+            case HALTED -> Tone.BAD;
+            case VOLATILITY_AUCTION -> Tone.WARN;
+            default -> Tone.PLAIN;
+        });
+    }
+
+    private static BigDecimal price(final TradingState state, final long ticks)
+    {
+        return ticks > 0 ? state.instrument().price(ticks) : null;
+    }
+
+    private static BigDecimal decimal(final JsonNode text)
+    {
+        return text.isTextual() ? new BigDecimal(text.asText()) : null;
+    }
+}

@@ -1,0 +1,235 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.console.Action.Plan;
+import io.gavel.ops.console.Cell.Tone;
+import io.gavel.ops.trading.OrderLife;
+import io.gavel.ops.trading.OrderSearch;
+import io.gavel.ops.trading.OrderSearch.Found;
+import io.gavel.ops.trading.OrderSearch.Wanted;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import io.gavel.venue.Members;
+
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+
+/** Finds orders, tells their lives, and busts or corrects their trades. */
+final class OrdersView implements View
+{
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final int STEPS_SHOWN_MAX = 1_000;
+
+    private final Members members;
+    // Each search has a node replay its events as fast as it can.
+    private final Semaphore searches = new Semaphore(2, true);
+
+    OrdersView(final Members members)
+    {
+        this.members = members;
+    }
+
+    @Override
+    public String title()
+    {
+        return "Orders";
+    }
+
+    @Override
+    public Page page(final Call call) throws InterruptedException
+    {
+        final Wanted wanted = new Wanted(id(call, "id"), call.has("order") ? call.text("order") : null,
+            id(call, "account"), id(call, "trade"), from(call));
+        final Found found = find(call, wanted);
+        final Page page = new Page(title(), 0);
+        if (!found.caveat().isEmpty())
+        {
+            page.banner(Tone.WARN, "This may not be all.", List.of(found.caveat()));
+        }
+        page.panel("Find an order").search(Field.text("order", "Order", "the venue's id or the client's"),
+            Field.text("account", "Account", "its number"), Field.text("trade", "Trade", "its number"),
+            Field.text("from", "From (UTC)", "14:30, or 2026-12-01 14:30"));
+        if (found.orders().size() == 1)
+        {
+            life(page, found.orders().get(0));
+        }
+        else
+        {
+            list(page, found.orders(), wanted.from() == null);
+        }
+        return page;
+    }
+
+    private static void list(final Page page, final List<OrderLife> orders, final boolean isNewestFirst)
+    {
+        final Page.Panel panel = page.panel(isNewestFirst ? "Newest orders" : "Orders").empty("No order fits.")
+            .columns("Order", "Client's id", "Time (UTC)", "Participant", "Terms", "Status", "#Moved")
+            .note("At most " + OrderSearch.ORDERS_MAX + " are listed. Give a time to see others.");
+        for (int i = 0; i < orders.size(); i++)
+        {
+            final OrderLife life = orders.get(isNewestFirst ? orders.size() - 1 - i : i);
+            final ExecutionReport first = life.first();
+            final Instant time = life.steps().get(0).time();
+            final String from = life.hasBeginning() ? Cell.words(time) : null;
+            panel.row(first.orderId() == 0 ? first.rejectReason() :
+                Cell.link(first.orderId(), "orders", "id", first.orderId(), "from", from),
+                first.clOrdId(), time, owner(life), OrderLife.terms(first), status(life), life.moved());
+        }
+    }
+
+    private static void life(final Page page, final OrderLife life)
+    {
+        final ExecutionReport first = life.first();
+        final Page.Panel panel = page.panel(first.orderId() == 0 ? "Rejected order" : "Order " + first.orderId())
+            .fact("Status", status(life)).fact("Placed as", life.hasBeginning() ? OrderLife.terms(first) : null)
+            .fact("Participant", owner(life)).fact("Account", first.accountId()).fact("Client's id", first.clOrdId())
+            .fact("Moved, fees included", life.moved())
+            .columns("Time (UTC)", "#Event", "What happened", "Sent by", "#Moved", "");
+        life.steps().stream().limit(STEPS_SHOWN_MAX).forEach(step -> panel.row(step.time(), step.report().eventSeq(),
+            step.sentence(), step.session(), step.moved(),
+            step.report().equals(life.trade(step.report().matchId())) ? buttons(step) : List.of()));
+        if (life.steps().size() > STEPS_SHOWN_MAX)
+        {
+            panel.note("These are the first of " + life.steps().size() + " steps. ./gavel why tells all.");
+        }
+    }
+
+    private static List<Cell> buttons(final OrderLife.Step step)
+    {
+        final ExecutionReport trade = step.report();
+        final String from = Cell.words(step.time());
+        return List.of(Cell.button("Correct", "correct", "trade", trade.matchId(), "from", from,
+            "price", trade.lastPx().toPlainString(), "quantity", trade.lastQty().toPlainString()),
+            Cell.button("Bust", "bust", "trade", trade.matchId(), "from", from));
+    }
+
+    private static Cell owner(final OrderLife life)
+    {
+        return Cell.link(life.owner(), "participants", "participant", life.owner());
+    }
+
+    private static Cell status(final OrderLife life)
+    {
+        return Cell.badge(life.status(), switch (life.status())
+        {
+            case FILLED -> Tone.GOOD;
+            case REJECTED -> Tone.BAD;
+            case CANCELED, EXPIRED -> Tone.WARN;
+            default -> Tone.PLAIN;
+        });
+    }
+
+    @Override
+    public List<Action> actions()
+    {
+        return List.of(new Action("bust", "Bust a trade", Role.OPERATOR, List.of(), this::bust),
+            new Action("correct", "Correct a trade", Role.OPERATOR, List.of(Field.text("price", "Price", ""),
+                Field.text("quantity", "Quantity, at most what it was", "")), this::correct));
+    }
+
+    private Plan bust(final Call call) throws InterruptedException
+    {
+        final long matchId = call.number("trade", 1, Long.MAX_VALUE);
+        return new Plan("Trade " + matchId + " will be reversed, fees included. This can't be undone.",
+            reach(sides(call, matchId), matchId), "bust " + matchId, () ->
+        {
+            call.done(call.operator().ledger().bustTrade(matchId));
+            return verified(call, matchId, ExecType.TRADE_CANCEL);
+        });
+    }
+
+    private Plan correct(final Call call) throws InterruptedException
+    {
+        final long matchId = call.number("trade", 1, Long.MAX_VALUE);
+        final BigDecimal price = call.decimal("price");
+        final BigDecimal quantity = call.decimal("quantity");
+        final List<OrderLife> sides = sides(call, matchId);
+        return new Plan("Trade " + matchId + " will become " + Cell.words(quantity) + " at " + Cell.words(price) +
+            ". The difference moves between both accounts.", reach(sides, matchId), "correct " + matchId, () ->
+        {
+            call.done(call.operator().ledger().correctTrade(matchId, sides.get(0).first().symbol(), price, quantity));
+            return verified(call, matchId, ExecType.TRADE_CORRECT);
+        });
+    }
+
+    private List<OrderLife> sides(final Call call, final long matchId) throws InterruptedException
+    {
+        final List<OrderLife> sides = find(call, new Wanted(0, null, 0, matchId, from(call))).orders();
+        if (sides.isEmpty() || sides.get(0).trade(matchId) == null)
+        {
+            throw ApiException.invalidParameter("trade " + matchId + " was not found, or is busted already");
+        }
+        return sides;
+    }
+
+    private static List<String> reach(final List<OrderLife> sides, final long matchId)
+    {
+        return sides.stream().map(life ->
+        {
+            final ExecutionReport trade = life.trade(matchId);
+            return life.owner() + " (account " + trade.accountId() +
+                (trade.side() == Side.BUY ? ") bought " : ") sold ") + Cell.words(trade.lastQty()) + " " +
+                trade.symbol() + " at " + Cell.words(trade.lastPx()) + ", for a fee of " + Cell.words(trade.fee()) +
+                " " + trade.instrument().quote().symbol() + ".";
+        }).toList();
+    }
+
+    private String verified(final Call call, final long matchId, final ExecType expected) throws InterruptedException
+    {
+        final List<OrderLife.Step> told =
+            find(call, new Wanted(0, null, 0, matchId, Instant.EPOCH.plusNanos(call.report().timeNs()))).orders()
+            .stream().flatMap(life -> life.steps().stream())
+            .filter(step -> step.report().execType() == expected && step.report().matchId() == matchId).toList();
+        return Call.verified(told.size() >= 2, "Trade " + matchId + " is " +
+            (expected == ExecType.TRADE_CANCEL ? "busted" : "corrected") + ", and both sides are told.") +
+            told.stream().filter(step -> step.baseMoved() != null)
+            .map(step -> " Account " + step.report().accountId() + ": " + step.moved() + ".")
+            .collect(Collectors.joining());
+    }
+
+    private Found find(final Call call, final Wanted wanted) throws InterruptedException
+    {
+        searches.acquire();
+        try
+        {
+            return new OrderSearch(call.client(), members, PATIENCE).find(wanted);
+        }
+        finally
+        {
+            searches.release();
+        }
+    }
+
+    private static long id(final Call call, final String name)
+    {
+        return call.has(name) ? call.number(name, 1, Long.MAX_VALUE) : 0;
+    }
+
+    private static Instant from(final Call call)
+    {
+        if (!call.has("from"))
+        {
+            return null;
+        }
+        final String text = call.text("from").replace(' ', 'T').replace("Z", "");
+        try
+        {
+            return LocalDateTime.parse(text.matches("\\d{4}-.*") ? text : LocalDate.now(ZoneOffset.UTC) + "T" + text)
+                .toInstant(ZoneOffset.UTC);
+        }
+        catch (final DateTimeException e)
+        {
+            throw ApiException.invalidParameter("from: expected a time in UTC, as 14:30 or 2026-12-01 14:30:05");
+        }
+    }
+}

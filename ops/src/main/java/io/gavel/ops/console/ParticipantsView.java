@@ -1,0 +1,156 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.Account;
+import io.gavel.client.GavelClient;
+import io.gavel.client.OpenOrder;
+import io.gavel.client.Participant;
+import io.gavel.client.RiskLimit;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.console.Cell.Tone;
+import io.gavel.ops.risk.LimitCommand;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Participants, and one of them with all that is his. */
+final class ParticipantsView implements View
+{
+    private static final int ROWS = 100;
+
+    @Override
+    public String title()
+    {
+        return "Participants";
+    }
+
+    @Override
+    public List<Action> actions()
+    {
+        return RiskActions.all();
+    }
+
+    @Override
+    public Page page(final Call call)
+    {
+        if (call.has("participant"))
+        {
+            return participant(call, RiskActions.participant(call));
+        }
+        final String part = call.has("text") ? call.text("text").toLowerCase(Locale.ROOT) : "";
+        final List<Participant> all = Call.await(call.client().operator().participants());
+        final Page page = new Page(title(), 5);
+        final Page.Panel panel = page.panel("Participants").search(Field.text("text", "Name", "or a part of it"))
+            .columns("Name", "#Id", "Role", "Status", "Sessions", "")
+            .note("Listed are up to " + ROWS + " of the venue's participants; it has " + all.size() + ".");
+        all.stream().filter(each -> each.name().toLowerCase(Locale.ROOT).contains(part)).limit(ROWS).forEach(each ->
+            panel.row(Cell.link(each.name(), "participants", "participant", each.name()), each.participantId(),
+                each.role(), status(each), sessions(each), killOrRelease(each)));
+        return page;
+    }
+
+    private static Page participant(final Call call, final Participant participant)
+    {
+        final GavelClient client = call.client();
+        final List<Long> accounts = RiskActions.accountsOf(client, participant);
+        final Page page = new Page(participant.name(), 10).buttons(killOrRelease(participant));
+        page.panel("Participant").fact("Status", status(participant)).fact("Id", participant.participantId())
+            .fact("Role", participant.role()).fact("Sessions", sessions(participant))
+            .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)
+                .map(id -> Cell.link(id, "participants", "participant", participant.name(), "account", id)).toList());
+        final List<RiskLimit> limits =
+            new ArrayList<>(Call.await(client.limits(Scope.PARTICIPANT, participant.participantId())));
+        if (!accounts.isEmpty())
+        {
+            final long accountId = call.has("account") ? call.number("account", 1, Long.MAX_VALUE) : accounts.get(0);
+            if (!accounts.contains(accountId))
+            {
+                throw ApiException.invalidParameter("account " + accountId + " is not one of " + participant.name());
+            }
+            account(page, Call.await(client.account(accountId)));
+            orders(page, accountId, Call.await(client.openOrders(accountId)));
+            limits.addAll(Call.await(client.limits(Scope.ACCOUNT, accountId)));
+        }
+        final Page.Panel panel = page.panel("Limits").half().columns("Limit", "Of", "Instrument", "#Value")
+            .buttons(Cell.button("Set a limit", "limit", "participant", participant.name()));
+        limits.forEach(limit -> panel.row(limit.type(), limit.scope(), Objects.toString(limit.symbol(), "Each"),
+            LimitCommand.valueOf(limit, client)));
+        keys(page, call, participant);
+        return page;
+    }
+
+    private static void account(final Page page, final Account account)
+    {
+        final long id = account.accountId();
+        final Page.Panel panel = page.panel("Account " + id).columns("Asset", "#Balance", "#Held", "#Available")
+            .empty("It has no balances.").buttons(
+                Cell.badge(account.status(), account.status() == AccountStatus.VERIFIED ? Tone.GOOD : Tone.WARN),
+                Cell.button("Set the status", "account-status", "account", id, "status", account.status()));
+        if (account.isKilled())
+        {
+            panel.buttons(Cell.badge("Killed", Tone.BAD),
+                Cell.button("Release the account", "release", "scope", Scope.ACCOUNT, "account", id));
+        }
+        else
+        {
+            panel.buttons(Cell.button("Kill the account", "kill", "scope", Scope.ACCOUNT, "account", id));
+        }
+        account.balances()
+            .forEach(each -> panel.row(each.asset().symbol(), each.balance(), each.held(), each.available()));
+    }
+
+    private static void orders(final Page page, final long accountId, final List<OpenOrder> orders)
+    {
+        final Page.Panel panel = page.panel("Open orders")
+            .buttons(Cell.link("All orders of this account", "orders", "account", accountId))
+            .columns("Order", "Client's id", "Since (UTC)", "Symbol", "Side", "Type", "#Price", "#Open", "#Holds");
+        orders.stream().sorted(Comparator.comparingLong(OpenOrder::entryTimeNs).reversed()).limit(ROWS)
+            .forEach(order -> panel.row(Cell.link(order.orderId(), "orders", "id", order.orderId()), order.clOrdId(),
+                Instant.EPOCH.plusNanos(order.entryTimeNs()), order.symbol(), order.side(), order.ordType(),
+                order.priceTicks() == 0 ? null : order.price(), order.leavesQty(),
+                List.of(order.held(), order.heldAsset().symbol())));
+        if (orders.size() > ROWS)
+        {
+            panel.note("These are the newest of " + orders.size() + ". ./gavel order list has all.");
+        }
+    }
+
+    private static void keys(final Page page, final Call call, final Participant participant)
+    {
+        final Page.Panel panel = page.panel("API keys").half().columns("Key", "Rights", "Expires (UTC)", "From", "");
+        if (call.person().role() != Role.OPERATOR)
+        {
+            panel.empty("Only an operator sees keys.");
+            return;
+        }
+        Call.await(call.client().apiKeys()).stream().filter(key -> key.participantId() == participant.participantId())
+            .forEach(key -> panel.row(key.keyId(), key.rights(),
+                key.expireTimeNs() == 0 ? "Never" : Instant.EPOCH.plusNanos(key.expireTimeNs()),
+                key.addresses().isEmpty() ? "Anywhere" : key.addresses(),
+                Cell.button("Revoke", "revoke-key", "key", key.keyId())));
+    }
+
+    private static Cell status(final Participant participant)
+    {
+        return participant.isKilled() ? Cell.badge("Killed", Tone.BAD) : Cell.badge("Active", Tone.GOOD);
+    }
+
+    private static String sessions(final Participant participant)
+    {
+        return participant.connectionIds().isEmpty() ? "None" : "On connection " +
+            participant.connectionIds().stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+
+    private static Cell killOrRelease(final Participant participant)
+    {
+        return Cell.button(participant.isKilled() ? "Release" : "Kill", participant.isKilled() ? "release" : "kill",
+            "scope", Scope.PARTICIPANT, "participant", participant.name());
+    }
+}

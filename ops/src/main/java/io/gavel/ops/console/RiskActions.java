@@ -1,0 +1,177 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.AccountSummary;
+import io.gavel.client.GavelClient;
+import io.gavel.client.Participant;
+import io.gavel.client.RiskLimit;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.console.Action.Plan;
+import io.gavel.ops.risk.LimitCommand;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** What bounds or stops somebody's trading. */
+final class RiskActions
+{
+    // A kill must not wait for a count of millions of orders.
+    private static final int COUNT_SECONDS = 2;
+    private static final int COUNTED_ACCOUNTS_MAX = 16;
+
+    /** A kill switch as it stands. The market's has no list of accounts. */
+    private record Switch(Scope scope, long ownerId, String name, boolean isEngaged, List<Long> accounts)
+    {
+        static Switch of(final Call call)
+        {
+            final GavelClient client = call.client();
+            final Scope scope = call.choice("scope", Scope.class);
+            if (scope == Scope.MARKET)
+            {
+                return new Switch(scope, 0, "the market", Call.await(client.tradingStates()).isMarketKilled(), null);
+            }
+            if (scope == Scope.ACCOUNT)
+            {
+                final long id = accountId(call);
+                return new Switch(scope, id, "account " + id, Call.await(client.account(id)).isKilled(), List.of(id));
+            }
+            final Participant owner = participant(call);
+            return new Switch(scope, owner.participantId(), owner.name(), owner.isKilled(), accountsOf(client, owner));
+        }
+
+        String openOrders(final GavelClient client)
+        {
+            if (accounts == null || accounts.size() > COUNTED_ACCOUNTS_MAX)
+            {
+                return "It reaches " + (accounts == null ? "all" : accounts.size()) + " accounts.";
+            }
+            return "Accounts: " + accounts.size() + ". Open orders: " + accounts.stream()
+                .map(id -> client.openOrders(id).thenApply(List::size))
+                .reduce(CompletableFuture.completedFuture(0), (sum, next) -> sum.thenCombine(next, Integer::sum))
+                .thenApply(Object::toString).completeOnTimeout("not counted in time", COUNT_SECONDS, TimeUnit.SECONDS)
+                .join() + ".";
+        }
+    }
+
+    private RiskActions()
+    {
+    }
+
+    static List<Action> all()
+    {
+        return List.of(
+            new Action("kill", "Kill", Role.RISK_OFFICER, List.of(), RiskActions::kill),
+            new Action("release", "Release", Role.RISK_OFFICER, List.of(), RiskActions::release),
+            new Action("account-status", "Set the status", Role.RISK_OFFICER,
+                List.of(Field.choice("status", "Status", (Object[])AccountStatus.values())), RiskActions::status),
+            new Action("limit", "Set a limit", Role.RISK_OFFICER, List.of(Field.choice("type", "Limit",
+                EnumSet.range(LimitType.MAX_ORDER_LOTS, LimitType.MAX_OPEN_ORDERS).toArray()),
+                Field.text("symbol", "Instrument", "empty for each; a notional needs one"),
+                Field.text("value", "Lots, orders or money", "empty to clear the limit")), RiskActions::limit),
+            new Action("revoke-key", "Revoke a key", Role.OPERATOR, List.of(), RiskActions::revokeKey));
+    }
+
+    /** The one whom the call names, asked anew. */
+    static Participant participant(final Call call)
+    {
+        final String name = call.text("participant");
+        return Call.await(call.client().operator().participants()).stream().filter(each -> each.name().equals(name))
+            .findAny().orElseThrow(() -> new ApiException(404, "UNKNOWN_PARTICIPANT", "nobody is named " + name));
+    }
+
+    static List<Long> accountsOf(final GavelClient client, final Participant owner)
+    {
+        return Call.await(client.accounts()).stream().filter(each -> each.participantId() == owner.participantId())
+            .map(AccountSummary::accountId).toList();
+    }
+
+    private static long accountId(final Call call)
+    {
+        return call.number("account", 1, Integer.MAX_VALUE);
+    }
+
+    private static Plan kill(final Call call)
+    {
+        final Switch target = Switch.of(call);
+        return new Plan("All open orders of " + target.name + " will be cancelled.",
+            List.of(target.openOrders(call.client()), "New orders are refused until the switch is released."),
+            "kill " + target.name, () ->
+        {
+            call.done(call.operator().risk().kill(target.scope, target.ownerId));
+            return Call.verified(Switch.of(call).isEngaged, "The kill switch of " + target.name + " is engaged. ") +
+                target.openOrders(call.client());
+        });
+    }
+
+    private static Plan release(final Call call)
+    {
+        final Switch target = Switch.of(call);
+        return new Plan("Orders of " + target.name + " will be taken again.",
+            List.of(target.openOrders(call.client()), "Cancelled orders don't come back. Other switches stay."),
+            "release " + target.name, () ->
+        {
+            call.done(call.operator().risk().release(target.scope, target.ownerId));
+            return Call.verified(!Switch.of(call).isEngaged, "The kill switch of " + target.name + " is released.");
+        });
+    }
+
+    private static Plan status(final Call call)
+    {
+        final long id = accountId(call);
+        final AccountStatus status = call.choice("status", AccountStatus.class);
+        return new Plan("Account " + id + " will go from " +
+            Cell.words(Call.await(call.client().account(id)).status()) + " to " + Cell.words(status) + ".",
+            List.of("Only a verified account may trade, and keeps its open orders."), "account " + id, () ->
+        {
+            call.done(call.operator().risk().setAccountStatus(id, status));
+            return Call.verified(Call.await(call.client().account(id)).status() == status,
+                "Account " + id + " has the status " + Cell.words(status) + ".");
+        });
+    }
+
+    private static Plan limit(final Call call)
+    {
+        final Participant owner = participant(call);
+        final LimitType type = call.choice("type", LimitType.class);
+        final String symbol = call.has("symbol") ? call.text("symbol") : null;
+        final long value = !call.has("value") ? RiskLimit.NONE : LimitCommand.isNotional(type) ?
+            call.client().instrument(call.text("symbol")).quote().toMinor(call.decimal("value"), "value") :
+            call.number("value", 0, Long.MAX_VALUE);
+        final RiskLimit limit = new RiskLimit(Scope.PARTICIPANT, owner.participantId(), type, symbol, value, 0);
+        final String subject = Cell.words(type) + " of " + owner.name() + (symbol == null ? "" : " in " + symbol);
+        final String bound = value == RiskLimit.NONE ? "unlimited." : call.text("value") + ".";
+        return new Plan(subject + " will be " + bound, List.of("Open orders stay."), null, () ->
+        {
+            call.done(call.operator().risk().setLimit(limit));
+            return Call.verified(value == Call.await(call.client().limits(limit.scope(), limit.ownerId())).stream()
+                .filter(each -> each.type() == type && Objects.equals(each.symbol(), symbol))
+                .mapToLong(RiskLimit::value).findAny().orElse(RiskLimit.NONE), subject + " is " + bound);
+        });
+    }
+
+    private static Plan revokeKey(final Call call)
+    {
+        final String keyId = call.text("key");
+        if (!hasKey(call, keyId))
+        {
+            throw new ApiException(404, "UNKNOWN_KEY", "the venue has no key " + keyId);
+        }
+        return new Plan("The key " + keyId + " will be revoked for good.",
+            List.of("Its requests are refused, and its streams are closed."), "revoke", () ->
+        {
+            call.done(call.operator().revokeApiKey(keyId));
+            return Call.verified(!hasKey(call, keyId), "The key " + keyId + " is revoked.");
+        });
+    }
+
+    private static boolean hasKey(final Call call, final String keyId)
+    {
+        return Call.await(call.client().apiKeys()).stream().anyMatch(key -> key.keyId().equals(keyId));
+    }
+}

@@ -1,0 +1,89 @@
+package io.gavel.ops.trading;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Callable;
+
+/** Tells an order's life from the recorded events. */
+@Command(name = "why", description = "Tell an order's whole life: who sent it, each change, the money that moved.")
+public final class WhyCommand implements Callable<Integer>
+{
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private VenueOptions venue;
+
+    @Parameters(arity = "0..1", paramLabel = "ORDER", description = "The venue's id of the order, or the client's.")
+    private String order;
+
+    @Option(names = "--account", paramLabel = "ID", description = "Only orders of this account.")
+    private long accountId;
+
+    @Option(names = "--from", paramLabel = "TIME", converter = InstantConverter.class,
+        description = "Search from this time on (default: the newest 8 million events).")
+    private Instant from;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException
+    {
+        if (order == null && accountId == 0)
+        {
+            throw output.wrongArgument("name an ORDER, or an --account");
+        }
+        final OrderSearch search;
+        try (GavelClient client = venue.connectOperator(output))
+        {
+            search = new OrderSearch(client, venue.members(output), Duration.ofMinutes(2));
+        }
+        final OrderSearch.Found found = search.find(new OrderSearch.Wanted(0, order, accountId, 0, from));
+        if (found.orders().isEmpty())
+        {
+            throw new CommandFailure(("the venue's events have no such order. " + found.caveat()).strip());
+        }
+        final ObjectNode document = Output.object().put("caveat", found.caveat());
+        final ArrayNode orders = document.putArray("orders");
+        final StringBuilder text = new StringBuilder();
+        found.orders().forEach(life -> text.append(describe(life, orders.addObject())).append("\n\n"));
+        output.print(document, (text + found.caveat()).strip());
+        return 0;
+    }
+
+    private static String describe(final OrderLife life, final ObjectNode document)
+    {
+        final ExecutionReport first = life.first();
+        final ArrayNode steps = document.put("orderId", first.orderId()).put("clOrdId", first.clOrdId())
+            .put("participant", life.owner()).put("accountId", first.accountId()).put("symbol", first.symbol())
+            .put("status", life.status().name()).putArray("steps");
+        final Table table = new Table("time", "what happened", "moved", "sent by");
+        for (final OrderLife.Step step : life.steps())
+        {
+            table.row(step.time().truncatedTo(ChronoUnit.MILLIS), step.sentence(), step.moved(), step.session());
+            final ObjectNode row = steps.addObject().put("eventSeq", step.report().eventSeq())
+                .put("time", step.time().toString()).put("execType", step.report().execType().name())
+                .put("sentence", step.sentence()).put("session", step.session());
+            if (step.baseMoved() != null)
+            {
+                row.put("matchId", step.report().matchId()).put("baseMoved", step.baseMoved().toPlainString())
+                    .put("quoteMoved", step.quoteMoved().toPlainString());
+            }
+        }
+        return "order " + first.orderId() + " (" + first.clOrdId() + ") of " + life.owner() + ", account " +
+            first.accountId() + ", is " + life.status() + "; it moved " + life.moved() + "\n" + table;
+    }
+}

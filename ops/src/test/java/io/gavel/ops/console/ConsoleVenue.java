@@ -1,0 +1,62 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.NewOrder;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import io.gavel.trading.TradedVenue;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+
+/** A venue in this JVM with a console, the operator olga and the risk officer rita. */
+final class ConsoleVenue implements AutoCloseable
+{
+    static final String PASSWORD = "secret";
+
+    final TradedVenue venue = new TradedVenue();
+    final Console console;
+
+    ConsoleVenue() throws IOException
+    {
+        TradedVenue.done(venue.operator().addParticipant("olga", PASSWORD.toCharArray(), Role.OPERATOR));
+        TradedVenue.done(venue.operator().addParticipant("rita", PASSWORD.toCharArray(), Role.RISK_OFFICER));
+        console = new Console(settings(13));
+    }
+
+    /** Of a console that has a connection and a directory to itself. */
+    Console.Settings settings(final int connectionId)
+    {
+        final Console.Settings settings = new Console.Settings();
+        settings.venue = new VenueFile(venue.cluster().membersText(), URI.create(venue.url()), null, Map.of(), null);
+        settings.directory = venue.cluster().dir().resolve("console-" + connectionId);
+        settings.connectionId = connectionId;
+        settings.logonTimeout = Duration.ofSeconds(60);
+        settings.requestsPerSecond = 0;
+        return settings;
+    }
+
+    static String name(final TradedVenue.Trader trader)
+    {
+        return Call.await(trader.sdk().self()).name();
+    }
+
+    /** A limit order for AAPL. */
+    static ExecutionReport place(
+        final TradedVenue.Trader trader, final String clOrdId, final Side side, final int shares, final String price)
+    {
+        return Call.await(trader.sdk().placeOrder(NewOrder.limit("AAPL", side, BigDecimal.valueOf(shares),
+            new BigDecimal(price)).account(trader.accountId()).clOrdId(clOrdId)));
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(console, venue);
+    }
+}

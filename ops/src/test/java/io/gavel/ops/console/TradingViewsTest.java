@@ -1,0 +1,143 @@
+package io.gavel.ops.console;
+
+import io.gavel.client.Account;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import io.gavel.trading.TradedVenue;
+import io.gavel.trading.TradedVenue.Trader;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
+import static io.gavel.ops.console.ConsoleVenue.name;
+import static io.gavel.ops.console.ConsoleVenue.place;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What an operator does to markets, participants and trades, in a browser. Pictures are kept in target/page. */
+@Tag("slow")
+class TradingViewsTest extends ConsoleFixture
+{
+    private static ConsoleVenue rig;
+    private static Trader maker;
+
+    @BeforeAll
+    static void start() throws IOException
+    {
+        rig = new ConsoleVenue();
+        maker = rig.venue.trader();
+        for (int level = 1; level <= 6; level++)
+        {
+            place(maker, "bid-" + level, Side.BUY, 35 * level, "319." + (99 - 4 * level));
+            place(maker, "ask-" + level, Side.SELL, 40 * level, "320." + (20 + 3 * level));
+        }
+        place(rig.venue.trader(), "first", Side.BUY, 60, "321");
+        logOn(rig.console.url(), "olga", PASSWORD);
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        CloseHelper.close(rig);
+    }
+
+    @Test
+    void shouldHaltASymbolByKeyboardAndResumeIt() throws IOException
+    {
+        click("Markets");
+        click("AAPL", "Halt");
+        see("dialog", "AAPL will be halted");
+        browser().switchTo().activeElement().sendKeys("news pending", Keys.ENTER);
+        see("dialog .result", "AAPL is halted.");
+        browser().switchTo().activeElement().sendKeys(Keys.ESCAPE);
+        see("tbody .tag", "Halted");
+        assertEquals(RejectReason.INSTRUMENT_HALTED, place(maker, "halted", Side.BUY, 1, "300").rejectReason());
+        picture("console-markets");
+
+        click("AAPL");
+        see("[aria-label=Book]", "319.95");
+        click("Resume");
+        click("Review");
+        assertEquals("AAPL is resumed. Phase: Continuous.", confirm("the news is out", null));
+        place(maker, "resumed", Side.BUY, 1, "319.99");
+        see("[aria-label=Book]", "319.99");
+        picture("console-book");
+        assertNothingFromElsewhereAndNoError();
+    }
+
+    @Test
+    void shouldKillAndReleaseAParticipant() throws IOException
+    {
+        final Trader wild = rig.venue.trader();
+        place(wild, "one", Side.BUY, 10, "300");
+        place(wild, "two", Side.SELL, 7, "400");
+        click("Participants");
+        see("tbody", "On connection 13");
+        click(name(wild));
+        see("[aria-label='Open orders']", "3,006.0000 USD");
+        see("[aria-label='Open orders']", "7 AAPL");
+        see("[aria-label='API keys']", wild.keyId());
+        picture("console-participant");
+
+        click("Kill");
+        see("dialog", "Open orders: 2.");
+        picture("console-kill");
+        assertTrue(confirm("runaway algorithm", "kill " + name(wild)).endsWith("Open orders: 0."));
+        assertEquals(RejectReason.PARTICIPANT_KILLED, place(wild, "three", Side.BUY, 1, "300").rejectReason());
+
+        click("Release");
+        confirm("the desk has mended it", "release " + name(wild));
+        assertEquals(RejectReason.NONE, place(wild, "four", Side.BUY, 1, "300").rejectReason());
+    }
+
+    @Test
+    void shouldFindAnOrdersLifeAndCorrectAndBustItsTrade() throws IOException
+    {
+        final Trader buyer = rig.venue.trader();
+        final Account before = Call.await(buyer.sdk().account(buyer.accountId()));
+        place(maker, "cheap", Side.SELL, 10, "320.10");
+        Call.await(buyer.sdk().cancelOrder(place(buyer, "ticket-77", Side.BUY, 25, "320.10").orderId()));
+        click("Orders");
+        see("tbody", "ticket-77");
+        fill("Order", "ticket-77");
+        click("Search");
+        see("tbody", "Accepted: buy 25 AAPL at 320.10");
+        see("tbody", "desk, connection 0");
+        see("tbody", "+10 AAPL, -3,207.4020 USD");
+        see("tbody", "Cancelled 15: requested");
+
+        click("Correct");
+        fill("Price", "320.00");
+        click("Review");
+        confirm("wrong price", "correct 3");
+        see("tbody", "+0 AAPL, +1.0020 USD");
+        picture("console-order");
+
+        click("Bust");
+        see("dialog", "bought 10 AAPL at 320.00");
+        picture("console-bust");
+        assertTrue(confirm("clearly erroneous", "bust 3").contains("-10 AAPL, +3,206.4000 USD"));
+        see("tbody", "Trade 3 busted");
+        assertEquals(before, Call.await(buyer.sdk().account(buyer.accountId())));
+    }
+
+    @Test
+    void shouldAuditWhatAnotherToolDidAndShowMarkupAsText() throws IOException
+    {
+        final String markup = "<img src=x onerror=alert(1)>";
+        TradedVenue.done(rig.venue.operator().because(markup).day().halt("BTC/USD"));
+        TradedVenue.done(rig.venue.operator().because("false alarm").day().resumeTrading("BTC/USD", Duration.ZERO));
+        click("Audit");
+        see("tbody tr", "operatorconnection 0Haltinstrument=BTC/USD, phase=HALTED, reason=OPERATOR" + markup + "Done");
+        assertEquals(List.of(), texts("main img"));
+        picture("console-audit");
+    }
+}
