@@ -6,13 +6,17 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.history.History;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.console.Console;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -46,6 +50,7 @@ final class Demo implements AutoCloseable
     private final SplittableRandom random;
     private final Thread walk = new Thread(this::walk, "demo-walk");
     private VenueKeeper keeper;
+    private Console console;
     private DemoAccounts.Funded person;
     private NewKey apiKey;
     private long startNs;
@@ -88,6 +93,7 @@ final class Demo implements AutoCloseable
         try
         {
             demo.startTraders(rate);
+            demo.startConsole();
             return demo;
         }
         catch (final IOException | InterruptedException | RuntimeException e)
@@ -133,6 +139,20 @@ final class Demo implements AutoCloseable
         traders.forEach(DemoTrader::start);
         venue.clientGateway().awaitReady(START_TIMEOUT);
         keeper = new VenueKeeper(venue, progress);
+    }
+
+    private void startConsole() throws IOException
+    {
+        final Console.Settings settings = new Console.Settings();
+        settings.venue = VenueFile.read(venue.venueFile());
+        settings.directory = venue.directory().resolve("console");
+        console = new Console(settings);
+    }
+
+    /** Where the venue's operator logs on. */
+    String consoleUrl()
+    {
+        return console.url();
     }
 
     /** Adds participants through an operator's connection. */
@@ -321,10 +341,7 @@ final class Demo implements AutoCloseable
     public void close()
     {
         isEnding = true;
-        if (keeper != null)
-        {
-            keeper.close();
-        }
+        CloseHelper.closeAll(console, keeper);
         traders.forEach(DemoTrader::close);
         venue.close();
     }

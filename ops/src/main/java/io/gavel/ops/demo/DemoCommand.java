@@ -5,16 +5,18 @@ import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs a whole exchange on this machine, with simulated traders, until Ctrl-C or for a time. */
 @Command(
@@ -141,6 +143,9 @@ public final class DemoCommand implements Callable<Integer>
             "  secret     " + access.secret() + "\n" +
             "  nodes      " + demo.venue().members() + "\n" +
             "  directory  " + demo.venue().directory() + "\n" +
+            "Admin console: " + demo.consoleUrl() + "\n" +
+            "  name       " + VenueFile.OPERATOR + "\n" +
+            "  password   " + new String(demo.venue().operatorPassword()) + "\n" +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +

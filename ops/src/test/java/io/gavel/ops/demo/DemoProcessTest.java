@@ -1,16 +1,16 @@
 package io.gavel.ops.demo;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenuePointer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -24,11 +24,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The demo as a process of its own, and what it leaves behind however it ends. */
 @Tag("slow")
@@ -98,6 +99,8 @@ class DemoProcessTest
         final String url = access.path("url").asText();
         assertTrue(NodeStatus.json(URI.create(url + "/v1/health")).isPresent(), url);
         await().atMost(PATIENCE).until(() -> log().contains("Ctrl-C"));
+        final String console = log().replaceFirst("(?s).*Admin console: (\\S+).*", "$1");
+        await().atMost(PATIENCE).until(() -> NodeStatus.json(URI.create(console + "/api/session")).isPresent());
         assertTrue(log().contains(url.replace("http:", "https:") + "/#key="), this::log);
         assertTrue(log().contains(
             "&apiKey=" + access.path("apiKey").asText() + "&secret=" + access.path("secret").asText() + "\n"));
