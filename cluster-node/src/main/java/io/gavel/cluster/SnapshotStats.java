@@ -57,6 +57,7 @@ final class SnapshotStats
                 .append(",\"leadershipTermId\":").append(summary.leadershipTermId())
                 .append(",\"timeNs\":").append(summary.timestampNs())
                 .append(",\"bytes\":").append(summary.bytes())
+                .append(",\"recordingId\":").append(summary.recordingId())
                 .append(",\"hash\":\"").append(summary.hash())
                 .append("\",\"businessHash\":\"").append(summary.businessHash())
                 .append("\",\"whole\":").append(summary.isWhole()).append('}');

@@ -1,16 +1,24 @@
 package io.gavel.cluster.backup;
 
 import io.aeron.Aeron;
+import io.aeron.FragmentAssembler;
+import io.aeron.Image;
+import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
+import io.aeron.logbuffer.FragmentHandler;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
-import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 
-/** Talks to the archives of running nodes, to see how much of the log they keep, and to have them drop what is old. */
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+
+/** Talks to the archives of running nodes, to read what they keep, and to have them drop what is old of the log. */
 public final class NodeArchives implements AutoCloseable
 {
     /**
@@ -28,6 +36,8 @@ public final class NodeArchives implements AutoCloseable
         }
     }
 
+    private static final int REPLAY_STREAM_ID = 1;
+    private static final int FRAGMENTS_MAX = 256;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String host;
@@ -103,6 +113,63 @@ public final class NodeArchives implements AutoCloseable
         catch (final AeronException e)
         {
             throw failed(node, e);
+        }
+    }
+
+    /**
+     * Reads the messages of a recording, on the caller's thread.
+     *
+     * @param from any position: reading begins where its term does, or the recording.
+     * @param to   the end of a frame, or {@link Long#MAX_VALUE} for all that is recorded.
+     * @throws BackupException where the archive does not answer, or stops sending.
+     */
+    public void replay(
+        final Members.Node node, final long recordingId, final long from, final long to, final FragmentHandler handler)
+    {
+        try (AeronArchive archive = connect(node);
+            Subscription replay = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", REPLAY_STREAM_ID))
+        {
+            final long end = Math.min(to, archive.getMaxRecordedPosition(recordingId));
+            final long[] start = new long[1];
+            archive.listRecording(recordingId, (controlSessionId, correlationId, id, startTimestamp, stopTimestamp,
+                startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId,
+                streamId, strippedChannel, originalChannel, sourceIdentity) ->
+                start[0] = Math.max(startPosition, from - from % termBufferLength));
+            if (start[0] >= end)
+            {
+                return;
+            }
+            await(() -> null != replay.tryResolveChannelEndpointPort(), () -> 0);
+            archive.startReplay(
+                recordingId, start[0], end - start[0], replay.tryResolveChannelEndpointPort(), REPLAY_STREAM_ID);
+            await(() -> replay.imageCount() > 0, () -> 0);
+            final Image image = replay.imageAtIndex(0);
+            final FragmentAssembler assembler = new FragmentAssembler(handler);
+            await(() -> image.position() >= end, () -> image.poll(assembler, FRAGMENTS_MAX));
+        }
+        catch (final AeronException e)
+        {
+            throw new BackupException("the archive of node " + node.nodeId() + " at " + node.archiveEndpoint() +
+                " (UDP) can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static void await(final BooleanSupplier isDone, final IntSupplier work)
+    {
+        final IdleStrategy idle = StagedNode.idle();
+        long progressNs = System.nanoTime();
+        while (!isDone.getAsBoolean())
+        {
+            final int workCount = work.getAsInt();
+            if (workCount > 0)
+            {
+                progressNs = System.nanoTime();
+            }
+            else if (System.nanoTime() - progressNs > TIMEOUT_NS)
+            {
+                throw new AeronException("its replay does not arrive");
+            }
+            idle.idle(workCount);
         }
     }
 

@@ -3,6 +3,7 @@ package io.gavel.ops.venue;
 import io.gavel.client.GavelClient;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -21,7 +22,7 @@ import java.util.Optional;
  *
  * <p>Any thread may call.
  */
-public final class LocalVenue implements AutoCloseable
+public final class LocalVenue implements Supervisor, AutoCloseable
 {
     private static final String PREFIX = "gavel-venue-";
     private static final String HOST = "127.0.0.1";
@@ -285,6 +286,27 @@ public final class LocalVenue implements AutoCloseable
     public void restartNode(final int nodeId) throws IOException
     {
         children.launch(children.nodes().get(nodeId));
+    }
+
+    @Override
+    public void start(final Members.Node node) throws IOException
+    {
+        synchronized (children)
+        {
+            if (!isNodeAlive(node.nodeId()))
+            {
+                restartNode(node.nodeId());
+            }
+        }
+    }
+
+    @Override
+    public void restart(final Members.Node node) throws IOException, InterruptedException
+    {
+        final ChildProcess process = children.nodes().get(node.nodeId());
+        process.terminate();
+        process.awaitEnd();
+        start(node);
     }
 
     /** The gateway's process: the system's number of its newest process, -1 where the venue has no gateway. */

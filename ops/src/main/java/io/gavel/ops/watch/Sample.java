@@ -40,6 +40,12 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
             return status != null;
         }
 
+        /** Whether it answered, from a process that is younger than this. */
+        public boolean hasStartedWithin(final long spanMs)
+        {
+            return isReachable() && status.document().path("uptimeMs").asLong() < spanMs;
+        }
+
         /** Whether it lacks more than what is on its way. */
         public boolean isBehind()
         {

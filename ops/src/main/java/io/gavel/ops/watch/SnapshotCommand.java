@@ -11,15 +11,16 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.venue.Members;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Has the cluster take a snapshot, and checks that every node took it. */
 @Command(name = "snapshot", description = "Take a snapshot, and check that every node took it at one log position.")
@@ -56,7 +57,7 @@ public final class SnapshotCommand implements Callable<Integer>
                 throw new CommandFailure(Rejections.sentence(report.rejectReason()));
             }
         }
-        final VenueStatus after = awaitSnapshot(members, before);
+        final VenueStatus after = awaitSnapshot(before, timeout);
         final boolean isTaken = isTaken(before.nodes(), after.nodes());
         final ObjectNode document = Output.object().put("taken", isTaken);
         final ArrayNode rows = document.putArray("nodes");
@@ -80,12 +81,14 @@ public final class SnapshotCommand implements Callable<Integer>
         return 0;
     }
 
-    private VenueStatus awaitSnapshot(final Members members, final VenueStatus before) throws InterruptedException
+    /** What the nodes say once all have taken a snapshot that was asked for, or when the time is over. */
+    public static VenueStatus awaitSnapshot(final VenueStatus before, final Duration timeout)
+        throws InterruptedException
     {
         final Patience patience = new Patience(timeout, POLL_MS);
         while (true)
         {
-            final VenueStatus after = VenueStatus.ask(members, null);
+            final VenueStatus after = VenueStatus.ask(before.members(), null);
             if (isTaken(before.nodes(), after.nodes()) || patience.isOver())
             {
                 return after;
@@ -94,8 +97,8 @@ public final class SnapshotCommand implements Callable<Integer>
         }
     }
 
-    // On every node: one more snapshot than before, and all of them at one position of the log, a newer one.
-    private static boolean isTaken(
+    /** On every node: one more snapshot than before, and all of them at one position of the log, a newer one. */
+    public static boolean isTaken(
         final List<Optional<NodeStatus>> before, final List<Optional<NodeStatus>> after)
     {
         for (int i = 0; i < after.size(); i++)

@@ -2,6 +2,7 @@ package io.gavel.ops.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.upgrade.Restarts;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.Verdict.Level;
@@ -124,6 +125,18 @@ class VenueWatchTest
         assertEquals(new Sample.Rates(40, 30, 10, 0.5), at(2).rates());
         nodes[0].put("orders", 5).put("uptimeMs", 1);
         assertEquals(0, at(3).document().at("/rates/orders").asInt(-1));
+    }
+
+    @Test
+    void shouldObjectToARestartUnlessAllOtherNodesHaveCaughtUp()
+    {
+        nodes[2].put("commitPosition", 900);
+        assertEquals(Optional.empty(), Restarts.objection(at(0), 1));
+        assertEquals(Optional.of("Node 2 has not caught up, and only one node may be away at a time."),
+            Restarts.objection(at(5), 1));
+        assertEquals(Optional.empty(), Restarts.objection(at(6), 2));
+        nodes[0].put("role", "CANDIDATE");
+        assertTrue(Restarts.objection(at(7), 2).orElseThrow().startsWith("No node leads"));
     }
 
     private Verdict assertVerdict(final int second, final Level level, final String sentence)

@@ -1,0 +1,117 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs one drill at a time as a child process, which starts a scratch venue of its own, and reads the reports. */
+final class DrillRunner implements AutoCloseable
+{
+    private static final int REPORTS_MAX = 50;
+    private static final int LINES_MAX = 20;
+    private static final String REPORT = "report.json";
+
+    private final List<String> command;
+    private final Path directory;
+    private Process process;
+    private String name;
+    private Path log;
+
+    /** The command is what runs {@code gavel drill}; the directory has one below it for each report. */
+    DrillRunner(final List<String> command, final Path directory)
+    {
+        this.command = command;
+        this.directory = directory;
+    }
+
+    /** Returns as soon as the process runs, with its id. */
+    synchronized long start(final String drill) throws IOException
+    {
+        if (process != null && process.isAlive())
+        {
+            throw new CommandFailure("The drill " + name + " is still running: wait for its report.");
+        }
+        final Path report = Files.createTempDirectory(Files.createDirectories(directory), drill + "-");
+        final Path output = report.resolve("output.log");
+        final ProcessBuilder builder =
+            new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.command().addAll(List.of(drill, "--report", report.toString()));
+        // Nothing of the real venue reaches the scratch one.
+        builder.environment().keySet().removeIf(key -> key.startsWith("GAVEL_") && !key.equals("GAVEL_JAVA_HOME"));
+        process = builder.start();
+        name = drill;
+        log = output;
+        return process.pid();
+    }
+
+    /** The drill that runs or ran last, with the end of its output; null before the first. */
+    synchronized ObjectNode current() throws IOException
+    {
+        if (process == null)
+        {
+            return null;
+        }
+        final String state = process.isAlive() ? "is running" : process.exitValue() == 0 ? "passed" : "failed";
+        final List<String> lines = !Files.exists(log) ? List.of() :
+            new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
+        return Output.object().put("name", name).put("state", state)
+            .put("output", String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size())));
+    }
+
+    /** The newest reports first, of each drill with its last round only. */
+    ArrayNode reports() throws IOException
+    {
+        final ArrayNode reports = Output.JSON.createArrayNode();
+        if (Files.isDirectory(directory))
+        {
+            try (Stream<Path> runs = Files.list(directory))
+            {
+                runs.map(run -> run.resolve(REPORT).toFile()).filter(File::isFile)
+                    .sorted(Comparator.comparingLong(File::lastModified).reversed()).limit(REPORTS_MAX)
+                    .forEach(file -> reports.add(
+                        read(file).put("id", file.getParentFile().getName()).put("timeMs", file.lastModified())));
+            }
+        }
+        return reports;
+    }
+
+    private static ObjectNode read(final File file)
+    {
+        try
+        {
+            final ObjectNode report = Output.JSON.readValue(file, ObjectNode.class);
+            for (final JsonNode drill : report.path("drills"))
+            {
+                final JsonNode rounds = drill.path("rounds");
+                ((ObjectNode)drill).put("rounds", rounds.size()).set("lastRound", rounds.get(rounds.size() - 1));
+            }
+            return report;
+        }
+        catch (final IOException e)
+        {
+            return Output.object().put("unreadable", e.getMessage());
+        }
+    }
+
+    /** Ends a drill that runs, which takes its venue with it. */
+    @Override
+    public synchronized void close()
+    {
+        if (process != null)
+        {
+            process.destroy();
+        }
+    }
+}
