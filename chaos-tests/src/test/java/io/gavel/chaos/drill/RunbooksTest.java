@@ -1,9 +1,8 @@
 package io.gavel.chaos.drill;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.chaos.drill.catalog.DrillCatalog;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,14 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each failure that a drill makes has a runbook of its name, and each runbook a drill. */
 class RunbooksTest
 {
     // Breaks no venue: it is the simulation of one.
     private static final Set<String> WITHOUT_A_RUNBOOK = Set.of("simulation");
+    private static final Path CONSOLE = Path.of("../ops/src/main/java/io/gavel/ops/console");
     private static final List<String> PARTS = List.of("Seen", "safe", "type", "over");
 
     @Test
@@ -42,6 +47,40 @@ class RunbooksTest
                     "'" + part + "' is missing in the runbook " + runbook.get(0));
             }
         }
+    }
+
+    @Test
+    void shouldNameTheConsolesWayByViewsAndButtonsThatItHas() throws IOException
+    {
+        final StringBuilder console = new StringBuilder();
+        try (Stream<Path> sources = Files.list(CONSOLE))
+        {
+            for (final Path source : sources.filter(Files::isRegularFile).toList())
+            {
+                console.append(Files.readString(source));
+            }
+        }
+        for (final List<String> runbook : runbooks())
+        {
+            final String way = String.join(" ", found("(?m)^- Console: (.*(\n  .*)*)", String.join("\n", runbook)));
+            final List<String> labels = found("\\*\\*(.+?)\\*\\*", way);
+            assertFalse(labels.isEmpty(), "the console's way is missing in the runbook " + runbook.get(0));
+            labels.forEach(label -> assertTrue(console.indexOf('"' + label + '"') >= 0,
+                "the runbook " + runbook.get(0) + " names '" + label + "', which the console does not have"));
+        }
+    }
+
+    @Test
+    void shouldHaveEachDrillThatTheConsoleOffers() throws IOException
+    {
+        final List<String> offered = found("\"(\\w+(-\\w+)+)\"", Files.readString(CONSOLE.resolve("DrillsView.java")));
+        assertFalse(offered.isEmpty());
+        offered.forEach(name -> assertTrue(DrillCatalog.named(name).isPresent(), name));
+    }
+
+    private static List<String> found(final String pattern, final String text)
+    {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
     }
 
     /** The lines of each, its name first. */

@@ -2,12 +2,14 @@ package io.gavel.ops.console;
 
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.ops.venue.Supervisor;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +29,7 @@ public final class Console implements Monitored, AutoCloseable
     private static final int AUDIT_SECONDS = 60;
 
     private final ScheduledExecutorService chores =
-        Executors.newScheduledThreadPool(2, task -> new Thread(task, "console-chores"));
+        Executors.newScheduledThreadPool(3, task -> new Thread(task, "console-chores"));
     private final List<View> views = new ArrayList<>();
     private final Sessions sessions;
     private final AuditTrail audit;
@@ -46,6 +49,15 @@ public final class Console implements Monitored, AutoCloseable
         public Duration sessionIdle = Duration.ofMinutes(30);
         /** A session ends after this time in any case. */
         public Duration sessionMax = Duration.ofHours(12);
+        /** Starts and restarts nodes; null where the console can't. */
+        public Supervisor supervisor;
+        /** The backup's directory or the address of its metrics port; null where there is none. */
+        public URI backup;
+        /** Runs a drill, given its name and options. */
+        public List<String> drillCommand = List.of(System.getProperty("gavel.launcher", "./gavel"), "drill");
+        /** Of the drills' reports; null for a directory in the console's own. */
+        public Path drillReports = Optional.ofNullable(System.getProperty("gavel.home"))
+            .map(home -> Path.of(home, ".gavel", "drills")).orElse(null);
         InstantSource clock = InstantSource.system();
     }
 
@@ -80,10 +92,15 @@ public final class Console implements Monitored, AutoCloseable
     /** In the order of the navigation. */
     private void addViews(final Settings settings)
     {
+        final OverviewView overview = new OverviewView(settings.venue);
+        every(1, overview::poll);
+        views.add(overview);
         final Members members = Members.parse(settings.venue.members());
         views.add(new MarketsView(settings.venue.gateway()));
         views.add(new ParticipantsView());
         views.add(new OrdersView(members));
+        views.add(new ClusterView(overview, settings));
+        views.add(new DrillsView(settings));
         final AuditAdapter adapter = new AuditAdapter(members, audit);
         views.add(new AuditView(audit, adapter));
         every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));

@@ -33,6 +33,9 @@ public final class ConsoleCommand implements Callable<Integer>
     @Mixin
     private ServerOptions server;
 
+    @Mixin
+    private ClusterOptions cluster;
+
     @Option(names = "--data", paramLabel = "DIR",
         description = "Directory of the audit trail (default: one for this venue in ~/.local/state/gavel).")
     private Path data;
@@ -73,6 +76,7 @@ public final class ConsoleCommand implements Callable<Integer>
             "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
         settings.connectionId = venue.connectionId(output, settings.connectionId);
         settings.sessionIdle = sessionIdle;
+        cluster.applyTo(settings, output);
         server.applyTo(settings, settings.directory, output);
         // Passwords must not be sent without TLS by mistake.
         settings.isPlainToo = false;

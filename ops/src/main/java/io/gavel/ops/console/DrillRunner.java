@@ -1,9 +1,7 @@
 package io.gavel.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.ops.cli.CommandFailure;
+import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.Output;
 
 import java.io.File;
@@ -14,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs one drill at a time as a child process, which starts a scratch venue of its own, and reads the reports. */
@@ -29,6 +28,11 @@ final class DrillRunner implements AutoCloseable
     private String name;
     private Path log;
 
+    /** The exit status is null while it runs. The output is its last lines. */
+    record Run(String name, Integer exitStatus, String output)
+    {
+    }
+
     /** The command is what runs {@code gavel drill}; the directory has one below it for each report. */
     DrillRunner(final List<String> command, final Path directory)
     {
@@ -36,13 +40,18 @@ final class DrillRunner implements AutoCloseable
         this.directory = directory;
     }
 
-    /** Returns as soon as the process runs, with its id. */
-    synchronized long start(final String drill) throws IOException
+    synchronized void requireIdle()
     {
         if (process != null && process.isAlive())
         {
-            throw new CommandFailure("The drill " + name + " is still running: wait for its report.");
+            throw new ApiException(409, "NOT_NOW", "The drill " + name + " is still running: wait for its report.");
         }
+    }
+
+    /** Returns as soon as the process runs, with its id. */
+    synchronized long start(final String drill) throws IOException
+    {
+        requireIdle();
         final Path report = Files.createTempDirectory(Files.createDirectories(directory), drill + "-");
         final Path output = report.resolve("output.log");
         final ProcessBuilder builder =
@@ -56,48 +65,37 @@ final class DrillRunner implements AutoCloseable
         return process.pid();
     }
 
-    /** The drill that runs or ran last, with the end of its output; null before the first. */
-    synchronized ObjectNode current() throws IOException
+    /** The drill that runs or ran last. */
+    synchronized Optional<Run> current() throws IOException
     {
         if (process == null)
         {
-            return null;
+            return Optional.empty();
         }
-        final String state = process.isAlive() ? "is running" : process.exitValue() == 0 ? "passed" : "failed";
+        final Integer exitStatus = process.isAlive() ? null : process.exitValue();
         final List<String> lines = !Files.exists(log) ? List.of() :
             new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
-        return Output.object().put("name", name).put("state", state)
-            .put("output", String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size())));
+        return Optional.of(new Run(
+            name, exitStatus, String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()))));
     }
 
-    /** The newest reports first, of each drill with its last round only. */
-    ArrayNode reports() throws IOException
+    /** The newest first, each with the name of its directory as its id. */
+    List<ObjectNode> reports() throws IOException
     {
-        final ArrayNode reports = Output.JSON.createArrayNode();
-        if (Files.isDirectory(directory))
+        try (Stream<Path> runs = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty())
         {
-            try (Stream<Path> runs = Files.list(directory))
-            {
-                runs.map(run -> run.resolve(REPORT).toFile()).filter(File::isFile)
-                    .sorted(Comparator.comparingLong(File::lastModified).reversed()).limit(REPORTS_MAX)
-                    .forEach(file -> reports.add(
-                        read(file).put("id", file.getParentFile().getName()).put("timeMs", file.lastModified())));
-            }
+            return runs.map(run -> run.resolve(REPORT).toFile()).filter(File::isFile)
+                .sorted(Comparator.comparingLong(File::lastModified).reversed()).limit(REPORTS_MAX)
+                .map(file -> read(file).put("id", file.getParentFile().getName()).put("timeMs", file.lastModified()))
+                .toList();
         }
-        return reports;
     }
 
     private static ObjectNode read(final File file)
     {
         try
         {
-            final ObjectNode report = Output.JSON.readValue(file, ObjectNode.class);
-            for (final JsonNode drill : report.path("drills"))
-            {
-                final JsonNode rounds = drill.path("rounds");
-                ((ObjectNode)drill).put("rounds", rounds.size()).set("lastRound", rounds.get(rounds.size() - 1));
-            }
-            return report;
+            return Output.JSON.readValue(file, ObjectNode.class);
         }
         catch (final IOException e)
         {

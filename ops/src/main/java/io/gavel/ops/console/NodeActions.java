@@ -1,0 +1,221 @@
+package io.gavel.ops.console;
+
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.console.Action.Plan;
+import io.gavel.ops.console.Cell.Tone;
+import io.gavel.ops.upgrade.Restarts;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.Sample;
+import io.gavel.ops.watch.SnapshotCommand;
+import io.gavel.ops.watch.StateHash;
+import io.gavel.schema.Role;
+import io.gavel.venue.Members;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What an operator does to the nodes, and the guide that puts it in the order of a rolling restart. */
+final class NodeActions
+{
+    private static final Duration NODES_TIMEOUT = Duration.ofSeconds(60);
+
+    private final OverviewView overview;
+    private final Restarts restarts;
+
+    // Null outside a rolling restart. A node is done when its process is younger, whoever restarted it.
+    private volatile Long rollBeganMs;
+
+    NodeActions(final OverviewView overview, final Console.Settings settings)
+    {
+        this.overview = overview;
+        restarts = settings.supervisor == null ? null :
+            new Restarts(Members.parse(settings.venue.members()), settings.supervisor);
+    }
+
+    List<Action> all()
+    {
+        return List.of(
+            action("snapshot", "Take a snapshot", this::snapshot),
+            action("compare-nodes", "Compare the nodes", this::compare),
+            action("start-node", "Start node", this::start),
+            action("restart-node", "Restart node", call -> restart(call, false)),
+            action("step-down", "Step down", call -> restart(call, true)),
+            action("begin-rolling-restart", "Begin a rolling restart", this::beginRoll),
+            action("end-rolling-restart", "End the rolling restart", this::endRoll));
+    }
+
+    /** What can be done to a node as it is. */
+    static Cell button(final Sample sample, final Sample.Node node)
+    {
+        final int nodeId = node.nodeId();
+        return !node.isReachable() ? Cell.button("Start node " + nodeId, "start-node", "node", nodeId) :
+            leads(sample, nodeId) ? Cell.button("Step down", "step-down", "node", nodeId) :
+            Cell.button("Restart node " + nodeId, "restart-node", "node", nodeId);
+    }
+
+    /** Shows how far a rolling restart is, with a button for its next step where that is safe. */
+    void guide(final Page.Panel panel, final Sample sample)
+    {
+        if (rollBeganMs == null)
+        {
+            panel.buttons(Cell.button("Begin a rolling restart", "begin-rolling-restart")).note(
+                "It takes a snapshot, then leads you through the nodes: the followers first, the leader last.");
+            return;
+        }
+        final List<Sample.Node> waiting = waiting(sample);
+        panel.columns("Node", "State", "Next step")
+            .buttons(Cell.button("End the rolling restart", "end-rolling-restart"))
+            .note(waiting.isEmpty() ? "All nodes were restarted. End the rolling restart to compare them." : null);
+        sample.nodes().stream().filter(node -> !waiting.contains(node)).forEach(node -> panel.row(
+            "Node " + node.nodeId(),
+            sample.hasCaughtUp(node) ? Cell.badge("Restarted", Tone.GOOD) : Cell.badge("Catching up", Tone.WARN), ""));
+        for (final Sample.Node node : waiting)
+        {
+            final boolean isNext = node == waiting.get(0);
+            panel.row("Node " + node.nodeId(), isNext ? Cell.badge("Next", Tone.PLAIN) : "Waits", !isNext ? "" :
+                Restarts.objection(sample, node.nodeId()).<Object>map(objection -> "Not yet. " + objection)
+                .orElse(button(sample, node)));
+        }
+    }
+
+    /** The nodes that a rolling restart has yet to restart: dead ones first, the leader last. */
+    private List<Sample.Node> waiting(final Sample sample)
+    {
+        final Long beganMs = rollBeganMs;
+        return sample.nodes().stream()
+            .filter(node -> beganMs != null && !node.hasStartedWithin(sample.timeMs() - beganMs))
+            .sorted(Comparator.comparing(Sample.Node::isReachable).thenComparing(node -> leads(sample, node.nodeId())))
+            .toList();
+    }
+
+    private Plan snapshot(final Call call)
+    {
+        final Sample before = wholeVenue();
+        return new Plan("Every node writes its state to its disk, at one position of the log.",
+            List.of("Answers pause while they write. Open orders: " +
+            Units.count(before.leader().orElseThrow().document().path("openOrders").asLong()) + "."), null, () ->
+            {
+                call.done(call.operator().takeSnapshot());
+                final List<Optional<NodeStatus>> after =
+                    SnapshotCommand.awaitSnapshot(before.status(), NODES_TIMEOUT).nodes();
+                return Call.verified(SnapshotCommand.isTaken(before.status().nodes(), after),
+                    "Every node took the snapshot") + " at log position " +
+                    Units.count(after.get(0).orElseThrow().snapshotLogPosition()) + ".";
+            });
+    }
+
+    private Plan compare(final Call call)
+    {
+        final Members members = wholeVenue().status().members();
+        return new Plan("Every node hashes its state at one position of the log, and the hashes are compared.",
+            List.of("Answers pause about as long as for a snapshot."), null, () ->
+            {
+                call.done(call.operator().hashState());
+                final StateHash hash = StateHash.await(members, call.report(), NODES_TIMEOUT);
+                if (!hash.areEqual())
+                {
+                    throw new CommandFailure("The nodes do not agree on " + hash.line());
+                }
+                return "All nodes agree on the state hash " + hash.hash() + ".";
+            });
+    }
+
+    private Plan start(final Call call)
+    {
+        requireSupervisor();
+        final Sample sample = overview.freshSample();
+        final int nodeId = (int)call.number("node", 0, sample.nodes().size() - 1);
+        require(!sample.nodes().get(nodeId).isReachable(), "Node " + nodeId + " runs already.");
+        return new Plan("Node " + nodeId + " starts with the data that it has, and catches up from the others.",
+            List.of("The other nodes are not touched."), null, () -> restarts.start(nodeId));
+    }
+
+    private Plan restart(final Call call, final boolean isStepDown)
+    {
+        requireSupervisor();
+        final Sample sample = overview.freshSample();
+        final int nodeId = (int)call.number("node", 0, sample.nodes().size() - 1);
+        requireSafe(sample, nodeId);
+        require(isStepDown == leads(sample, nodeId), "The leader has changed: look at the nodes again.");
+        require(!isStepDown || waiting(sample).stream().allMatch(node -> node.nodeId() == nodeId),
+            "A rolling restart takes the leader last: restart the followers first, or end it.");
+        final List<String> reach = List.of("All other nodes have caught up.", isStepDown ?
+            "The others elect a leader. Answers pause meanwhile, and no order is lost." : "Trading goes on.",
+            "Until it is back, the venue has " + (sample.nodes().size() - 1) + " nodes and needs " + sample.quorum() +
+            ".");
+        return new Plan("Node " + nodeId + (isStepDown ? " steps down by a restart: it" : "") +
+            " ends gracefully, starts again and catches up.", reach, "node " + nodeId, () -> restarts.restart(nodeId));
+    }
+
+    private Plan beginRoll(final Call call)
+    {
+        requireSupervisor();
+        require(rollBeganMs == null, "A rolling restart is under way.");
+        final Plan snapshot = snapshot(call);
+        final Sample sample = overview.sample();
+        sample.nodes().forEach(node -> requireSafe(sample, node.nodeId()));
+        return new Plan("The nodes take a snapshot, so that they start fast. None is restarted until you say so.",
+            snapshot.reach(), null, () ->
+            {
+                final String result = snapshot.step().run();
+                rollBeganMs = sample.timeMs();
+                return result + " Now restart the first follower.";
+            });
+    }
+
+    private Plan endRoll(final Call call)
+    {
+        require(rollBeganMs != null, "No rolling restart is under way.");
+        final List<String> left = waiting(overview.freshSample()).stream()
+            .map(node -> "Node " + node.nodeId() + " was not restarted.").toList();
+        final Plan last = left.isEmpty() ? compare(call) :
+            new Plan("The rolling restart ends early.", left, null, () -> String.join(" ", left));
+        return new Plan(last.sentence(), last.reach(), null, () ->
+        {
+            final String result = last.step().run();
+            rollBeganMs = null;
+            return "The rolling restart is over. " + result;
+        });
+    }
+
+    private Sample wholeVenue()
+    {
+        final Sample sample = overview.freshSample();
+        require(sample.nodes().stream().allMatch(sample::hasJoined),
+            "This needs every node. " + sample.verdict().sentence());
+        return sample;
+    }
+
+    private void requireSupervisor()
+    {
+        require(restarts != null, "This console can't start nodes: give it --start-command and --restart-command. " +
+            "On the node's machine, use its supervisor or ./gavel node --config FILE.");
+    }
+
+    private static void requireSafe(final Sample sample, final int nodeId)
+    {
+        final Optional<String> objection = Restarts.objection(sample, nodeId);
+        require(objection.isEmpty(), objection.orElse(""));
+    }
+
+    private static void require(final boolean isSo, final String otherwise)
+    {
+        if (!isSo)
+        {
+            throw new ApiException(409, "NOT_NOW", otherwise);
+        }
+    }
+
+    private static boolean leads(final Sample sample, final int nodeId)
+    {
+        return sample.status().leader().equals(Optional.of(nodeId));
+    }
+
+    private static Action action(final String name, final String title, final Action.Planner planner)
+    {
+        return new Action(name, title, Role.OPERATOR, List.of(), planner);
+    }
+}

@@ -1,0 +1,195 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.console.Cell.Tone;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.watch.Sample;
+import io.gavel.ops.watch.VenueWatch;
+import io.gavel.ops.watch.Verdict;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** How the venue is, and was. One watch serves all browsers, and goes on while nobody looks. */
+final class OverviewView implements View
+{
+    private static final long CHARTED_SECONDS = TimeUnit.MINUTES.toSeconds(15);
+    private static final long STALE_NS = TimeUnit.SECONDS.toNanos(15);
+
+    private final VenueWatch watch;
+    private final Queue<Point> points = new ConcurrentLinkedQueue<>();
+    private volatile Sample newest;
+    private volatile long newestNs;
+
+    /** The times to an answer are empty where nothing was answered. */
+    private record Point(long epochSecond, List<Long> rates, List<Double> answerMs)
+    {
+    }
+
+    OverviewView(final VenueFile venue)
+    {
+        watch = new VenueWatch(venue);
+    }
+
+    /** Looks at the venue; about once a second. */
+    synchronized void poll()
+    {
+        try
+        {
+            final Sample sample = watch.poll();
+            final long second = sample.timeMs() / 1000;
+            if (newest != null && second > newest.timeMs() / 1000)
+            {
+                final Sample.Rates rates = sample.rates();
+                points.add(new Point(second,
+                    Stream.of(rates.orders(), rates.trades(), rates.rejects()).map(Math::round).toList(),
+                    answerMs(sample)));
+                points.removeIf(point -> point.epochSecond < second - CHARTED_SECONDS);
+            }
+            newest = sample;
+            newestNs = System.nanoTime();
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The newest look. An old one is never passed off as new. */
+    Sample sample()
+    {
+        if (newest == null || System.nanoTime() - newestNs > STALE_NS)
+        {
+            poll();
+        }
+        return newest;
+    }
+
+    /** A look taken now, for a decision. */
+    Sample freshSample()
+    {
+        poll();
+        return newest;
+    }
+
+    @Override
+    public String title()
+    {
+        return "Overview";
+    }
+
+    @Override
+    public Page page(final Call call)
+    {
+        final Sample sample = sample();
+        final Page page = withVerdict(new Page(title(), 2), sample);
+        nodes(page.panel("Nodes"), sample);
+        chart(page.panel("Orders, trades and rejects a second"), List.of("Orders", "Trades", "Rejects"), 0,
+            Point::rates);
+        chart(page.panel("Time to an answer in the leader, ms"), List.of("Median", "99 %", "99.9 %"), 2,
+            Point::answerMs);
+        final Page.Panel gateways = page.panel("Gateways").empty("The venue's file names no gateway.")
+            .columns("Gateway", "State", "#Newest event", "#Events behind", "#Behind for");
+        for (final Sample.Gateway gateway : sample.gateways())
+        {
+            if (Sample.Gateway.UNREACHABLE.equals(gateway.state()))
+            {
+                gateways.row(words(gateway.name()), Cell.badge("Down", Tone.BAD), null, null, null);
+                continue;
+            }
+            gateways.row(words(gateway.name()),
+                Cell.badge(words(gateway.state()), gateway.isStale() ? Tone.WARN : Tone.GOOD),
+                Units.count(gateway.eventSeq()), Units.count(gateway.lagEvents()), Units.span(gateway.lagMs()));
+        }
+        return page;
+    }
+
+    /** Puts the verdict at the top of a page, with a button for each node that is to be started. */
+    static Page withVerdict(final Page page, final Sample sample)
+    {
+        final Verdict verdict = sample.verdict();
+        final Tone tone = switch (verdict.level())
+        {
+            case OK -> Tone.GOOD;
+            case WARNING -> Tone.WARN;
+            case CRITICAL -> Tone.BAD;
+        };
+        final List<Object> lines = new ArrayList<>(verdict.reasons());
+        if (verdict.level() != Verdict.Level.OK)
+        {
+            lines.add(List.of("Next safe step: " + verdict.nextStep(), sample.nodes().stream()
+                .filter(node -> !node.isReachable()).map(node -> NodeActions.button(sample, node)).toList()));
+        }
+        return page.banner(tone, verdict.sentence(), lines);
+    }
+
+    static Cell role(final Sample sample, final Sample.Node node)
+    {
+        return !node.isReachable() ? Cell.badge("Down", Tone.BAD) : Cell.badge(words(node.status().role()),
+            !sample.hasCaughtUp(node) ? Tone.WARN : node.status().isLeader() ? Tone.PLAIN : Tone.GOOD);
+    }
+
+    static String version(final NodeStatus status)
+    {
+        return status.document().path("version").asText() + " " + status.build();
+    }
+
+    private static void nodes(final Page.Panel panel, final Sample sample)
+    {
+        final String[] columns = { "Node", "Role", "#Term", "Election", "#Elections", "#Log", "#Commit", "#Lag",
+            "#Last snapshot", "#Disk free", "#Full in", "#Errors", "Version" };
+        panel.columns(columns);
+        for (final Sample.Node node : sample.nodes())
+        {
+            final String name = "Node " + node.nodeId();
+            if (!node.isReachable())
+            {
+                panel.row(Arrays.copyOf(new Object[]{ name, role(sample, node) }, columns.length));
+                continue;
+            }
+            final NodeStatus status = node.status();
+            final JsonNode told = status.document();
+            final String election = told.path("electionState").asText("UNKNOWN");
+            final long snapshotAgeMs = told.path("snapshotAgeMs").asLong(-1);
+            final String lag = Units.bytes(node.lagBytes());
+            panel.row(name, role(sample, node), status.leadershipTermId(),
+                "CLOSED".equals(election) ? "Over" : words(election), told.path("elections").asLong(),
+                Units.count(status.logPosition()), Units.count(status.commitPosition()),
+                node.isBehind() ? Cell.badge(lag + ", " + Units.span(node.lagMs()), Tone.WARN) : lag,
+                snapshotAgeMs < 0 ? "None" : Units.span(snapshotAgeMs) + " ago",
+                Units.bytes(told.path("diskFreeBytes").asLong()),
+                node.diskFullInMs() < 0 ? null : Units.span(node.diskFullInMs()),
+                node.newErrors() > 0 ? Cell.badge(status.errors(), Tone.WARN) : status.errors(), version(status));
+        }
+    }
+
+    private void chart(
+        final Page.Panel panel, final List<String> names, final int decimals, final Function<Point, List<?>> values)
+    {
+        panel.half().drawing("chart", Map.of("names", names, "decimals", decimals,
+            "points", points.stream().map(point -> List.of(point.epochSecond, values.apply(point))).toList()));
+    }
+
+    private static List<Double> answerMs(final Sample sample)
+    {
+        return sample.leader().map(leader -> leader.document().path("answerUs"))
+            .filter(us -> us.path("max").asDouble() > 0).stream()
+            .flatMap(us -> Stream.of("p50", "p99", "p999").map(name -> us.path(name).asDouble() / 1000)).toList();
+    }
+
+    /** A constant that came as text. */
+    static String words(final String name)
+    {
+        return name.isEmpty() ? name :
+            Character.toUpperCase(name.charAt(0)) + name.substring(1).toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}
