@@ -49,6 +49,7 @@ final class ConsoleRoutes implements Dialect
     private final Sessions sessions;
     private final AuditTrail audit;
     private final ClientLimits limits;
+    private final Submissions submissions = new Submissions();
     private final Map<String, View> views = new LinkedHashMap<>();
     private final Map<String, Action> actions;
     // Pages that wait for the venue must leave the server threads for actions.
@@ -58,7 +59,8 @@ final class ConsoleRoutes implements Dialect
     {
     }
 
-    private record Form(Map<String, String> arguments, String why, String confirmation)
+    /** The page gives each submission an id. A request without one waits for its result. */
+    private record Form(Map<String, String> arguments, String why, String confirmation, String id)
     {
         Form
         {
@@ -101,6 +103,12 @@ final class ConsoleRoutes implements Dialect
         routes.post("/api/plans/{name}", context -> answer(context, () -> plan(context)));
         routes.post("/api/actions/{name}", context -> answer(context, () -> act(context)));
         List.of("/", "/{file}", "/market/*").forEach(path -> routes.get(path, ConsoleRoutes::file));
+    }
+
+    @Override
+    public void close()
+    {
+        submissions.close();
     }
 
     private void admit(final Context context)
@@ -184,12 +192,24 @@ final class ConsoleRoutes implements Dialect
         return action.planner().plan(new Call(authorize(context, action, form), form.arguments, null));
     }
 
-    private Object act(final Context context)
+    private Object act(final Context context) throws InterruptedException
     {
         final Action action = named(actions, context);
         final Form form = TradingJson.read(requests.body(context), Form.class);
         final Call call = new Call(authorize(context, action, form), form.arguments, form.why);
-        final long row = begin(context, action, form);
+        if (form.id == null)
+        {
+            return Map.of("result", carryOut(action, call, form, begin(context, action, form)));
+        }
+        return submissions.result(call.person().name() + " " + form.id, () ->
+        {
+            final long row = begin(context, action, form);
+            return () -> carryOut(action, call, form, row);
+        }).map(result -> Map.of("result", result)).orElse(Map.of());
+    }
+
+    private String carryOut(final Action action, final Call call, final Form form, final long row)
+    {
         final String result;
         try
         {
@@ -201,7 +221,7 @@ final class ConsoleRoutes implements Dialect
             throw e;
         }
         audit.end(row, Outcome.DONE, result, call.report());
-        return Map.of("result", result);
+        return result;
     }
 
     private static Action.Plan confirmed(final Action action, final Call call, final Form form)

@@ -30,7 +30,13 @@ function review(action, values, plan)
             input({name: 'confirmation'}))
     ], action.title, async entered =>
     {
-        const {result} = await post(`actions/${action.name}`, {arguments: values, ...entered});
+        // The server does it once for an id, and answers without a result while it goes on.
+        const id = crypto.getRandomValues(new Uint32Array(4)).join('-');
+        let result;
+        while (result === undefined)
+        {
+            ({result} = await post(`actions/${action.name}`, {arguments: values, ...entered, id}));
+        }
         dialog.dispatchEvent(new Event('done'));
         return () => step(action, element('div', {id: 'dialog-text', class: 'banner', 'data-tone': 'GOOD'},
             element('p', {class: 'sentence'}, 'Done'), element('p', {class: 'result', role: 'alert'}, result)));

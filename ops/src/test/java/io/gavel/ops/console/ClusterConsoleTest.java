@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +41,11 @@ class ClusterConsoleTest extends ConsoleFixture
 {
     // Stands in for ./gavel drill, whose module is built after this one. It ends when its report is there.
     private static final String DRILL = "echo \"round 1 of $0\"; until [ -f \"$2/report.json\" ]; do sleep 0.1; done";
+    private static final String REPORT = """
+        {"passed": true, "command": "./gavel drill leader-kill --rounds 1 --seed 7", "lost": 0, "duplicated": 0,
+         "unresolved": 0, "diverged": 0, "drills": [{"name": "leader-kill", "passed": true, "commands": 4000,
+         "firstNewAnswerSeconds": {"maximum": 0.9, "bound": 5.0},
+         "rounds": [{"timeline": [{"atMs": 1200, "text": "node 1 is killed"}]}]}]}""";
 
     @TempDir
     private static Path directory;
@@ -54,9 +58,11 @@ class ClusterConsoleTest extends ConsoleFixture
     static void start() throws Exception
     {
         // A busy machine must not bring elections of its own about.
-        venue = LocalVenue.start(new VenueContext().withGateway(false).startTimeout(Duration.ofMinutes(3))
+        final VenueContext context = new VenueContext().withGateway(false).startTimeout(Duration.ofMinutes(3))
             .nodeProperty("gavel.leader.heartbeat.timeout", "3s").nodeProperty("gavel.election.timeout", "1s")
-            .nodeProperty("gavel.startup.canvass.timeout", "6s").nodeProperty("gavel.warm.up", "0ms"));
+            .nodeProperty("gavel.startup.canvass.timeout", "6s").nodeProperty("gavel.warm.up", "0ms");
+        IntStream.range(0, 3).forEach(nodeId -> context.node(nodeId).jvmFlag("-XX:TieredStopAtLevel=1"));
+        venue = LocalVenue.start(context);
         final Console.Settings settings = new Console.Settings();
         settings.venue = VenueFile.read(venue.venueFile());
         settings.directory = directory;
@@ -77,12 +83,14 @@ class ClusterConsoleTest extends ConsoleFixture
         }
         broker = GavelClient.connect(new GavelClient.Context().members(venue.members().toString()).participant("bob")
             .password("bob's secret".toCharArray()).connectTimeout(Duration.ofMinutes(1)));
+        logOn(console.url(), VenueFile.OPERATOR, new String(venue.operatorPassword()));
     }
 
     @BeforeEach
-    void logOnToAWholeVenue()
+    void lookAtAWholeVenue()
     {
-        logOn(console.url(), VenueFile.OPERATOR, new String(venue.operatorPassword()));
+        leavePage();
+        browser().get(console.url());
         until(List.of("Follower", "Follower", "Leader"),
             () -> texts("[aria-label=Nodes] td:first-of-type .tag:not([data-tone=WARN])").stream().sorted().toList());
     }
@@ -221,16 +229,15 @@ class ClusterConsoleTest extends ConsoleFixture
         click("Run a drill");
         assertRefused("Review", "is still running");
 
-        try (Stream<Path> runs = Files.list(directory.resolve("drills"));
-            InputStream report = ClusterConsoleTest.class.getResourceAsStream("drill-report.json"))
+        try (Stream<Path> runs = Files.list(directory.resolve("drills")))
         {
-            Files.copy(report, runs.findFirst().orElseThrow().resolve("report.json"));
+            Files.writeString(runs.findFirst().orElseThrow().resolve("report.json"), REPORT);
         }
         see(".sentence", "The drill leader-kill passed.");
         see("tbody", "Passed");
         picture("console-drills");
         click("Report");
-        see("[aria-label$=kill] tbody", " ms");
+        see("[aria-label=leader-kill] tbody", "node 1 is killed");
         picture("console-drill-report");
     }
 
