@@ -100,6 +100,7 @@ public final class BackupCommand implements Callable<Integer>
             final Thread hook = new Thread(backup::close, "backup-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
             report = new BackupReport(backup.status(), -1, -1, Instant.now());
+            metrics.addStatus(() -> report.document().toString());
             metrics.serveDuring("backup", new BackupMonitor(dir, () -> report), output, () -> follow(backup, members));
             Runtime.getRuntime().removeShutdownHook(hook);
             return 0;

@@ -6,7 +6,9 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Where a server shows its metrics and its health. A mixin. */
 public final class MetricsOptions
@@ -19,10 +21,18 @@ public final class MetricsOptions
         description = "Address of that port, which asks for no logon (default: ${DEFAULT-VALUE}).")
     private String host;
 
+    private final Map<String, Supplier<MonitorServer.Page>> pages = new HashMap<>();
+
     /** What a command does for as long as its server runs. */
     public interface Work
     {
         void run() throws IOException, InterruptedException;
+    }
+
+    /** Has the port serve a JSON document as {@code /status}, too. */
+    public void addStatus(final Supplier<String> json)
+    {
+        pages.put("/status", () -> MonitorServer.Page.json(200, json.get()));
     }
 
     /** Does the work, and serves the metrics meanwhile where a port is given. */
@@ -41,7 +51,7 @@ public final class MetricsOptions
     {
         try
         {
-            return new MonitorServer(new InetSocketAddress(host, port), process, server, Map.of());
+            return new MonitorServer(new InetSocketAddress(host, port), process, server, pages);
         }
         catch (final IOException e)
         {

@@ -58,7 +58,7 @@ final class DrillRunner implements AutoCloseable
             new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.command().addAll(List.of(drill, "--report", report.toString()));
         // Nothing of the real venue reaches the scratch one.
-        builder.environment().keySet().removeIf(key -> key.startsWith("GAVEL_") && !key.equals("GAVEL_JAVA_HOME"));
+        builder.environment().keySet().removeIf(key -> key.startsWith("GAVEL_") && !key.endsWith("_HOME"));
         process = builder.start();
         name = drill;
         log = output;

@@ -207,6 +207,12 @@ final class Demo implements AutoCloseable
         return person;
     }
 
+    /** A node that dies stays dead until somebody starts it. */
+    void leaveDeadNodes()
+    {
+        keeper.leaveDeadNodes();
+    }
+
     /** What was traded so far: the counts now. */
     DemoTotals.Counts counts()
     {

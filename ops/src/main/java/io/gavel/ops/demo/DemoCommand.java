@@ -58,6 +58,9 @@ public final class DemoCommand implements Callable<Integer>
     @Option(names = "--keep", description = "Leave data, configurations and logs on disk at the end.")
     private boolean isKept;
 
+    @Option(names = "--leave-dead-nodes", description = "Leave a node that dies for you to start in the console.")
+    private boolean leavesDeadNodes;
+
     private volatile boolean isInterrupted;
 
     @Override
@@ -77,6 +80,10 @@ public final class DemoCommand implements Callable<Integer>
             .withClientGateway(isTls ? new String[]{ "--tls-self-signed" } : new String[0]);
         try (Demo demo = Demo.start(chosen, symbols, rate, context, this::progress))
         {
+            if (leavesDeadNodes)
+            {
+                demo.leaveDeadNodes();
+            }
             final Path pointer = VenuePointer.ofProject();
             final Thread hook = new Thread(() -> onSignal(demo, pointer), "demo-signal");
             Runtime.getRuntime().addShutdownHook(hook);

@@ -2,6 +2,7 @@ package io.gavel.ops.demo;
 
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.venue.LocalVenue;
+
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +21,7 @@ final class VenueKeeper implements AutoCloseable
     private final AtomicInteger restarts = new AtomicInteger();
     private final Thread thread = new Thread(this::run, "demo-venue-keeper");
     private volatile boolean isRunning = true;
+    private volatile boolean keepsNodes = true;
     private volatile String failure;
 
     VenueKeeper(final LocalVenue venue, final Consumer<String> progress)
@@ -28,6 +30,12 @@ final class VenueKeeper implements AutoCloseable
         this.progress = progress;
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** From now on only gateways are started again. */
+    void leaveDeadNodes()
+    {
+        keepsNodes = false;
     }
 
     /** How often something was started again: 0 or more. */
@@ -78,14 +86,17 @@ final class VenueKeeper implements AutoCloseable
             {
                 return;
             }
-            progress.accept(obituary + "; starting it again");
+            if (keepsNodes || !obituary.startsWith("node "))
+            {
+                progress.accept(obituary + "; starting it again");
+            }
         }
-        for (int i = 0; isRunning && i < venue.members().nodes().size(); i++)
+        for (int i = 0; isRunning && keepsNodes && i < venue.members().nodes().size(); i++)
         {
             if (!venue.isNodeAlive(i))
             {
                 count();
-                venue.restartNode(i);
+                venue.start(venue.members().nodes().get(i));
             }
         }
         if (isRunning && !venue.isGatewayAlive())

@@ -40,7 +40,7 @@ public final class LiveStorage
     /**
      * Searches the last 4 MiB of the committed log, or somewhat more. Credentials are left out before the search.
      *
-     * @param search words that a line must all have, in any case.
+     * @param search words that a line must all have, in any case. Without any, all but queries and Resume is found.
      */
     public static Tail tail(final Members members, final NodeStatus node, final String search, final int limit)
     {
@@ -58,7 +58,8 @@ public final class LiveStorage
                     final String wrong = adapter.onEntry(buffer, offset, length, header.position(), false, entries);
                     final String line = wrong == null ? entries.line(position) : position + " is not " + wrong;
                     searched.incrementAndGet();
-                    if (words.stream().allMatch(line.toLowerCase(Locale.ROOT)::contains))
+                    if (search.isBlank() ? wrong != null || !entries.isQuestion() :
+                        words.stream().allMatch(line.toLowerCase(Locale.ROOT)::contains))
                     {
                         lines.addFirst(line);
                     }

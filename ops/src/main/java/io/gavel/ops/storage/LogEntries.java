@@ -6,14 +6,15 @@ import io.gavel.cluster.storage.LogConsumer;
 import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.*;
+import org.agrona.DirectBuffer;
+import org.agrona.SemanticVersion;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
-import org.agrona.DirectBuffer;
-import org.agrona.SemanticVersion;
 
 /** The last entry of the log that was read, in words. Knows by the entries before it whose session it is. */
 final class LogEntries implements LogConsumer, SnapshotConsumer
@@ -146,6 +147,12 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     {
         return principal.length != Integer.BYTES ?
             -1 : ByteBuffer.wrap(principal).order(ByteOrder.LITTLE_ENDIAN).getInt();
+    }
+
+    /** Whether it only asks something: a query, or the Resume that an idle client repeats. */
+    boolean isQuestion()
+    {
+        return entry.has("correlationId");
     }
 
     /** When it was sequenced: log time. */

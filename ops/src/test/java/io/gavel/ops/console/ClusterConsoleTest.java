@@ -139,7 +139,7 @@ class ClusterConsoleTest extends ConsoleFixture
         click("Cluster");
         assertRefused("Take a snapshot", "This needs every node.");
         click("Search");
-        see("pre", "SessionOpened");
+        see("pre", " seq ");
         click("Cluster");
         for (final int nodeId : followers)
         {
@@ -186,7 +186,7 @@ class ClusterConsoleTest extends ConsoleFixture
     {
         click("Cluster");
         click("Search");
-        see("pre", "SessionOpened");
+        see("pre", " seq ");
         picture("console-log");
         fill("Words", "BOB addparticipant");
         click("Search");
