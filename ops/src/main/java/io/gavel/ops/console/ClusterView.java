@@ -186,8 +186,7 @@ final class ClusterView implements View
         final Page.Panel sections = page.panel("What it holds").half().columns("Section", "#Rows");
         replay(() -> LiveStorage.describe(
             sample.status().members(), copy.node.status(), copy.snapshot.path("recordingId").asLong(-1)))
-            .forEach((section, rows) ->
-            sections.row(OverviewView.words(section.replaceAll("(?=[A-Z])", " ")), Units.count(rows)));
+            .forEach((section, rows) -> sections.row(section, Units.count(rows)));
         page.panel("Snapshot").half().fact("Time (UTC)", copy.time())
             .fact("Term", copy.snapshot.path("leadershipTermId").asLong()).fact("Size", copy.size())
             .fact("State hash", copy.hash()).fact("Business hash", copy.snapshot.path("businessHash").asText())

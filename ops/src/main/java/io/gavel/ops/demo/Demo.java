@@ -146,6 +146,7 @@ final class Demo implements AutoCloseable
         final Console.Settings settings = new Console.Settings();
         settings.venue = VenueFile.read(venue.venueFile());
         settings.directory = venue.directory().resolve("console");
+        settings.supervisor = venue;
         console = new Console(settings);
     }
 

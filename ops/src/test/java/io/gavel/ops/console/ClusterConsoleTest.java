@@ -90,7 +90,10 @@ class ClusterConsoleTest extends ConsoleFixture
     void lookAtAWholeVenue()
     {
         leavePage();
-        browser().get(console.url());
+        // That view shows once the operator's session has found the leader again.
+        browser().get(console.url() + "/#participants");
+        see("tbody", "bob");
+        click("Overview");
         until(List.of("Follower", "Follower", "Leader"),
             () -> texts("[aria-label=Nodes] td:first-of-type .tag:not([data-tone=WARN])").stream().sorted().toList());
     }
@@ -166,7 +169,7 @@ class ClusterConsoleTest extends ConsoleFixture
         click(position, "Describe");
         see("h1", position);
         final List<String> sections = texts("tbody th");
-        assertEquals("2", texts("tbody td").get(sections.indexOf("Assets")), sections::toString);
+        assertEquals("2", texts("tbody td").get(sections.indexOf("assets")), sections::toString);
         picture("console-snapshot");
     }
 
