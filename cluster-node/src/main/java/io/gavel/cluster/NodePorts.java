@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -9,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /** Checks that the ports of a node are free before anything of it is started. */
-final class NodePorts
+public final class NodePorts
 {
     private static final String[] UDP_USES = {"ingress", "consensus", "log", "catch-up", "archive", "replication"};
 
@@ -22,7 +23,7 @@ final class NodePorts
      *
      * @throws NodeException that names the port, its use, and what to change.
      */
-    static void check(final Members.Node node)
+    public static void check(final Members.Node node)
     {
         final InetAddress address;
         try

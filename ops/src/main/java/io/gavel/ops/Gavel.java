@@ -21,6 +21,7 @@ import io.gavel.ops.clientgateway.ClientGatewayCommand;
 import io.gavel.ops.clientgateway.KeyCommand;
 import io.gavel.ops.console.ConsoleCommand;
 import io.gavel.ops.demo.DemoCommand;
+import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
@@ -91,6 +92,7 @@ import java.nio.charset.StandardCharsets;
         ConsoleCommand.class,
         StatusCommand.class,
         TopCommand.class,
+        DoctorCommand.class,
         HashCommand.class,
         SnapshotCommand.class,
         SnapshotsCommand.class,

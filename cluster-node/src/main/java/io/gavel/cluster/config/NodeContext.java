@@ -3,6 +3,7 @@ package io.gavel.cluster.config;
 import io.aeron.CncFileDescriptor;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
@@ -26,6 +27,7 @@ public final class NodeContext
     private Members members;
     private int nodeId;
     private File dataDir;
+    private long dataSpaceMinBytes;
     private String aeronDir;
     private ScramSha256.Verifier operatorVerifier;
     private NodeTimeouts timeouts;
@@ -115,6 +117,14 @@ public final class NodeContext
      */
     public NodeContext conclude()
     {
+        concludeSettings();
+        DataDirectory.check(dataDir, dataSpaceMinBytes);
+        return this;
+    }
+
+    /** As {@link #conclude()}, but leaves the data directory alone: for a tool that must change nothing. */
+    public NodeContext concludeSettings()
+    {
         profile = NodeProfile.SMALL;
         profile = text(NodeSetting.PROFILE).oneOf(NodeProfile.class);
         concludeMembers();
@@ -163,9 +173,8 @@ public final class NodeContext
 
     private void concludeDirectories()
     {
-        final long spaceMin = text(NodeSetting.DATA_SPACE_MIN).bytes(0, 1L << 50);
+        dataSpaceMinBytes = text(NodeSetting.DATA_SPACE_MIN).bytes(0, 1L << 50);
         dataDir = new File(text(NodeSetting.DATA_DIR).text()).getAbsoluteFile();
-        DataDirectory.check(dataDir, spaceMin);
         aeronDir = text(NodeSetting.AERON_DIR).text();
         if (!aeronDir.isEmpty())
         {
@@ -242,7 +251,13 @@ public final class NodeContext
         return timeouts;
     }
 
-    NodeThreads threads()
+    /** The free space below which the node does not start. */
+    public long dataSpaceMinBytes()
+    {
+        return dataSpaceMinBytes;
+    }
+
+    public NodeThreads threads()
     {
         return threads;
     }
@@ -257,7 +272,7 @@ public final class NodeContext
         return sizes;
     }
 
-    NodeNetwork network()
+    public NodeNetwork network()
     {
         return network;
     }

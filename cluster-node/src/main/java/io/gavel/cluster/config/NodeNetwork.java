@@ -8,7 +8,7 @@ import io.aeron.logbuffer.FrameDescriptor;
  * @param mtuLength          bytes of a packet at most.
  * @param socketBufferLength bytes of socket buffers and windows.
  */
-record NodeNetwork(int mtuLength, int socketBufferLength)
+public record NodeNetwork(int mtuLength, int socketBufferLength)
 {
     // Aeron's own default: fits the Ethernet's 1,500 with every header.
     private static final int MTU_MIN = 1_408;

@@ -2,24 +2,25 @@ package io.gavel.cluster.config;
 
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.driver.ThreadingMode;
-import java.util.function.Supplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import java.util.function.Supplier;
+
 /**
  * Which threads a node has, and what they do where there is nothing to do.
  *
  * @param idle when nothing is found to do.
  */
-record NodeThreads(ThreadingMode driver, ArchiveThreadingMode archive, Idle idle, long parkMaxNs)
+public record NodeThreads(ThreadingMode driver, ArchiveThreadingMode archive, Idle idle, long parkMaxNs)
 {
     private static final long PARK_FIRST_NS = 50_000L;
 
     /** What a thread does that finds nothing to do. */
-    enum Idle
+    public enum Idle
     {
         BACKOFF, YIELD, SPIN, NOOP
     }
@@ -43,6 +44,15 @@ record NodeThreads(ThreadingMode driver, ArchiveThreadingMode archive, Idle idle
                 setting.form());
         }
         return mode;
+    }
+
+    /** How many threads never sleep, and so take a whole CPU each. */
+    public int spinning()
+    {
+        final int ofDriver = ThreadingMode.DEDICATED == driver ? 3 : ThreadingMode.SHARED_NETWORK == driver ? 2 : 1;
+        final int ofArchive = ArchiveThreadingMode.DEDICATED == archive ? 3 : 1;
+        final int ofConsensusAndService = 2;
+        return Idle.BACKOFF == idle ? 0 : ofDriver + ofArchive + ofConsensusAndService;
     }
 
     /** Makes idle strategies; each agent needs its own. */
