@@ -1,8 +1,10 @@
 package io.gavel.ops;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,11 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The launcher, with a JDK and a Maven that only tell how they were called. */
 @Tag("slow")
@@ -292,6 +293,17 @@ class LauncherTest
         {
             assertEquals(1, left.filter(file -> file.toString().endsWith(".aot")).count());
         }
+    }
+
+    @Test
+    void shouldGiveAShortCommandTheCacheOfCommands() throws Exception
+    {
+        makeCachingJdk("echo classes >\"$file\"; echo classes >\"${file%.*}.commands\"");
+
+        assertTrue(run(root.resolve("gavel"), path(), "node").out.stream().noneMatch(is -> is.contains(".commands")));
+        final List<String> status = run(root.resolve("gavel"), path(), "status").out;
+        assertTrue(status.stream().anyMatch(is -> is.matches("-XX:AOTCache=.*\\.commands")), status.toString());
+        assertTrue(status.get(status.indexOf("-cp") + 1).matches("[^:]*\\.commands\\.jar:.*"), status.toString());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gavel.ops.cli;
 
 import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,12 @@ public record Caller(Map<String, String> variables, boolean isTerminal, UnaryOpe
             // Not Linux: a console is what the JDK can tell.
             return null != System.console();
         }
+    }
+
+    /** Opens the terminal of this process by way of stty. JLine's native code would leave a line at 0 baud. */
+    public static Terminal openTerminal() throws IOException
+    {
+        return TerminalBuilder.builder().provider(TerminalBuilder.PROP_PROVIDER_EXEC).dumb(true).build();
     }
 
     /** Whether somebody is there to answer a question. */

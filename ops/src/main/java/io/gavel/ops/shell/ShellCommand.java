@@ -1,8 +1,8 @@
 package io.gavel.ops.shell;
 
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import org.jline.terminal.Terminal;
-import org.jline.terminal.TerminalBuilder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +32,7 @@ public final class ShellCommand implements Callable<Integer>
         {
             return shell.run(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
         }
-        try (Terminal terminal = TerminalBuilder.builder().dumb(true).build())
+        try (Terminal terminal = Caller.openTerminal())
         {
             shell.run(terminal, output.spec().root());
             return 0;

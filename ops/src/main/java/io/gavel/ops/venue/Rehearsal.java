@@ -14,7 +14,6 @@ import io.gavel.cluster.warmup.SnapshotRehearsal;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Gavel;
-import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.VenueOptions;
@@ -28,16 +27,13 @@ import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +62,7 @@ public final class Rehearsal
     private static final int MID_TICKS = 10_000;
     private static final long POLL_MS = 20;
     private static final String SALT = "rehearsal's salt";
-    private static final List<String> QUESTIONS = List.of("--help", "status", "status --json", "snapshots",
-        "book " + SYMBOL, "trades " + SYMBOL, "order list", "account list", "account show --json", "asset list",
-        "instrument list", "participant list", "phase", "collar list", "calendar show");
+    private static final String COMMAND_CACHE = System.getProperty("gavel.aot.commands", "");
 
     private Rehearsal()
     {
@@ -84,6 +78,9 @@ public final class Rehearsal
         int status = 0;
         try
         {
+            // The command line itself, too.
+            Gavel.commandLine(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()))
+                .execute("--help");
             run();
         }
         catch (final IOException | RuntimeException e)
@@ -133,28 +130,15 @@ public final class Rehearsal
             {
                 final URI url = URI.create(gateway.url());
                 final long commands = trade(members, url);
-                final Path file = directory.path().resolve(VenueFile.NAME);
-                final String password = new String(PASSWORD);
-                new VenueFile(members.toString(), url, null, Map.of(OPERATOR, password, TRADER, password), TRADER)
-                    .write(file);
-                ask(file, Files.writeString(directory.path().resolve("password"), password));
+                if (!COMMAND_CACHE.isEmpty())
+                {
+                    final Path file = directory.path().resolve(VenueFile.NAME);
+                    final String password = new String(PASSWORD);
+                    new VenueFile(members.toString(), url, null, Map.of(OPERATOR, password, TRADER, password), TRADER)
+                        .write(file);
+                    CommandCache.make(Path.of(COMMAND_CACHE), file, SYMBOL);
+                }
                 return commands;
-            }
-        }
-    }
-
-    // The password is named, as one in the environment would win over the venue's file.
-    private static void ask(final Path venueFile, final Path passwordFile)
-    {
-        for (final String question : QUESTIONS)
-        {
-            final List<String> words = new ArrayList<>(List.of(question.split(" ")));
-            words.addAll(List.of("--venue", venueFile.toString(), "--password-file", passwordFile.toString()));
-            final StringWriter errors = new StringWriter();
-            if (0 != Gavel.execute(Caller.ofProcess(), new PrintWriter(Writer.nullWriter()), new PrintWriter(errors),
-                words.toArray(new String[0])))
-            {
-                throw new CommandFailure(errors.toString());
             }
         }
     }

@@ -6,8 +6,8 @@ import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.Patience;
 import org.jline.terminal.Attributes;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
-import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
 import org.jline.utils.NonBlockingReader;
 import picocli.CommandLine.Option;
@@ -67,7 +67,7 @@ final class LiveScreen
             while (!patience.isOver() && !output.out().checkError());
             return;
         }
-        try (Terminal own = caller.shell() == null ? TerminalBuilder.builder().dumb(true).build() : null)
+        try (Terminal own = caller.shell() == null ? Caller.openTerminal() : null)
         {
             draw(own == null ? caller.shell() : own, venue, source, patience);
         }
@@ -87,8 +87,9 @@ final class LiveScreen
             do
             {
                 final String text = source.next().text;
+                final Size size = terminal.getSize();
                 final StringBuilder screen = new StringBuilder(HOME);
-                fit(heading(venue) + "  (q ends)\n" + text, terminal.getWidth(), terminal.getHeight() - 1)
+                fit(heading(venue) + "  (q ends)\n" + text, size.getColumns(), size.getRows() - 1)
                     .forEach(line -> screen.append(CLEAR_LINE).append(line).append("\r\n"));
                 terminal.writer().append(screen).append(CLEAR_BELOW).flush();
                 key = terminal.reader().read(intervalMs());
