@@ -69,6 +69,7 @@ import picocli.CommandLine.TypeConversionException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -148,6 +149,14 @@ public final class Gavel implements Runnable
     public static void main(final String[] args)
     {
         LogFormat.install();
+        // Nearly every command needs JSON and a socket, and the JDK opens every jar before the first socket. Both are
+        // prepared while picocli reads the arguments, which must not search the jars for Groovy meanwhile.
+        System.setProperty("picocli.disable.closures", "true");
+        new Thread(() ->
+        {
+            Output.object();
+            SelectorProvider.provider();
+        }, "prepare").start();
         System.exit(execute(Caller.ofProcess(),
             new PrintWriter(System.out, true, StandardCharsets.UTF_8),
             new PrintWriter(System.err, true, StandardCharsets.UTF_8), args));
