@@ -1,20 +1,5 @@
 package io.gavel.gateway.page;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.logging.Level;
-import java.util.stream.Collectors;
-
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -25,6 +10,21 @@ import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogType;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.logging.Level;
+import java.util.stream.Collectors;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** One browser for the tests of a class, and ways to look at its page. */
 public abstract class BrowserFixture
@@ -82,12 +82,18 @@ public abstract class BrowserFixture
     /** Keeps pictures of the page as it is, in target/page: on a phone, a tablet and a desktop, light and dark. */
     protected static void picture(final String name) throws IOException
     {
+        picture(name, 390, 1024, 1440);
+    }
+
+    /** The same at some widths only, in pixels. */
+    protected static void picture(final String name, final int... widths) throws IOException
+    {
         final Path folder = Files.createDirectories(Path.of("target", "page"));
         for (final String scheme : List.of("light", "dark"))
         {
             browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of(
                 "features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
-            for (final int width : new int[]{390, 1024, 1440})
+            for (final int width : widths)
             {
                 browser.executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of(
                     "width", width, "height", 844, "deviceScaleFactor", 1, "mobile", false));

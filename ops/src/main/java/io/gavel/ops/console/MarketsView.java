@@ -74,8 +74,8 @@ final class MarketsView implements View
         final String part = call.has("text") ? call.text("text").toUpperCase(Locale.ROOT) : "";
         instruments(page, states.instruments().stream()
             .filter(state -> state.instrument().symbol().contains(part)).limit(ROWS).toList())
-            .note("Listed are up to " + ROWS + " of the venue's instruments; it has " + states.instruments().size() +
-                ". A symbol leads to its book and collars.");
+            .note("A symbol leads to its book and collars." +
+                (states.instruments().size() > ROWS ? " At most " + ROWS + " are listed: search for others." : ""));
         calendars(page, call.client());
         return page;
     }

@@ -9,6 +9,7 @@ import io.gavel.ops.trading.OrderSearch;
 import io.gavel.ops.trading.OrderSearch.Found;
 import io.gavel.ops.trading.OrderSearch.Wanted;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.venue.Members;
@@ -83,7 +84,8 @@ final class OrdersView implements View
             final String from = life.hasBeginning() ? Cell.words(time) : null;
             panel.row(first.orderId() == 0 ? first.rejectReason() :
                 Cell.link(first.orderId(), "orders", "id", first.orderId(), "from", from),
-                first.clOrdId(), time, owner(life), OrderLife.terms(first), status(life), life.moved());
+                first.clOrdId(), time, owner(life), OrderLife.terms(first), status(life),
+                life.hasBeginning() ? life.moved() : null);
         }
     }
 
@@ -93,7 +95,7 @@ final class OrdersView implements View
         final Page.Panel panel = page.panel(first.orderId() == 0 ? "Rejected order" : "Order " + first.orderId())
             .fact("Status", status(life)).fact("Placed as", life.hasBeginning() ? OrderLife.terms(first) : null)
             .fact("Participant", owner(life)).fact("Account", first.accountId()).fact("Client's id", first.clOrdId())
-            .fact("Moved, fees included", life.moved())
+            .fact("Moved, fees included", life.hasBeginning() ? life.moved() : null)
             .columns("Time (UTC)", "#Event", "What happened", "Sent by", "#Moved", "");
         life.steps().stream().limit(STEPS_SHOWN_MAX).forEach(step -> panel.row(step.time(), step.report().eventSeq(),
             step.sentence(), step.session(), step.moved(),
@@ -120,7 +122,7 @@ final class OrdersView implements View
 
     private static Cell status(final OrderLife life)
     {
-        return Cell.badge(life.status(), switch (life.status())
+        return Cell.badge(life.status() == OrdStatus.NULL_VAL ? "Not known" : life.status(), switch (life.status())
         {
             case FILLED -> Tone.GOOD;
             case REJECTED -> Tone.BAD;

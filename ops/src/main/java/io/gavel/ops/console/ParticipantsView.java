@@ -49,7 +49,8 @@ final class ParticipantsView implements View
         final Page page = new Page(title(), 5);
         final Page.Panel panel = page.panel("Participants").search(Field.text("text", "Name", "or a part of it"))
             .columns("Name", "#Id", "Role", "Status", "Sessions", "")
-            .note("Listed are up to " + ROWS + " of the venue's participants; it has " + all.size() + ".");
+            .note("A name leads to its accounts, orders, limits and keys." +
+                (all.size() > ROWS ? " At most " + ROWS + " are listed: search for others." : ""));
         all.stream().filter(each -> each.name().toLowerCase(Locale.ROOT).contains(part)).limit(ROWS).forEach(each ->
             panel.row(Cell.link(each.name(), "participants", "participant", each.name()), each.participantId(),
                 each.role(), status(each), sessions(each), killOrRelease(each)));

@@ -24,7 +24,7 @@ public final class OrderLife
     private final List<Step> steps = new ArrayList<>();
     private final Map<Long, ExecutionReport> standingTrades = new HashMap<>();
     private final String owner;
-    private OrdStatus status = OrdStatus.REJECTED;
+    private OrdStatus status = OrdStatus.NULL_VAL;
 
     /**
      * One report.
@@ -80,7 +80,7 @@ public final class OrderLife
     void add(final ExecutionReport report, final String session)
     {
         final ExecType type = report.execType();
-        if (report.ordStatus() != OrdStatus.NULL_VAL && !report.isRejected())
+        if (report.ordStatus() != OrdStatus.NULL_VAL && (!report.isRejected() || report.orderId() == 0))
         {
             status = report.ordStatus();
         }
@@ -136,6 +136,7 @@ public final class OrderLife
         return owner;
     }
 
+    /** NULL_VAL where no report that was read tells it. */
     public OrdStatus status()
     {
         return status;

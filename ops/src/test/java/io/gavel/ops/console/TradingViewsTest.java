@@ -60,7 +60,7 @@ class TradingViewsTest extends ConsoleFixture
         browser().switchTo().activeElement().sendKeys(Keys.ESCAPE);
         see("tbody .tag", "Halted");
         assertEquals(RejectReason.INSTRUMENT_HALTED, place(maker, "halted", Side.BUY, 1, "300").rejectReason());
-        picture("console-markets");
+        picture("console-markets", 1440);
 
         click("AAPL");
         see("[aria-label=Book]", "319.95");
@@ -69,7 +69,7 @@ class TradingViewsTest extends ConsoleFixture
         assertEquals("AAPL is resumed. Phase: Continuous.", confirm("the news is out", null));
         place(maker, "resumed", Side.BUY, 1, "319.99");
         see("[aria-label=Book]", "319.99");
-        picture("console-book");
+        picture("console-book", 1440);
         assertNothingFromElsewhereAndNoError();
     }
 
@@ -89,7 +89,7 @@ class TradingViewsTest extends ConsoleFixture
 
         click("Kill");
         see("dialog", "Open orders: 2.");
-        picture("console-kill");
+        picture("console-kill", 1440);
         assertTrue(confirm("runaway algorithm", "kill " + name(wild)).endsWith("Open orders: 0."));
         assertEquals(RejectReason.PARTICIPANT_KILLED, place(wild, "three", Side.BUY, 1, "300").rejectReason());
 
@@ -119,11 +119,11 @@ class TradingViewsTest extends ConsoleFixture
         click("Review");
         confirm("wrong price", "correct 3");
         see("tbody", "+0 AAPL, +1.0020 USD");
-        picture("console-order");
+        picture("console-order", 1440);
 
         click("Bust");
         see("dialog", "bought 10 AAPL at 320.00");
-        picture("console-bust");
+        picture("console-bust", 1440);
         assertTrue(confirm("clearly erroneous", "bust 3").contains("-10 AAPL, +3,206.4000 USD"));
         see("tbody", "Trade 3 busted");
         assertEquals(before, Call.await(buyer.sdk().account(buyer.accountId())));
@@ -138,6 +138,6 @@ class TradingViewsTest extends ConsoleFixture
         click("Audit");
         see("tbody tr", "operatorconnection 0Haltinstrument=BTC/USD, phase=HALTED, reason=OPERATOR" + markup + "Done");
         assertEquals(List.of(), texts("main img"));
-        picture("console-audit");
+        picture("console-audit", 1440);
     }
 }
