@@ -348,7 +348,7 @@ final class Demo implements AutoCloseable
     public void close()
     {
         isEnding = true;
-        CloseHelper.closeAll(console, keeper);
+        CloseHelper.closeAll(keeper, console);
         traders.forEach(DemoTrader::close);
         venue.close();
     }

@@ -215,7 +215,7 @@ class ConsoleTest
                 assertRefused(new Visitor(console).tryLogOn(injection, injection));
                 for (final String search : List.of("markets?symbol", "markets?text", "participants?participant",
                     "participants?text", "orders?order", "orders?account", "orders?trade", "orders?from", "audit?text",
-                    "audit?skip"))
+                    "audit?skip", "drills?report", "cluster?snapshot"))
                 {
                     assertNoCrash(olga.get("/api/views/" + search + "=" + URLEncoder.encode(injection, UTF_8)));
                 }
@@ -288,7 +288,10 @@ class ConsoleTest
             assertEquals(503, stranger.tryLogOn("rita", "wrong").statusCode());
             assertEquals(503, stranger.tryLogOn("olga", PASSWORD).statusCode());
             assertEquals(503, stranger.logOn(VenueFile.OPERATOR).act("halt", AAPL, "try", "").statusCode());
-            assertEquals(403, stranger.logOn("rita").act("bust", Map.of(), "try", "").statusCode());
+            final Visitor known = stranger.logOn("rita");
+            await().atMost(Duration.ofSeconds(30))
+                .until(() -> "BAD".equals(json(known.get("/api/views/overview")).at("/banners/0/tone").asText()));
+            assertEquals(403, known.act("bust", Map.of(), "try", "").statusCode());
         }
         try (AuditTrail trail = new AuditTrail(away.directory.resolve("audit.db")))
         {
