@@ -259,7 +259,8 @@ public final class TradingService implements AutoCloseable
         return command(account.thenCompose(id -> client.onBehalfOf(participantId).placeOrder(order.account(id))))
             .thenCompose(answer -> answer.rejectReason() == RejectReason.DUPLICATE_CL_ORD_ID ||
                 accepted(answer).isReconstructed() ?
-                firstAnswer(participantId, request, account.join()) : completedFuture(answer));
+                firstAnswer(participantId, request, account.join()) :
+                updates.near(answer.eventSeq()).thenApply(near -> answer));
     }
 
     private CompletableFuture<ExecutionReport> firstAnswer(

@@ -2,6 +2,12 @@ package io.gavel.trading.records;
 
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.trading.records.RecordsReader.Row;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -15,17 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import org.agrona.CloseHelper;
-import org.agrona.collections.Int2ObjectHashMap;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * The source of all private streams. One thread reads each committed row of the records once, and hands it to its
@@ -41,10 +43,13 @@ public final class Updates implements AutoCloseable
     private static final int TAIL_ROWS = 2_000;
     private static final int PAGE_ROWS = 100;
     private static final int TURNS_PER_CYCLE = 32;
+    private static final long BEHIND_EVENTS_MAX = 1_000;
+    private static final long HOLD_MS_MAX = 100;
 
     private final Records records;
     private final IntConsumer onKeysChanged;
     private final AgentRunner runner;
+    private final Queue<Held> held = new ConcurrentLinkedQueue<>();
     // Subscriptions that were opened or closed. The fields below it are the thread's own.
     private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
     private final Int2ObjectHashMap<Set<Subscriber>> subscribers = new Int2ObjectHashMap<>();
@@ -53,7 +58,12 @@ public final class Updates implements AutoCloseable
     private RecordsReader reader;
     private Extent extent;
     // Invariant: a subscriber that is not behind has got all its updates up to this event.
-    private long tailSeq;
+    private volatile long tailSeq;
+
+    /** An answer that waits for the tail to reach an event. */
+    private record Held(long untilSeq, CompletableFuture<Void> released)
+    {
+    }
 
     /** Is called by the one thread of all subscriptions, and must not block. */
     public interface Listener
@@ -105,6 +115,29 @@ public final class Updates implements AutoCloseable
             subscriber.fail(closed());
         }
         return subscriber;
+    }
+
+    /**
+     * Any thread: completes once the streams are near an event, and after 100 ms at the latest. Answers that wait for
+     * this slow their senders to the pace of the database, which would else fall behind without bound.
+     */
+    public CompletableFuture<Void> near(final long eventSeq)
+    {
+        if (eventSeq - tailSeq <= BEHIND_EVENTS_MAX)
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        final Held answer = new Held(eventSeq - BEHIND_EVENTS_MAX, new CompletableFuture<>());
+        held.add(answer);
+        return answer.released.completeOnTimeout(null, HOLD_MS_MAX, TimeUnit.MILLISECONDS);
+    }
+
+    private void release()
+    {
+        while (!held.isEmpty() && (held.element().untilSeq <= tailSeq || held.element().released.isDone()))
+        {
+            held.remove().released.complete(null);
+        }
     }
 
     private static RuntimeException closed()
@@ -330,6 +363,7 @@ public final class Updates implements AutoCloseable
         public int doWork()
         {
             admit();
+            release();
             if (System.nanoTime() - retryNs < 0)
             {
                 return 0;

@@ -1,12 +1,5 @@
 package io.gavel.trading.records;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.client.Account;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
@@ -26,6 +19,16 @@ import io.gavel.schema.Side;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import org.agrona.DirectBuffer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -46,15 +49,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What is known of orders and executions, whatever happened on the way. */
 class RecordsTest
@@ -355,6 +356,18 @@ class RecordsTest
     }
 
     /** The venue was restored from a backup, and has other events now. */
+    @Test
+    void shouldHoldAnAnswerThatIsFarAheadOfTheStreamsButNotForEver()
+    {
+        try (Records records = launch(0); Updates updates = new Updates(records, keyChanges::add))
+        {
+            assertTrue(updates.near(1_000).isDone());
+            final long startNs = System.nanoTime();
+            updates.near(1_000_000).join();
+            assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(100));
+        }
+    }
+
     @Test
     void shouldBeginAnewWithARestoredVenue()
     {
