@@ -6,6 +6,9 @@ public enum IdleMode
     /** Spins, yields, then parks for up to a millisecond: next to no load, up to a millisecond of added latency. */
     BACKOFF,
 
+    /** Parks for 1 to 16 ms, and never spins: for a session that is mostly idle. A command wakes it at once. */
+    SLEEP,
+
     /** Yields: low latency where cores are shared; a core is busy as long as nobody else wants it. */
     YIELD,
 

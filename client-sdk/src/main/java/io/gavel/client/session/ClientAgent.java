@@ -5,6 +5,7 @@ import io.gavel.client.ConnectTimeoutException;
 import io.gavel.client.IdleMode;
 import io.gavel.client.NodeAttempt;
 import io.gavel.client.transport.Transport;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -20,6 +21,7 @@ public final class ClientAgent implements Runnable
     private static final int YIELDS = 20;
     private static final long PARK_MIN_NS = 1_000;
     private static final long PARK_MAX_NS = 1_000_000;
+    private static final long SLEEP_MAX_NS = 16_000_000;
     private static final long CONNECT_PARK_NS = 50_000;
 
     private final VenueSession session;
@@ -227,6 +229,7 @@ public final class ClientAgent implements Runnable
         {
             case SPIN -> Thread.onSpinWait();
             case YIELD -> Thread.yield();
+            case SLEEP -> park(PARK_MAX_NS, SLEEP_MAX_NS);
             default -> backOff();
         }
     }
@@ -245,14 +248,20 @@ public final class ClientAgent implements Runnable
         }
         else
         {
-            // The queues are looked at again after the flag is set, so that what comes between is not slept over.
-            isParked = true;
-            if (!session.isWorkQueued())
-            {
-                LockSupport.parkNanos(parkNs);
-            }
-            isParked = false;
-            parkNs = Math.min(parkNs * 2, PARK_MAX_NS);
+            park(PARK_MIN_NS, PARK_MAX_NS);
         }
+    }
+
+    private void park(final long minNs, final long maxNs)
+    {
+        parkNs = Math.max(parkNs, minNs);
+        // The queues are looked at again after the flag is set, so that what comes between is not slept over.
+        isParked = true;
+        if (!session.isWorkQueued())
+        {
+            LockSupport.parkNanos(parkNs);
+        }
+        isParked = false;
+        parkNs = Math.min(parkNs * 2, maxNs);
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.GavelClient;
+import io.gavel.client.IdleMode;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
@@ -92,7 +93,7 @@ final class Sessions implements AutoCloseable
         }
         try
         {
-            final Person person = new Person(name, knownRole, new GavelClient.Context()
+            final Person person = new Person(name, knownRole, new GavelClient.Context().idleMode(IdleMode.SLEEP)
                 .members(settings.venue.members()).password(password.toCharArray())
                 .connectionId(settings.connectionId).connectTimeout(settings.logonTimeout));
             if (!person.connect() && knownRole == null)
