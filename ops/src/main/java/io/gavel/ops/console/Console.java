@@ -68,8 +68,7 @@ public final class Console implements Monitored, AutoCloseable
      */
     public Console(final Settings settings) throws IOException
     {
-        Files.createDirectories(settings.directory,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        makePrivate(settings.directory);
         sessions = new Sessions(settings);
         audit = new AuditTrail(settings.directory.resolve("audit.db"));
         try
@@ -87,6 +86,13 @@ public final class Console implements Monitored, AutoCloseable
             throw e;
         }
         every(1, sessions::tend);
+    }
+
+    /** Makes a directory that only its owner can enter, unless it is there. */
+    static Path makePrivate(final Path directory) throws IOException
+    {
+        return Files.createDirectories(
+            directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     /** In the order of the navigation. */

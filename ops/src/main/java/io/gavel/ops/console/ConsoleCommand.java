@@ -77,7 +77,7 @@ public final class ConsoleCommand implements Callable<Integer>
         settings.connectionId = venue.connectionId(output, settings.connectionId);
         settings.sessionIdle = sessionIdle;
         cluster.applyTo(settings, output);
-        server.applyTo(settings, settings.directory, output);
+        server.applyTo(settings, Console.makePrivate(settings.directory), output);
         // Passwords must not be sent without TLS by mistake.
         settings.isPlainToo = false;
         if (settings.tls == null && !InetAddress.getByName(settings.host).isLoopbackAddress())
