@@ -8,6 +8,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 import java.io.PrintStream;
+import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -160,7 +161,8 @@ public final class NodeErrors implements ErrorHandler
 
     private static boolean isWarning(final Throwable error)
     {
-        return error instanceof AeronEvent ||
+        // A member in a container has no name while it is down.
+        return error instanceof AeronEvent || error.getCause() instanceof UnknownHostException ||
             error instanceof AeronException aeron && AeronException.Category.WARN == aeron.category();
     }
 

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.archive.client.ArchiveException;
+import io.aeron.driver.exceptions.InvalidChannelException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.concurrent.AgentTerminationException;
@@ -19,6 +21,14 @@ class NodeErrorsTest
         "node 0", new PrintStream(out, true, StandardCharsets.UTF_8), () ->
         {
         });
+
+    @Test
+    void shouldOnlyWarnOfAMemberWhoseNameDoesNotResolve()
+    {
+        errors.onError(new InvalidChannelException(new UnknownHostException("gavel-2.gavel")));
+        assertEquals("gavel-2.gavel", lastPart());
+        assertEquals(0, errors.count());
+    }
 
     @Test
     void shouldSayThatTheDiskIsFullWhereTheErrorDoesNot()
