@@ -9,6 +9,7 @@ import io.gavel.ops.watch.StateHash;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Three nodes are killed under load and their directories taken away; a venue is restored from the backup. */
 final class BackupRestore
@@ -30,6 +31,7 @@ final class BackupRestore
                 followed.venue().killNode(i);
                 Files.move(followed.nodeDir(i), gone(followed, i));
             }
+            final long lostNs = System.nanoTime();
             final BackupStatus backup = followed.endBackup();
             stage.check(backup.snapshotPositions().size() > 0, "the backup holds no snapshot");
             final RestoreResult result = Restore.run(followed.backupDir(),
@@ -39,7 +41,6 @@ final class BackupRestore
                 ", state hash " + result.stateHash());
             stage.check(result.logPosition() >= backup.logPosition(), "restored up to log position " +
                 result.logPosition() + ", the backup had " + backup.logPosition());
-            compareWithOriginals(stage, followed, result);
             for (int i = 0; i < 3; i++)
             {
                 followed.venue().restartNode(i);
@@ -47,10 +48,28 @@ final class BackupRestore
             // Of the venue that trades along; what the restored one answers is checked behind it.
             stage.awaitNewAnswer();
             final StateHash after = followed.tradeAnew();
+            stage.progress("recovery time: " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNs) +
+                " ms from the loss of the nodes until the restored venue had traded");
             stage.progress("trading goes on: " + after.line());
             stage.check(after.eventSeq() > result.eventSeq(), "events went on from " + result.eventSeq() + " to " +
                 after.eventSeq());
+            compareWithOriginals(stage, followed, result);
+            final long lastEventSeq = lastEventSeq(followed);
+            stage.progress("recovery point: the backup lacked " + (lastEventSeq - result.eventSeq()) + " of the " +
+                lastEventSeq + " events that the longest log leads to");
         }
+    }
+
+    private static long lastEventSeq(final FollowedVenue followed) throws Exception
+    {
+        long last = 0;
+        for (int i = 0; i < 3; i++)
+        {
+            last = Math.max(last, Restore.run(gone(followed, i),
+                List.of(followed.venue().directory().resolve("whole" + i)), Long.MAX_VALUE, Long.MAX_VALUE,
+                ReadingProgress.NONE).eventSeq());
+        }
+        return last;
     }
 
     private static Path gone(final FollowedVenue followed, final int nodeId)
