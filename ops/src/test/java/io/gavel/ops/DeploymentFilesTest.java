@@ -1,0 +1,108 @@
+package io.gavel.ops;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.venue.ScramSha256;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The build has no systemd, Docker or Kubernetes. So the code reads the commands and settings of their files here. */
+class DeploymentFilesTest
+{
+    private static final String COMPOSE = "docker/compose.yaml";
+    private static final String KUBERNETES = "kubernetes/nodes.yaml";
+    private static final String PAGE = "../../docs/DEPLOYMENT.md";
+
+    @TempDir
+    private Path dir;
+
+    @ParameterizedTest
+    @ValueSource(strings = { "node", "gateway", "client-gateway", "console", "backup" })
+    void shouldTakeTheCommandOfAUnit(final String unit) throws IOException
+    {
+        String command = find("systemd/gavel-" + unit + ".service", "^ExecStart=/usr/bin/gavel (.*)").get(0);
+        for (final String variable : find("etc/environment", "^(\\w+=.*)"))
+        {
+            final String[] parts = variable.split("=", 2);
+            command = command.replace("$" + parts[0], parts[1]);
+        }
+        assertParses(command);
+    }
+
+    @Test
+    void shouldTakeTheCommandsOfTheContainersAndOfThePage() throws IOException
+    {
+        find(COMPOSE, "command: (?:>-\\s+)?(.*(?:\\n +--.*)*)").forEach(this::assertParses);
+        find(KUBERNETES, "exec gavel (.*)").forEach(this::assertParses);
+        find(PAGE, "^ {3}.* (?:gavel|cli) ([a-z][^<>|\\n]*)").forEach(this::assertParses);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "etc/node.properties; (?s)(.+); " + PAGE + "; UDP.* (\\d+) .$",
+        COMPOSE + "; node:\\s+content: .((?:\\n {6}.*)+); " + COMPOSE + "; (\\d+)/health",
+        KUBERNETES + "; node.properties: .((?:\\n {4}.*)+); " + KUBERNETES + "; containerPort: (\\d+)" })
+    void shouldConfigureANodeWithItsStatusWhereItIsAskedFor(
+        final String file, final String settings, final String askingFile, final String port) throws IOException
+    {
+        final NodeContext context = NodeContext.load(extract(file, settings))
+            .set(NodeSetting.NODE_ID, "0")
+            .set(NodeSetting.DATA_DIR, dir.resolve("data").toString())
+            .set(NodeSetting.DATA_SPACE_MIN, "0")
+            .set(NodeSetting.OPERATOR_VERIFIER,
+                ScramSha256.verifier("secret".toCharArray(), new byte[ScramSha256.SALT_LENGTH], 4096).format())
+            .conclude();
+
+        assertEquals(List.of(Integer.toString(context.node().statusPort())), find(askingFile, port));
+    }
+
+    @Test
+    void shouldKnowEveryOtherKey() throws IOException
+    {
+        GatewayContext.load(Path.of("deploy/etc/gateway.properties"));
+        GatewayContext.load(extract(COMPOSE, "gateway:\\s+content: .((?:\\n {6}.*)+)"));
+        assertNotNull(VenueFile.read(Path.of("deploy/etc/venue.properties")).gateway());
+        assertNotNull(VenueFile.read(extract(COMPOSE, "venue:\\s+content: .((?:\\n {6}.*)+)")).gateway());
+        for (final String file : List.of(COMPOSE, KUBERNETES, PAGE))
+        {
+            find(file, "(?:-D|`|\\\\n)(gavel\\.[a-z.]+)").forEach(key -> assertNotNull(NodeSetting.byKey(key), key));
+        }
+    }
+
+    private void assertParses(final String command)
+    {
+        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        assertDoesNotThrow(() -> Gavel.commandLine(nowhere, nowhere).parseArgs(command.split("\\s+")), command);
+    }
+
+    private Path extract(final String file, final String regex) throws IOException
+    {
+        return Files.write(dir.resolve("extracted.properties"), find(file, regex));
+    }
+
+    private static List<String> find(final String file, final String regex) throws IOException
+    {
+        final String text = Files.readString(Path.of("deploy", file)).replace("\\\n", " ");
+        final List<String> found =
+            Pattern.compile(regex, Pattern.MULTILINE).matcher(text).results().map(match -> match.group(1)).toList();
+        assertFalse(found.isEmpty(), file + " has no " + regex);
+        return found;
+    }
+}
