@@ -21,6 +21,8 @@ import io.gavel.ops.replay.GatewayBook;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.ClientGateway;
+import io.gavel.trading.keys.MasterKey;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
@@ -37,12 +39,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
- * A node, a gateway and a client in one JVM, which trade for a few seconds in a temporary directory, starts of the node
+ * A node, gateways and a client in one JVM, which trade for a few seconds in a temporary directory, starts of the node
  * from its log and from a snapshot, and large snapshots that are written and loaded. The launcher has the JVM write
  * down what it loaded and compiled meanwhile: by that ahead-of-time cache later processes start faster.
  */
@@ -51,6 +54,7 @@ public final class Rehearsal
     private static final String HOST = "127.0.0.1";
     private static final String OPERATOR = "operator";
     private static final String TRADER = "trader";
+    private static final String GATEWAY = "gateway";
     private static final String SYMBOL = "REHEARSE";
     private static final char[] PASSWORD = "rehearsal".toCharArray();
     private static final Duration BOUND = Duration.ofSeconds(60);
@@ -130,6 +134,7 @@ public final class Rehearsal
             {
                 final URI url = URI.create(gateway.url());
                 final long commands = trade(members, url);
+                serveClients(members, url, directory);
                 if (!COMMAND_CACHE.isEmpty())
                 {
                     final Path file = directory.path().resolve(VenueFile.NAME);
@@ -139,6 +144,25 @@ public final class Rehearsal
                     CommandCache.make(Path.of(COMMAND_CACHE), file, SYMBOL);
                 }
                 return commands;
+            }
+        }
+    }
+
+    /** Starts a client gateway, and waits until it has recorded the orders. */
+    private static void serveClients(final Members members, final URI marketData, final ProcessDirectory directory)
+        throws IOException, InterruptedException
+    {
+        final ClientGateway.Settings settings = new ClientGateway.Settings();
+        settings.logon = logon(members, GATEWAY);
+        settings.directory = directory.path().resolve("client-gateway");
+        settings.masterKey = new MasterKey(UUID.randomUUID().toString());
+        settings.marketData = marketData;
+        try (ClientGateway gateway = ClientGateway.launch(settings))
+        {
+            for (final String path : List.of("/v1/health", "/v1/status", "/api/v3/exchangeInfo"))
+            {
+                new Patience(BOUND, POLL_MS).await(() -> NodeStatus.json(URI.create(gateway.url() + path)).isPresent(),
+                    () -> new CommandFailure("the client gateway does not answer " + path));
             }
         }
     }
@@ -181,6 +205,7 @@ public final class Rehearsal
             final long account = done(desk.addAccount(participant));
             done(desk.deposit(account, Shares.CURRENCY, BigDecimal.valueOf(1_000_000_000)));
             done(desk.deposit(account, SYMBOL, BigDecimal.valueOf(1_000_000_000)));
+            done(desk.addParticipant(GATEWAY, PASSWORD, Role.GATEWAY));
             final long answered;
             try (GavelClient trader = connect(members, TRADER))
             {
@@ -207,8 +232,13 @@ public final class Rehearsal
 
     private static GavelClient connect(final Members members, final String name)
     {
-        return GavelClient.connect(new GavelClient.Context().members(members.toString()).participant(name)
-            .password(PASSWORD).connectTimeout(BOUND));
+        return GavelClient.connect(logon(members, name));
+    }
+
+    private static GavelClient.Context logon(final Members members, final String name)
+    {
+        return new GavelClient.Context().members(members.toString()).participant(name).password(PASSWORD)
+            .connectTimeout(BOUND);
     }
 
     // Buys and sells around one price: some orders rest, and are replaced and cancelled, some trade.
