@@ -51,6 +51,9 @@
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>5.12.2</junit.version>
+    <quickfixj.version>2.3.1</quickfixj.version>
+    <!-- The one that QuickFIX/J brings has a known hole. -->
+    <mina.version>2.1.13</mina.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -187,6 +190,16 @@
             <artifactId>chronicle-bytes</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.quickfixj</groupId>
+        <artifactId>quickfixj-core</artifactId>
+        <version>${quickfixj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.mina</groupId>
+        <artifactId>mina-core</artifactId>
+        <version>${mina.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

@@ -6,6 +6,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.trading.alpaca.AlpacaDialect;
 import io.gavel.trading.binance.BinanceDialect;
+import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.v1.TradingRoutes;
@@ -14,12 +15,14 @@ import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /** A running client gateway: one trading service, and its dialects on one port. */
 public final class ClientGateway implements Monitored, AutoCloseable
 {
     private final TradingService service;
     private final WebServer server;
+    private final FixAcceptor fix;
     private final Path directory;
 
     /** How a gateway runs. Logon, directory and master key have no default. */
@@ -35,10 +38,14 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public String recordsUrl;
         /** How long an order is kept after its end; 0 for ever. */
         public int recordsDays;
+        /** Null to serve no FIX. Without a directory of its own, it has "fix" in the gateway's. */
+        public FixAcceptor.Settings fix;
     }
 
-    private ClientGateway(final Path directory, final TradingService service, final WebServer server)
+    private ClientGateway(
+        final Path directory, final TradingService service, final FixAcceptor fix, final WebServer server)
     {
+        this.fix = fix;
         this.directory = directory;
         this.service = service;
         this.server = server;
@@ -54,9 +61,15 @@ public final class ClientGateway implements Monitored, AutoCloseable
     {
         final Path directory = settings.directory;
         final TradingService service = new TradingService(settings);
+        FixAcceptor fix = null;
         try
         {
-            return new ClientGateway(directory, service, new WebServer(settings, service.keys()::find, requests ->
+            if (settings.fix != null)
+            {
+                settings.fix.directory = Objects.requireNonNullElse(settings.fix.directory, directory.resolve("fix"));
+                fix = FixAcceptor.launch(settings.fix, service);
+            }
+            return new ClientGateway(directory, service, fix, new WebServer(settings, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 return List.of(new TradingRoutes(service, requests), alpaca,
@@ -65,7 +78,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
         }
         catch (final IOException | RuntimeException e)
         {
-            service.close();
+            CloseHelper.closeAll(fix, service);
             throw e;
         }
     }
@@ -74,6 +87,12 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public String url()
     {
         return server.url();
+    }
+
+    /** 0 where it serves no FIX. */
+    public int fixPort()
+    {
+        return fix == null ? 0 : fix.port();
     }
 
     public TradingService service()
@@ -98,6 +117,6 @@ public final class ClientGateway implements Monitored, AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(server, service);
+        CloseHelper.closeAll(fix, server, service);
     }
 }

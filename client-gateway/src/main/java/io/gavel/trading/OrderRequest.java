@@ -53,7 +53,7 @@ public final class OrderRequest
      *
      * @throws InvalidOrderException where terms are missing, or do not go together.
      */
-    NewOrder toNewOrder()
+    public NewOrder toNewOrder()
     {
         if (clOrdId == null)
         {

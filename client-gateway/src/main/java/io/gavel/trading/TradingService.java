@@ -464,6 +464,16 @@ public final class TradingService implements AutoCloseable
         });
     }
 
+    /**
+     * Sends a command for a participant during the call, and gives the venue's answer as it is. For a dialect that
+     * keeps its commands in order, and finds the first answer to a duplicate itself.
+     */
+    public <T> CompletableFuture<T> command(
+        final int participantId, final Function<GavelClient, CompletableFuture<T>> command)
+    {
+        return command(command.apply(client.onBehalfOf(participantId)));
+    }
+
     /** Lets reads wait for a command: the client library's queries would overtake it. */
     private <T> CompletableFuture<T> command(final CompletableFuture<T> answer)
     {

@@ -15,23 +15,23 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The SQL of one connection. Each statement is prepared once; a failure is a {@link DatabaseException}. */
-final class Statements
+public final class Statements
 {
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
     /** Makes something of a row. */
-    interface Mapper<T>
+    public interface Mapper<T>
     {
         T read(ResultSet row) throws SQLException;
     }
 
-    Statements(final Connection connection)
+    public Statements(final Connection connection)
     {
         this.connection = connection;
     }
 
-    <T> List<T> list(final Mapper<T> mapper, final String sql, final Object... values)
+    public <T> List<T> list(final Mapper<T> mapper, final String sql, final Object... values)
     {
         try (ResultSet rows = bind(sql, values).executeQuery())
         {
@@ -55,12 +55,12 @@ final class Statements
     }
 
     /** The first column of the first row; 0 where there is none. */
-    long number(final String sql, final Object... values)
+    public long number(final String sql, final Object... values)
     {
         return first(row -> row.getLong(1), sql, values).orElse(0L);
     }
 
-    void update(final String sql, final Object... values)
+    public void update(final String sql, final Object... values)
     {
         updateEach(sql, Collections.singleton(values), Function.identity());
     }

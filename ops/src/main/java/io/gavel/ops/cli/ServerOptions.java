@@ -3,6 +3,7 @@ package io.gavel.ops.cli;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.Networks;
 import picocli.CommandLine.Option;
@@ -77,5 +78,15 @@ public final class ServerOptions
             throw output.wrongArgument(e.getMessage().replace(GatewayContext.TLS_CERTIFICATE, "--tls-certificate")
                 .replace(GatewayContext.TLS_KEY, "--tls-key"));
         }
+    }
+
+    /** FIX on the same address, with the same certificate, as the settings that {@link #applyTo} has made. */
+    public FixAcceptor.Settings fix(final WebServer.Settings web)
+    {
+        final FixAcceptor.Settings fix = new FixAcceptor.Settings();
+        fix.host = host;
+        fix.isPlainToo = isSelfSigned;
+        fix.tls = key == null ? web.tls : FixAcceptor.tls(certificate, key);
+        return fix;
     }
 }

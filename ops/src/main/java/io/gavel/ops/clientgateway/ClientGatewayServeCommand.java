@@ -60,6 +60,13 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
         description = "Directory of the gateway's journal and records.")
     private Path data;
 
+    @Option(names = "--fix-port", paramLabel = "PORT", description = "Serve FIX on this port; 0 for any that is free.")
+    private Integer fixPort;
+
+    @Option(names = "--fix-dir", paramLabel = "DIR",
+        description = "Directory of the FIX sessions, which gateways may share (default: fix in --data).")
+    private Path fixDirectory;
+
     @Option(names = "--patience", defaultValue = "10s", paramLabel = "DURATION", converter = DurationConverter.class,
         description = "How long a request waits for the venue (default: ${DEFAULT-VALUE}).")
     private Duration patience;
@@ -77,7 +84,8 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "client-gateway-shutdown"));
             metrics.serveDuring("client-gateway", gateway, output, () ->
             {
-                output.print(Output.object().put("url", gateway.url()),
+                output.print(Output.object().put("url", gateway.url()).put("fixPort", gateway.fixPort()),
+                    (fixPort == null ? "" : "FIX on port " + gateway.fixPort() + System.lineSeparator()) +
                     "client gateway listening on " + gateway.url());
                 if (duration == null)
                 {
@@ -133,6 +141,17 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
         settings.recordsDays = recordsDays;
         settings.patience = patience;
         server.applyTo(settings, data, output);
+        if (fixPort != null)
+        {
+            output.checkRange("--fix-port", fixPort, 0, 65_535);
+            settings.fix = server.fix(settings);
+            settings.fix.port = fixPort;
+            settings.fix.directory = fixDirectory;
+        }
+        else if (fixDirectory != null)
+        {
+            throw output.wrongArgument("expected --fix-dir together with --fix-port");
+        }
         return settings;
     }
 }

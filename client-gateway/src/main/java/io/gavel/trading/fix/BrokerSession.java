@@ -1,0 +1,162 @@
+package io.gavel.trading.fix;
+
+import io.gavel.client.GavelException;
+import io.gavel.trading.TradingService;
+import io.gavel.trading.fix.SessionStore.Mark;
+import io.gavel.trading.http.Errors;
+import io.gavel.trading.keys.Key;
+import org.agrona.CloseHelper;
+import quickfix.Application;
+import quickfix.ApplicationAdapter;
+import quickfix.FieldNotFound;
+import quickfix.Message;
+import quickfix.RejectLogon;
+import quickfix.SessionID;
+import quickfix.UnsupportedMessageType;
+import quickfix.field.ApplVerID;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.DefaultApplVerID;
+import quickfix.field.MsgType;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** A broker that is logged on: takes its application messages, and keeps watch for it. For the link's thread. */
+final class BrokerSession extends ApplicationAdapter implements Link.Desk
+{
+    private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int RENEWALS_PER_TIMEOUT = 4;
+
+    private final Link link;
+    private final Logons.Proof proof;
+    private final TradingService service;
+    private final Semaphore commands;
+    private final Reports reports;
+    private final TradingStatus status;
+    private OrderFlow orders;
+    private CompletableFuture<?> renewal = completedFuture(null);
+    private long renewNs = System.nanoTime();
+    private long watchNs = System.nanoTime();
+
+    BrokerSession(final Link link, final Logons.Proof proof, final TradingService service, final Semaphore commands)
+    {
+        this.link = link;
+        this.proof = proof;
+        this.service = service;
+        this.commands = commands;
+        reports = new Reports(link.version());
+        status = new TradingStatus(link, service);
+    }
+
+    @Override
+    public Application open()
+    {
+        if (proof.signedMs() != 0)
+        {
+            SessionDefinition.expect(
+                proof.signedMs() > link.store().get(Mark.SIGNED_MS), "the signature was used before");
+            link.store().set(Mark.SIGNED_MS, proof.signedMs());
+        }
+        orders = new OrderFlow(link, service, reports, commands);
+        return this;
+    }
+
+    @Override
+    public void fromAdmin(final Message message, final SessionID id) throws FieldNotFound, RejectLogon
+    {
+        if (!orders.hasBegun() && MsgType.LOGON.equals(message.getHeader().getString(MsgType.FIELD)))
+        {
+            if (id.isFIXT() && !ApplVerID.FIX50SP2.equals(message.getString(DefaultApplVerID.FIELD)))
+            {
+                throw new RejectLogon("expected DefaultApplVerID=9");
+            }
+            try
+            {
+                orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, TradingService.FROM_NOW));
+            }
+            catch (final IllegalArgumentException | CompletionException | GavelException e)
+            {
+                throw new RejectLogon(Errors.of(e).getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void fromApp(final Message message, final SessionID id) throws FieldNotFound, UnsupportedMessageType
+    {
+        final String type = message.getHeader().getString(MsgType.FIELD);
+        switch (type)
+        {
+            case MsgType.ORDER_SINGLE, MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST,
+                MsgType.ORDER_MASS_CANCEL_REQUEST ->
+            {
+                if (link.definition().isDropCopy)
+                {
+                    link.send(reports.businessReject(
+                        message, BusinessRejectReason.NOT_AUTHORIZED, "a drop copy session takes no orders"));
+                }
+                else
+                {
+                    orders.take(message);
+                }
+            }
+            case MsgType.ORDER_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST -> orders.take(message);
+            case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(message);
+            // To reject a reject could go on for ever.
+            case MsgType.BUSINESS_MESSAGE_REJECT -> link.log().onErrorEvent("the broker rejects: " + message);
+            default -> throw new UnsupportedMessageType();
+        }
+    }
+
+    @Override
+    public boolean isFull()
+    {
+        return orders.isFull();
+    }
+
+    @Override
+    public void beforeCommit()
+    {
+        final long nowNs = System.nanoTime();
+        if (nowNs - watchNs >= 0)
+        {
+            watchNs = nowNs + WATCH_NS;
+            final Key key = proof.key();
+            if (key != null && (key.isExpired() || service.keys().find(key.keyId()) != key))
+            {
+                link.logOut("the API key has expired, or was revoked");
+            }
+            renewTimer(nowNs);
+            status.watch();
+        }
+        orders.report();
+    }
+
+    private void renewTimer(final long nowNs)
+    {
+        final Duration timeout = Duration.ofSeconds(link.definition().cancelOnDisconnectSeconds);
+        if (!timeout.isZero() && renewal.isDone() && (nowNs - renewNs >= 0 || renewal.isCompletedExceptionally()))
+        {
+            renewNs = nowNs + timeout.toNanos() / RENEWALS_PER_TIMEOUT;
+            renewal = completedFuture(link.definition().participantId)
+                .thenCompose(participantId -> service.deadMansTimer(participantId, timeout));
+        }
+    }
+
+    @Override
+    public boolean afterCommit()
+    {
+        return orders.submit();
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.close(orders);
+    }
+}

@@ -1,0 +1,192 @@
+package io.gavel.trading.fix;
+
+import io.gavel.gateway.Certificates;
+import io.gavel.trading.TradingService;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import quickfix.Application;
+import quickfix.Message;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import javax.net.ssl.SSLContext;
+
+/** Serves the sessions of a {@link SessionRegistry}, in all versions on one port. */
+public final class FixAcceptor implements AutoCloseable
+{
+    private static final int CONNECTIONS_MAX = 2_000;
+    // Half of the client library's queue: the other dialects keep room.
+    private static final int COMMANDS_MAX = 512;
+    private static final int CLOSE_SECONDS = 5;
+
+    private final Settings settings;
+    private final BiFunction<Link, Message, Link.Desk> desks;
+    private final Set<Link> links = ConcurrentHashMap.newKeySet();
+    private final EventLoopGroup sockets =
+        new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("fix-sockets", true), NioIoHandler.newFactory());
+    private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("fix", true));
+    private final Channel server;
+
+    /** How an acceptor listens. */
+    public static final class Settings
+    {
+        public String host = "127.0.0.1";
+        /** 0 for any that is free. */
+        public int port;
+        /** Of the sessions' definitions and stores. Gateways that share it take over each other's sessions. */
+        public Path directory;
+        /** As {@link FixAcceptor#tls} makes it; null for none. */
+        public SSLContext tls;
+        /** Whether a port with TLS also takes clients without. */
+        public boolean isPlainToo;
+        /** Of an address. */
+        public int connections = 200;
+        public Duration logonTimeout = Duration.ofSeconds(10);
+        /** Session settings of QuickFIX/J that replace the gateway's. */
+        public Map<String, String> engine = new HashMap<>();
+    }
+
+    private FixAcceptor(final Settings settings, final BiFunction<Link, Message, Link.Desk> desks) throws IOException
+    {
+        this.settings = settings;
+        this.desks = desks;
+        final ChannelFuture bound = new ServerBootstrap().group(sockets).channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childHandler(new ChannelInitializer<Channel>()
+            {
+                @Override
+                protected void initChannel(final Channel channel)
+                {
+                    accept(channel);
+                }
+            }).bind(settings.host, settings.port).awaitUninterruptibly();
+        server = bound.channel();
+        if (!bound.isSuccess())
+        {
+            close();
+            throw new IOException("cannot serve FIX on " + settings.host + ":" + settings.port +
+                ": choose another port or address, or end the process that has it", bound.cause());
+        }
+    }
+
+    /** Begins to serve brokers. */
+    public static FixAcceptor launch(final Settings settings, final TradingService service) throws IOException
+    {
+        final Logons logons = new Logons(service.keys()::find);
+        final Semaphore commands = new Semaphore(COMMANDS_MAX);
+        return new FixAcceptor(settings,
+            (link, logon) -> new BrokerSession(link, logons.check(link, logon), service, commands));
+    }
+
+    /**
+     * The same session layer before another application, for conformance tests and comparisons. It asks for no
+     * credentials. The application hears of logons, logouts and incoming messages, and sends from those calls only.
+     */
+    public static FixAcceptor bare(final Settings settings, final Application application) throws IOException
+    {
+        return new FixAcceptor(settings, (link, logon) -> () -> application);
+    }
+
+    /** TLS from PEM files, which lets clients show any certificate: the Logon holds it against the session's. */
+    public static SSLContext tls(final Path chain, final Path key)
+    {
+        try
+        {
+            return Certificates.forJdk(SslContextBuilder.forServer(chain.toFile(), key.toFile())
+                .sslProvider(SslProvider.JDK).trustManager(InsecureTrustManagerFactory.INSTANCE).build());
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void accept(final Channel channel)
+    {
+        final Link link = new Link(settings, channel);
+        final InetAddress address = link.transport().address();
+        if (links.size() >= CONNECTIONS_MAX ||
+            links.stream().filter(each -> each.transport().address().equals(address)).count() >= settings.connections)
+        {
+            channel.close();
+            return;
+        }
+        if (settings.tls != null)
+        {
+            final SslContext tls = new JdkSslContext(
+                settings.tls, false, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.OPTIONAL, null, false);
+            channel.pipeline()
+                .addLast(settings.isPlainToo ? new OptionalSslHandler(tls) : tls.newHandler(channel.alloc()));
+        }
+        channel.pipeline().addLast(link.transport());
+        links.add(link);
+        threads.execute(() ->
+        {
+            try
+            {
+                link.run(desks);
+            }
+            finally
+            {
+                links.remove(link);
+            }
+        });
+    }
+
+    public int port()
+    {
+        return ((InetSocketAddress)server.localAddress()).getPort();
+    }
+
+    /** Logs the sessions out. */
+    @Override
+    public synchronized void close()
+    {
+        if (threads.isShutdown())
+        {
+            return;
+        }
+        server.close().awaitUninterruptibly();
+        links.forEach(link -> link.logOut("the gateway is stopping"));
+        threads.shutdown();
+        try
+        {
+            threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+        threads.shutdownNow();
+        sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,336 @@
+package io.gavel.trading.fix;
+
+import io.gavel.client.BackPressureException;
+import io.gavel.client.ExecutionReport;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.AccountListener;
+import io.gavel.trading.TradingService;
+import io.gavel.trading.fix.OrderEntry.Outcome;
+import io.gavel.trading.fix.SessionStore.Mark;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.RecordsQuery;
+import io.gavel.trading.records.Update;
+import io.gavel.trading.records.Updates;
+import org.agrona.CloseHelper;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.MessageUtils;
+import quickfix.field.BeginString;
+import quickfix.field.ExecRefID;
+import quickfix.field.MsgType;
+import quickfix.field.PossResend;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Answers each request of a session once, and reports each event of its orders once and in order. A request is stored
+ * before the venue sees it, and leaves the store in the commit that has its answer. For the link's thread.
+ */
+final class OrderFlow implements AccountListener, AutoCloseable
+{
+    private static final int UNANSWERED_MAX = 2_048;
+    private static final int COMMANDS_MAX = 256;
+    private static final int EVENTS_MAX = 4_096;
+    private static final int WAIT_SECONDS = 30;
+    private static final Pattern EXIT = Pattern.compile("exitOf:(\\d{1,18})");
+
+    private final Link link;
+    private final SessionStore store;
+    private final TradingService service;
+    private final Reports reports;
+    private final OrderEntry entry;
+    private final Semaphore sharedCommands;
+    private final AtomicInteger commands = new AtomicInteger();
+    private final Queue<Execution> events = new LinkedBlockingQueue<>();
+    // A request waits, is submitted, and then stays in one of the last two until the events have come that far.
+    private final Queue<Request> waiting = new ArrayDeque<>();
+    private final Queue<Submitted> submitted = new ArrayDeque<>();
+    private final Map<Long, Request> accepted = new HashMap<>();
+    private final Queue<Reply> replies =
+        new PriorityQueue<>(Comparator.comparingLong(Reply::afterSeq).thenComparingLong(reply -> reply.request.id()));
+    private volatile long heardSeq;
+    private long acceptedSeq;
+    private int inDoubt;
+    // A mass request that is unanswered. Nothing passes it, so that it means the same orders if it is repeated.
+    private Request barrier;
+    private Updates.Subscription subscription;
+
+    /** The events up to {@code heardSeq} happened before it. */
+    private record Submitted(Request request, long heardSeq, CompletableFuture<Outcome> outcome)
+    {
+    }
+
+    private record Reply(Request request, long afterSeq, List<Message> messages)
+    {
+    }
+
+    OrderFlow(final Link link, final TradingService service, final Reports reports, final Semaphore sharedCommands)
+    {
+        this.link = link;
+        this.service = service;
+        this.reports = reports;
+        this.sharedCommands = sharedCommands;
+        store = link.store();
+        entry = new OrderEntry(service, link.definition().participantId, reports);
+    }
+
+    static <T> T await(final CompletableFuture<T> answer)
+    {
+        return (answer.isDone() ? answer : answer.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)).join();
+    }
+
+    /** Goes on where the store ends, or replays from behind an ExecID unless that is {@code FROM_NOW}. */
+    void begin(final long lastExecId)
+    {
+        final int participantId = link.definition().participantId;
+        final long newestSeq = await(service.eventSeq());
+        SessionDefinition.expect(lastExecId <= newestSeq, "LastExecID: expected at most " + newestSeq);
+        final boolean isBlank = !store.has(Mark.REPORTED_SEQ);
+        final long reportedSeq = isBlank ? newestSeq : reportedSeq();
+        recover(reportedSeq);
+        long afterSeq = isBlank ? newestSeq : store.get(Mark.REPORTED_SEQ);
+        if (lastExecId != TradingService.FROM_NOW)
+        {
+            // No event is skipped that may answer a request.
+            afterSeq = accepted.isEmpty() && waiting.isEmpty() ? lastExecId : Math.min(lastExecId, reportedSeq);
+            // A store that has never seen a request may stand for one that was lost.
+            if (!store.has(Mark.REQUEST_ID))
+            {
+                await(entry.read(reader -> reader.orders(new RecordsQuery(participantId, 0).limit(1)))).rows()
+                    .forEach(newest -> store.set(Mark.ADOPTED_NS, newest.placedNs()));
+            }
+        }
+        subscription = await(service.follow(participantId, afterSeq, this));
+        store.set(Mark.REPLAYED_SEQ, Math.min(reportedSeq, newestSeq));
+        store.set(Mark.REPORTED_SEQ, afterSeq);
+    }
+
+    private void recover(final long reportedSeq)
+    {
+        final List<Request> requests = store.requests().stream().map(OrderFlow::stored).toList();
+        final List<Optional<Outcome>> outcomes = requests.isEmpty() ? List.of() : await(entry.read(
+            reader -> requests.stream().map(request -> entry.done(reader, request, reportedSeq)).toList()));
+        for (int i = 0; i < requests.size(); i++)
+        {
+            if (outcomes.get(i).isEmpty() || !accept(requests.get(i), outcomes.get(i).get().eventSeq()))
+            {
+                waiting.add(requests.get(i));
+                inDoubt++;
+            }
+        }
+    }
+
+    private static Request stored(final Map.Entry<Long, String> row)
+    {
+        try
+        {
+            final FixVersion version = FixVersion.of(MessageUtils.getStringField(row.getValue(), BeginString.FIELD));
+            return new Request(row.getKey(), version.parse(row.getValue()), true);
+        }
+        catch (final InvalidMessage e)
+        {
+            throw new IllegalStateException("the store has a request that can't be read", e);
+        }
+    }
+
+    boolean hasBegun()
+    {
+        return subscription != null;
+    }
+
+    boolean isFull()
+    {
+        return waiting.size() + submitted.size() + accepted.size() + replies.size() >= UNANSWERED_MAX;
+    }
+
+    void take(final Message message)
+    {
+        waiting.add(new Request(store.addRequest(message.toRawString()), message, false));
+    }
+
+    /** Hands in the requests, all of which are committed. Returns false where some wait for room. */
+    boolean submit()
+    {
+        while (hasBegun() && barrier == null && !waiting.isEmpty())
+        {
+            if (commands.get() >= COMMANDS_MAX || !sharedCommands.tryAcquire())
+            {
+                return false;
+            }
+            commands.incrementAndGet();
+            final Request request = waiting.element();
+            final long beforeSeq = heardSeq;
+            CompletableFuture<Outcome> outcome = completedFuture(null);
+            try
+            {
+                outcome = entry.submit(request, reportedSeq());
+            }
+            catch (final BackPressureException e)
+            {
+                return false;
+            }
+            finally
+            {
+                outcome.whenComplete((value, failure) ->
+                {
+                    commands.decrementAndGet();
+                    sharedCommands.release();
+                });
+            }
+            outcome.whenComplete((value, failure) -> link.wake());
+            submitted.add(new Submitted(waiting.remove(), beforeSeq, outcome));
+            if (request.is(MsgType.ORDER_MASS_CANCEL_REQUEST) || request.is(MsgType.ORDER_MASS_STATUS_REQUEST))
+            {
+                barrier = request;
+            }
+        }
+        return true;
+    }
+
+    /** Sends what is due. An event waits until it is known whether it answers a request. */
+    void report()
+    {
+        while (!submitted.isEmpty() && submitted.element().outcome.isDone())
+        {
+            // An outcome that is not known ends the connection, and the next logon finds it out.
+            final Submitted next = submitted.remove();
+            onOutcome(next.request, next.outcome.join());
+        }
+        // What is in doubt behind a barrier was never submitted.
+        final boolean isDoubtful = barrier == null ? inDoubt > 0 : barrier.isInDoubt() && !submitted.isEmpty();
+        final long knownSeq = isDoubtful ? 0 :
+            submitted.isEmpty() ? heardSeq : Math.max(acceptedSeq, submitted.element().heardSeq);
+        sendReplies();
+        while (!events.isEmpty() && events.element().eventSeq() <= knownSeq)
+        {
+            onEvent(events.remove());
+            sendReplies();
+        }
+    }
+
+    private void onOutcome(final Request request, final Outcome outcome)
+    {
+        if (!outcome.messages().isEmpty())
+        {
+            replies.add(new Reply(request, Math.max(acceptedSeq, outcome.eventSeq()), outcome.messages()));
+        }
+        else if (!accept(request, outcome.eventSeq()))
+        {
+            // The broker asked for the same twice, and the event answers the first.
+            final RejectReason reason = request.is(MsgType.ORDER_CANCEL_REQUEST) ?
+                RejectReason.UNKNOWN_ORDER : RejectReason.DUPLICATE_CL_ORD_ID;
+            replies.add(new Reply(request, acceptedSeq, await(entry.refuse(
+                new Request(request.id(), request.message(), false), new Reports.Refusal(reason, 0), 0)).messages()));
+        }
+        inDoubt -= request.isInDoubt() ? 1 : 0;
+    }
+
+    private boolean accept(final Request request, final long eventSeq)
+    {
+        acceptedSeq = Math.max(acceptedSeq, eventSeq);
+        return accepted.putIfAbsent(eventSeq, request) == null;
+    }
+
+    private void sendReplies()
+    {
+        while (!replies.isEmpty() && replies.element().afterSeq <= store.get(Mark.REPORTED_SEQ))
+        {
+            final Reply reply = replies.remove();
+            reply.messages.forEach(link::send);
+            store.removeRequest(reply.request.id());
+            barrier = barrier == reply.request ? null : barrier;
+        }
+    }
+
+    private void onEvent(final Execution execution)
+    {
+        final ExecutionReport event = execution.report();
+        final Request request = accepted.remove(event.eventSeq());
+        if (request != null)
+        {
+            store.removeRequest(request.id());
+            store.addOrder(event.orderId());
+        }
+        if (request != null || link.definition().isDropCopy || isOwn(execution.order()))
+        {
+            final Message report = reports.execution(execution, request);
+            if (event.execType() == ExecType.TRADE_CANCEL || event.execType() == ExecType.TRADE_CORRECT)
+            {
+                entry.reversed(event).ifPresent(execId -> report.setString(ExecRefID.FIELD, execId.toString()));
+            }
+            if (event.eventSeq() <= store.get(Mark.REPLAYED_SEQ))
+            {
+                report.getHeader().setBoolean(PossResend.FIELD, true);
+            }
+            link.send(report);
+            entry.onReported(execution.order());
+        }
+        store.set(Mark.REPORTED_SEQ, event.eventSeq());
+    }
+
+    private boolean isOwn(final OrderRecord order)
+    {
+        // The exit of a bracket that the venue rejects has no terms: only its id names the entry.
+        final Matcher exit = EXIT.matcher(order.last().clOrdId());
+        final long parentId = exit.matches() && order.last().clientSeq() == 0 ?
+            Long.parseLong(exit.group(1)) : order.terms().parentOrderId();
+        return order.placedNs() <= store.get(Mark.ADOPTED_NS) || store.hasOrder(order.orderId()) ||
+            parentId != 0 && store.hasOrder(parentId);
+    }
+
+    /** The newest event that was ever reported. */
+    private long reportedSeq()
+    {
+        return Math.max(store.get(Mark.REPORTED_SEQ), store.get(Mark.REPLAYED_SEQ));
+    }
+
+    @Override
+    public void onUpdates(final List<Update> updates)
+    {
+        for (final Update update : updates)
+        {
+            if (update instanceof Execution execution)
+            {
+                events.add(execution);
+                heardSeq = execution.eventSeq();
+            }
+        }
+        link.wake();
+    }
+
+    @Override
+    public boolean isReady()
+    {
+        return events.size() < EVENTS_MAX;
+    }
+
+    @Override
+    public void onFailure(final Throwable failure)
+    {
+        link.logOut("the reports can't go on: " + failure.getMessage());
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.close(subscription);
+    }
+}

@@ -1,0 +1,346 @@
+package io.gavel.trading.fix;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.OrdStatus;
+import io.gavel.schema.OrdType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.TimeInForce;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.Terms;
+import quickfix.Message;
+import quickfix.field.Account;
+import quickfix.field.AvgPx;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.CashOrderQty;
+import quickfix.field.ClOrdID;
+import quickfix.field.CommType;
+import quickfix.field.Commission;
+import quickfix.field.CumQty;
+import quickfix.field.CxlRejReason;
+import quickfix.field.CxlRejResponseTo;
+import quickfix.field.ExecID;
+import quickfix.field.ExecInst;
+import quickfix.field.ExecRestatementReason;
+import quickfix.field.ExecTransType;
+import quickfix.field.ExpireTime;
+import quickfix.field.LastPx;
+import quickfix.field.LastQty;
+import quickfix.field.LastRptRequested;
+import quickfix.field.LeavesQty;
+import quickfix.field.MassActionReportID;
+import quickfix.field.MassCancelRejectReason;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MassCancelResponse;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.MaxFloor;
+import quickfix.field.MinQty;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrderID;
+import quickfix.field.OrderQty;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.Price;
+import quickfix.field.RefMsgType;
+import quickfix.field.RefSeqNum;
+import quickfix.field.StopPx;
+import quickfix.field.Symbol;
+import quickfix.field.Text;
+import quickfix.field.TotNumReports;
+import quickfix.field.TransactTime;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+/** Writes what the venue says of orders, in one version of FIX. For any thread. */
+final class Reports
+{
+    private static final String NO_SYMBOL = "[N/A]";
+    private static final String STATUS_EXEC_ID = "0";
+
+    private final FixVersion version;
+
+    /** Why a request was not done. {@code eventSeq} is 0 where the gateway refused it. */
+    record Refusal(RejectReason reason, String text, long eventSeq)
+    {
+        Refusal(final RejectReason reason, final long eventSeq)
+        {
+            this(reason, reason.name().toLowerCase(Locale.ROOT).replace('_', ' '), eventSeq);
+        }
+    }
+
+    Reports(final FixVersion version)
+    {
+        this.version = version;
+    }
+
+    static Message message(final String type)
+    {
+        final Message message = new Message();
+        message.getHeader().setString(MsgType.FIELD, type);
+        return message;
+    }
+
+    /** The report of an event, which answers a request unless that is null. */
+    Message execution(final Execution execution, final Request request)
+    {
+        final ExecutionReport event = execution.report();
+        final Message report = order(execution.order(), event.execType(), Long.toString(event.eventSeq()));
+        setTime(report, TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
+        if (request != null && request.is(MsgType.ORDER_CANCEL_REQUEST))
+        {
+            echo(request, report, ClOrdID.FIELD);
+            report.setString(OrigClOrdID.FIELD, event.clOrdId());
+        }
+        else if (!event.origClOrdId().isEmpty())
+        {
+            report.setString(OrigClOrdID.FIELD, event.origClOrdId());
+        }
+        if (event.matchId() != 0)
+        {
+            report.setString(UserTags.MATCH_ID, Long.toString(event.matchId()));
+            report.setDecimal(LastPx.FIELD, event.lastPx());
+            report.setDecimal(LastQty.FIELD, event.lastQty());
+            report.setDecimal(Commission.FIELD, event.fee());
+            report.setChar(CommType.FIELD, CommType.ABSOLUTE);
+            Mapping.LIQUIDITY.write(report, event.liquidity(), version);
+        }
+        if (event.execType() == ExecType.RESTATED)
+        {
+            report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY);
+        }
+        else if (event.execType() == ExecType.TRIGGERED && version != FixVersion.FIX50SP2)
+        {
+            report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.BROKER_OPTION);
+            report.setString(Text.FIELD, "triggered");
+        }
+        return report;
+    }
+
+    Message status(final Request request, final OrderRecord order)
+    {
+        final Message report = order(order, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
+        echo(request, report, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
+        return report;
+    }
+
+    List<Message> massStatus(final Request request, final List<OrderRecord> orders)
+    {
+        final List<Message> all = orders.isEmpty() ?
+            List.of(noOrder(request, new Refusal(RejectReason.UNKNOWN_ORDER, "no open orders", 0))) :
+            orders.stream().map(order -> status(request, order)).toList();
+        for (int i = 0; i < all.size(); i++)
+        {
+            all.get(i).setInt(TotNumReports.FIELD, orders.size());
+            all.get(i).setBoolean(LastRptRequested.FIELD, i == all.size() - 1);
+        }
+        return all;
+    }
+
+    Message massCancelled(final Request request, final long eventSeq)
+    {
+        final Message report = message(MsgType.ORDER_MASS_CANCEL_REPORT);
+        echo(request, report, ClOrdID.FIELD, MassCancelRequestType.FIELD, Symbol.FIELD, Mapping.SIDE.tag);
+        report.setString(OrderID.FIELD, execId(eventSeq));
+        if (version == FixVersion.FIX50SP2)
+        {
+            report.setString(MassActionReportID.FIELD, execId(eventSeq));
+        }
+        report.setString(MassCancelResponse.FIELD, request.text(MassCancelRequestType.FIELD));
+        return report;
+    }
+
+    /** The refusal of any request. {@code order} is the one that it names, or null. */
+    Message refused(final Request request, final Refusal refusal, final OrderRecord order)
+    {
+        return switch (request.type())
+        {
+            case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
+                cancelReject(request, refusal, order);
+            case MsgType.ORDER_MASS_CANCEL_REQUEST ->
+            {
+                final Message report = massCancelled(request, refusal.eventSeq);
+                report.setChar(MassCancelResponse.FIELD, '0');
+                report.setInt(MassCancelRejectReason.FIELD, refusal.reason == RejectReason.UNKNOWN_INSTRUMENT ?
+                    MassCancelRejectReason.INVALID_OR_UNKNOWN_SECURITY :
+                    MassCancelRejectReason.MASS_CANCEL_NOT_SUPPORTED);
+                yield explained(report, refusal);
+            }
+            case MsgType.ORDER_MASS_STATUS_REQUEST ->
+                businessReject(request.message(), BusinessRejectReason.OTHER, refusal.text);
+            default -> noOrder(request, refusal);
+        };
+    }
+
+    Message businessReject(final Message request, final int reason, final String text)
+    {
+        final Message reject = message(MsgType.BUSINESS_MESSAGE_REJECT);
+        reject.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
+        reject.setString(RefMsgType.FIELD, request.getHeader().getOptionalString(MsgType.FIELD).orElseThrow());
+        final boolean isKnown = version.dictionary().isFieldValue(BusinessRejectReason.FIELD, Integer.toString(reason));
+        reject.setInt(BusinessRejectReason.FIELD, isKnown ? reason : BusinessRejectReason.OTHER);
+        reject.setString(Text.FIELD, text);
+        return reject;
+    }
+
+    private Message cancelReject(final Request request, final Refusal refusal, final OrderRecord order)
+    {
+        final Message reject = message(MsgType.ORDER_CANCEL_REJECT);
+        echo(request, reject, ClOrdID.FIELD, OrigClOrdID.FIELD);
+        reject.setString(OrderID.FIELD, orderId(order));
+        Mapping.ORD_STATUS.write(reject, order == null ? OrdStatus.REJECTED : order.last().ordStatus(), version);
+        reject.setChar(CxlRejResponseTo.FIELD, request.is(MsgType.ORDER_CANCEL_REQUEST) ?
+            CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);
+        if (refusal.reason == RejectReason.UNKNOWN_ORDER && order != null && !order.isOpen())
+        {
+            reject.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
+            return explained(reject, new Refusal(refusal.reason, "the order is no longer open", refusal.eventSeq));
+        }
+        reject.setInt(CxlRejReason.FIELD, CxlRejReason.BROKER_EXCHANGE_OPTION);
+        Mapping.CXL_REJ_REASON.write(reject, refusal.reason, version);
+        return explained(reject, refusal);
+    }
+
+    private Message noOrder(final Request request, final Refusal refusal)
+    {
+        final Message report = request.is(MsgType.ORDER_SINGLE) ?
+            blank(ExecType.REJECTED, OrdStatus.REJECTED, execId(refusal.eventSeq)) :
+            blank(ExecType.ORDER_STATUS, OrdStatus.REJECTED, STATUS_EXEC_ID);
+        echo(request, report, ClOrdID.FIELD, Account.FIELD, Symbol.FIELD, Mapping.SIDE.tag, Mapping.ORD_TYPE.tag,
+            OrderQty.FIELD, CashOrderQty.FIELD, Price.FIELD, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
+        setTime(report, TransactTime.FIELD, Instant.now());
+        Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
+        return explained(report, refusal);
+    }
+
+    private Message order(final OrderRecord order, final ExecType type, final String execId)
+    {
+        final ExecutionReport last = order.last();
+        // Only the bust of a trade whose order the records have forgotten has no status.
+        final Message report =
+            blank(type, last.ordStatus() == OrdStatus.NULL_VAL ? OrdStatus.FILLED : last.ordStatus(), execId);
+        report.setString(OrderID.FIELD, orderId(order));
+        // The id of a rejected order is whatever its sender wrote.
+        if (!last.clOrdId().isEmpty() && last.rejectReason() != RejectReason.INVALID_CL_ORD_ID &&
+            last.clOrdId().indexOf('\001') < 0)
+        {
+            report.setString(ClOrdID.FIELD, last.clOrdId());
+        }
+        report.setString(Account.FIELD, Long.toString(last.accountId()));
+        report.setString(Symbol.FIELD, last.instrument() == null ? NO_SYMBOL : last.symbol());
+        setTerms(report, last, order.terms());
+        report.setDecimal(LeavesQty.FIELD, last.leavesQty());
+        report.setDecimal(CumQty.FIELD, last.cumQty());
+        setUnlessZero(report, AvgPx.FIELD, order.averagePrice());
+        if (last.cancelReason() != CancelReason.NONE && last.cancelReason() != CancelReason.NULL_VAL)
+        {
+            report.setString(UserTags.CANCEL_REASON, last.cancelReason().name());
+        }
+        if (last.isRejected())
+        {
+            Mapping.ORD_REJ_REASON.write(report, last.rejectReason(), version);
+            explained(report, new Refusal(last.rejectReason(), last.eventSeq()));
+        }
+        return report;
+    }
+
+    private void setTerms(final Message report, final ExecutionReport last, final Terms terms)
+    {
+        Mapping.SIDE.write(report, last.side(), version);
+        Mapping.ORD_TYPE.write(report, last.ordType(), version);
+        Mapping.TIME_IN_FORCE.write(report, last.timeInForce(), version);
+        if (version == FixVersion.FIX42 && last.timeInForce() == TimeInForce.AT_THE_CLOSE)
+        {
+            report.setString(Mapping.ORD_TYPE.tag,
+                last.ordType() == OrdType.MARKET ? Request.MARKET_ON_CLOSE : Request.LIMIT_ON_CLOSE);
+        }
+        report.setDecimal(OrderQty.FIELD, last.orderQty());
+        setUnlessZero(report, Price.FIELD, last.price());
+        setUnlessZero(report, last.ordType() == OrdType.ONE_CANCELS_OTHER ? UserTags.OCO_STOP_PX : StopPx.FIELD,
+            last.stopPrice());
+        setUnlessZero(report, CashOrderQty.FIELD, terms.amount());
+        setUnlessZero(report, MaxFloor.FIELD, terms.displayQty());
+        setUnlessZero(report, MinQty.FIELD, terms.minQty());
+        if (terms.expireTime() != null)
+        {
+            setTime(report, ExpireTime.FIELD, terms.expireTime());
+        }
+        if (terms.postOnly() != null)
+        {
+            report.setString(ExecInst.FIELD, Request.POST_ONLY);
+        }
+    }
+
+    /** An ExecutionReport with all tags that are required. */
+    private Message blank(final ExecType type, final OrdStatus status, final String execId)
+    {
+        final Message report = message(MsgType.EXECUTION_REPORT);
+        report.setString(OrderID.FIELD, Request.NO_ID);
+        report.setString(ExecID.FIELD, execId);
+        report.setString(Symbol.FIELD, NO_SYMBOL);
+        report.setChar(Mapping.SIDE.tag, quickfix.field.Side.UNDISCLOSED);
+        report.setInt(LeavesQty.FIELD, 0);
+        report.setInt(CumQty.FIELD, 0);
+        report.setInt(AvgPx.FIELD, 0);
+        Mapping.ORD_STATUS.write(report, status, version);
+        if (version == FixVersion.FIX42)
+        {
+            report.setString(Mapping.EXEC_TYPE.tag, report.getOptionalString(Mapping.ORD_STATUS.tag).orElseThrow());
+            report.setChar(ExecTransType.FIELD, switch (type)
+            {
+                case TRADE_CANCEL -> ExecTransType.CANCEL;
+                case TRADE_CORRECT -> ExecTransType.CORRECT;
+                case ORDER_STATUS -> ExecTransType.STATUS;
+                default -> ExecTransType.NEW;
+            });
+        }
+        Mapping.EXEC_TYPE.write(report, type, version);
+        return report;
+    }
+
+    private static String orderId(final OrderRecord order)
+    {
+        return order == null || order.orderId() <= 0 ? Request.NO_ID : Long.toString(order.orderId());
+    }
+
+    private static String execId(final long eventSeq)
+    {
+        return eventSeq == 0 ? "R-" + UUID.randomUUID() : Long.toString(eventSeq);
+    }
+
+    private static Message explained(final Message message, final Refusal refusal)
+    {
+        message.setString(UserTags.REJECT_REASON, refusal.reason.name());
+        message.setString(Text.FIELD, refusal.text);
+        return message;
+    }
+
+    private static void echo(final Request request, final Message answer, final int... tags)
+    {
+        for (final int tag : tags)
+        {
+            request.message().getOptionalString(tag).ifPresent(value -> answer.setString(tag, value));
+        }
+    }
+
+    private static void setUnlessZero(final Message message, final int tag, final BigDecimal value)
+    {
+        if (value != null && value.signum() != 0)
+        {
+            message.setDecimal(tag, value);
+        }
+    }
+
+    private static void setTime(final Message message, final int tag, final Instant time)
+    {
+        message.setUtcTimeStamp(tag, LocalDateTime.ofInstant(time, ZoneOffset.UTC), true);
+    }
+}

@@ -1,0 +1,125 @@
+package io.gavel.trading.fix;
+
+import io.gavel.trading.keys.Networks;
+
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.cert.Certificate;
+import java.time.LocalTime;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/** A session as an operator has agreed it with a broker. */
+public final class SessionDefinition
+{
+    static final Pattern COMP_ID = Pattern.compile("\\w[\\w.-]{0,31}");
+
+    private static final int HASH_ITERATIONS = 100_000;
+    private static final int SECONDS_MAX = 3_600;
+
+    /** The broker's SenderCompID, which names the session. */
+    public String compId;
+    public String venueCompId = "GAVEL";
+    public int participantId;
+    /** Whether it reports all orders of the participant, and takes none. */
+    public boolean isDropCopy;
+    /** A logon in another version than the last begins with sequence number 1. */
+    public Set<FixVersion> versions = EnumSet.allOf(FixVersion.class);
+    /** What the Logon must say; 0 for the broker's choice. */
+    public int heartbeatSeconds;
+    /** When sequence numbers begin at 1 each day, as HH:mm[:ss] in UTC; null for never. */
+    public String resetTime;
+    public boolean isResetOnDisconnect;
+    /** The participant's dead man's timer, which is renewed while the session is logged on; 0 for none. */
+    public int cancelOnDisconnectSeconds;
+    /** {@link Networks} that may log on; none for all. */
+    public List<String> addresses = List.of();
+    /** The {@link #fingerprint} of the certificate that the broker must show; null for none. */
+    public String certificateSha256;
+    /** Null where only API keys log on. */
+    public String passwordHash;
+
+    /** Keeps a salted hash of the password. */
+    public SessionDefinition password(final String clear)
+    {
+        expect(clear.matches("[ -~]+"), "password: expected printable ASCII characters");
+        passwordHash = hash(clear, UUID.randomUUID().toString());
+        return this;
+    }
+
+    boolean hasPassword(final String clear)
+    {
+        return passwordHash != null && MessageDigest.isEqual(
+            passwordHash.getBytes(ISO_8859_1), hash(clear, passwordHash.split(":")[0]).getBytes(ISO_8859_1));
+    }
+
+    private static String hash(final String clear, final String salt)
+    {
+        try
+        {
+            return salt + ":" + HexFormat.of().formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                .generateSecret(new PBEKeySpec(clear.toCharArray(), salt.getBytes(ISO_8859_1), HASH_ITERATIONS, 256))
+                .getEncoded());
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** SHA-256 in hex. */
+    public static String fingerprint(final Certificate certificate)
+    {
+        try
+        {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalArgumentException("the certificate can't be encoded", e);
+        }
+    }
+
+    /** The last time that the reset was due, in milliseconds since 1970; 0 for never. */
+    long lastResetMs()
+    {
+        final long nowMs = System.currentTimeMillis();
+        return resetTime == null ? 0 :
+            nowMs - (nowMs - LocalTime.parse(resetTime).toSecondOfDay() * 1_000L) % TimeUnit.DAYS.toMillis(1);
+    }
+
+    /** An {@link IllegalArgumentException} says what is wrong. */
+    public void check()
+    {
+        Stream.of(compId, venueCompId).forEach(id -> expect(id != null && COMP_ID.matcher(id).matches(),
+            "CompID '" + id + "': expected 1 to 32 letters, digits or '_', and '.' or '-' after the first"));
+        expect(versions != null && !versions.isEmpty(), "expected at least one version");
+        expect(heartbeatSeconds >= 0 && heartbeatSeconds <= SECONDS_MAX, "heartbeat: expected at most an hour");
+        expect(cancelOnDisconnectSeconds >= 0 && cancelOnDisconnectSeconds <= SECONDS_MAX,
+            "cancel on disconnect: expected at most an hour");
+        expect(!isDropCopy || cancelOnDisconnectSeconds == 0, "a drop copy can't cancel on disconnect");
+        expect(resetTime == null || resetTime.matches("([01]\\d|2[0-3])(:[0-5]\\d){1,2}"),
+            "reset time '" + resetTime + "': expected one as 22:00, in UTC");
+        expect(certificateSha256 == null || certificateSha256.matches("\\p{XDigit}{64}"),
+            "certificate: expected a SHA-256 fingerprint of 64 hex digits");
+        new Networks(addresses);
+    }
+
+    static void expect(final boolean isSo, final String otherwise)
+    {
+        if (!isSo)
+        {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.gavel.trading.fix;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The definitions of sessions, a file for each. For any thread and process; fails by {@link UncheckedIOException}. */
+public final class SessionRegistry
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SUFFIX = ".json";
+
+    private final Path directory;
+
+    public SessionRegistry(final Path fixDirectory)
+    {
+        directory = fixDirectory.resolve("sessions");
+    }
+
+    /** Checks a definition, and adds or replaces it. A gateway logs a session out whose definition has changed. */
+    public void put(final SessionDefinition session)
+    {
+        session.check();
+        try
+        {
+            // A temporary file is readable by its owner alone.
+            final Path draft = Files.createTempFile(Files.createDirectories(directory), null, null);
+            Files.write(draft, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session),
+                StandardOpenOption.SYNC);
+            Files.move(draft, directory.resolve(session.compId + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether there was one. Its messages and sequence numbers stay. */
+    public boolean remove(final String compId)
+    {
+        try
+        {
+            return isName(compId) && Files.deleteIfExists(directory.resolve(compId + SUFFIX));
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public Optional<SessionDefinition> find(final String compId)
+    {
+        try
+        {
+            return !isName(compId) ? Optional.empty() : Optional.of(
+                JSON.readValue(Files.readAllBytes(directory.resolve(compId + SUFFIX)), SessionDefinition.class));
+        }
+        catch (final NoSuchFileException e)
+        {
+            return Optional.empty();
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** By CompID. */
+    public List<SessionDefinition> all()
+    {
+        try (Stream<Path> files = Files.exists(directory) ? Files.list(directory) : Stream.empty())
+        {
+            return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(SUFFIX)).sorted()
+                .flatMap(name -> find(name.substring(0, name.length() - SUFFIX.length())).stream()).toList();
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean isCurrent(final SessionDefinition session)
+    {
+        return find(session.compId).filter(now -> JSON.valueToTree(now).equals(JSON.valueToTree(session))).isPresent();
+    }
+
+    private static boolean isName(final String compId)
+    {
+        return SessionDefinition.COMP_ID.matcher(compId).matches();
+    }
+}

@@ -1,0 +1,233 @@
+package io.gavel.trading.fix;
+
+import io.gavel.trading.records.Statements;
+import quickfix.MessageStore;
+import quickfix.MessageUtils;
+import quickfix.field.MsgType;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collection;
+import java.util.Date;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+
+/**
+ * All that a session remembers, in one SQLite file that its owner keeps locked. Nothing counts before {@link #commit},
+ * so sequence numbers, messages, unanswered requests and the place in the venue's events always agree. For one thread.
+ */
+final class SessionStore implements MessageStore, AutoCloseable
+{
+    private static final List<String> SET_UP = List.of(
+        // A broker may be back before its last connection has let go.
+        "PRAGMA busy_timeout = 1000",
+        "PRAGMA locking_mode = EXCLUSIVE",
+        "PRAGMA journal_mode = WAL",
+        "PRAGMA synchronous = FULL",
+        "BEGIN EXCLUSIVE",
+        "CREATE TABLE IF NOT EXISTS marks (name TEXT PRIMARY KEY, value INTEGER)",
+        "CREATE TABLE IF NOT EXISTS messages (seq_num INTEGER PRIMARY KEY, text TEXT)",
+        "CREATE TABLE IF NOT EXISTS requests (id INTEGER PRIMARY KEY, text TEXT)",
+        "CREATE TABLE IF NOT EXISTS orders (order_id INTEGER PRIMARY KEY)",
+        "COMMIT");
+
+    private final Connection connection;
+    private final Statements sql;
+    private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
+    private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
+
+    /** The numbers that are kept; each is 0 at first. */
+    enum Mark
+    {
+        SENT_SEQ_NUM, RECEIVED_SEQ_NUM, RESET_MS,
+        /** Tells whether version and CompIDs are those of the stored messages. */
+        SESSION_ID_HASH,
+        /** SendingTime of the last signed Logon. */
+        SIGNED_MS,
+        /** The id of the last request. */
+        REQUEST_ID,
+        /** The reports up to this event were sent. */
+        REPORTED_SEQ,
+        /** Reports up to this event may have been sent before. */
+        REPLAYED_SEQ,
+        /** After the loss of a store, the participant's orders up to this log time count as the session's. */
+        ADOPTED_NS
+    }
+
+    /** Fails where another connection, of any gateway, has the session. */
+    SessionStore(final Path fixDirectory, final SessionDefinition session) throws IOException, SQLException
+    {
+        // A CompID that is given to another participant must not bring the messages of the first along.
+        final Path file = Files.createDirectories(fixDirectory.resolve("stores").resolve(session.compId))
+            .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId + ".db");
+        final Properties properties = new Properties();
+        properties.setProperty("jdbc.get_generated_keys", "false");
+        connection = DriverManager.getConnection("jdbc:sqlite:" + file, properties);
+        sql = new Statements(connection);
+        try (Statement statement = connection.createStatement())
+        {
+            for (final String step : SET_UP)
+            {
+                statement.execute(step);
+            }
+            connection.setAutoCommit(false);
+            refresh();
+        }
+        catch (final SQLException | RuntimeException e)
+        {
+            connection.close();
+            throw e;
+        }
+    }
+
+    boolean has(final Mark mark)
+    {
+        return marks.containsKey(mark);
+    }
+
+    long get(final Mark mark)
+    {
+        return marks.getOrDefault(mark, 0L);
+    }
+
+    void set(final Mark mark, final long value)
+    {
+        marks.put(mark, value);
+        changed.add(mark);
+    }
+
+    long addRequest(final String text)
+    {
+        final long id = get(Mark.REQUEST_ID) + 1;
+        set(Mark.REQUEST_ID, id);
+        sql.update("INSERT INTO requests VALUES (?, ?)", id, text);
+        return id;
+    }
+
+    void removeRequest(final long id)
+    {
+        sql.update("DELETE FROM requests WHERE id = ?", id);
+    }
+
+    /** Those without an answer, oldest first. */
+    List<Map.Entry<Long, String>> requests()
+    {
+        return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)), "SELECT * FROM requests ORDER BY id");
+    }
+
+    void addOrder(final long orderId)
+    {
+        sql.update("INSERT OR IGNORE INTO orders VALUES (?)", orderId);
+    }
+
+    boolean hasOrder(final long orderId)
+    {
+        return sql.number("SELECT COUNT(*) FROM orders WHERE order_id = ?", orderId) != 0;
+    }
+
+    void commit() throws SQLException
+    {
+        // Whatever changes a table also moves a mark.
+        if (!changed.isEmpty())
+        {
+            changed.forEach(mark -> sql.update("REPLACE INTO marks VALUES (?, ?)", mark.name(), get(mark)));
+            changed.clear();
+            connection.commit();
+        }
+    }
+
+    /** Session messages and prices are not kept: a resend fills their gap. */
+    @Override
+    public boolean set(final int seqNum, final String message)
+    {
+        final String type = MessageUtils.getStringField(message, MsgType.FIELD);
+        if (!MessageUtils.isAdminMessage(type) && !MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH.equals(type) &&
+            !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
+        {
+            sql.update("REPLACE INTO messages VALUES (?, ?)", seqNum, message);
+        }
+        return true;
+    }
+
+    @Override
+    public void get(final int first, final int last, final Collection<String> messages)
+    {
+        messages.addAll(sql.list(row -> row.getString(1),
+            "SELECT text FROM messages WHERE seq_num BETWEEN ? AND ? ORDER BY seq_num", first, last));
+    }
+
+    @Override
+    public int getNextSenderMsgSeqNum()
+    {
+        return (int)get(Mark.SENT_SEQ_NUM) + 1;
+    }
+
+    @Override
+    public int getNextTargetMsgSeqNum()
+    {
+        return (int)get(Mark.RECEIVED_SEQ_NUM) + 1;
+    }
+
+    @Override
+    public void setNextSenderMsgSeqNum(final int next)
+    {
+        set(Mark.SENT_SEQ_NUM, next - 1);
+    }
+
+    @Override
+    public void setNextTargetMsgSeqNum(final int next)
+    {
+        set(Mark.RECEIVED_SEQ_NUM, next - 1);
+    }
+
+    @Override
+    public void incrNextSenderMsgSeqNum()
+    {
+        set(Mark.SENT_SEQ_NUM, getNextSenderMsgSeqNum());
+    }
+
+    @Override
+    public void incrNextTargetMsgSeqNum()
+    {
+        set(Mark.RECEIVED_SEQ_NUM, getNextTargetMsgSeqNum());
+    }
+
+    @Override
+    public Date getCreationTime()
+    {
+        return new Date(get(Mark.RESET_MS));
+    }
+
+    /** Requests, orders and the place in the events outlast a reset. */
+    @Override
+    public void reset()
+    {
+        sql.update("DELETE FROM messages");
+        set(Mark.SENT_SEQ_NUM, 0);
+        set(Mark.RECEIVED_SEQ_NUM, 0);
+        set(Mark.RESET_MS, System.currentTimeMillis());
+    }
+
+    @Override
+    public void refresh()
+    {
+        sql.list(row -> Map.entry(Mark.valueOf(row.getString(1)), row.getLong(2)), "SELECT * FROM marks")
+            .forEach(mark -> marks.putIfAbsent(mark.getKey(), mark.getValue()));
+    }
+
+    /** Drops what is not committed, as a kill does. */
+    @Override
+    public void close() throws SQLException
+    {
+        connection.close();
+    }
+}

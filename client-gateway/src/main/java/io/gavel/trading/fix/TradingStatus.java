@@ -1,0 +1,96 @@
+package io.gavel.trading.fix;
+
+import io.gavel.client.InstrumentGroup;
+import io.gavel.schema.TradingPhase;
+import io.gavel.trading.TradingService;
+import quickfix.FieldNotFound;
+import quickfix.Message;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.MsgType;
+import quickfix.field.SubscriptionRequestType;
+import quickfix.field.Text;
+import quickfix.field.TradSesReqID;
+import quickfix.field.TradingSessionID;
+import quickfix.field.UnsolicitedIndicator;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Tells the phase of each group of instruments, and a subscriber its changes. For the link's thread. */
+final class TradingStatus
+{
+    private final Link link;
+    private final TradingService service;
+    private CompletableFuture<Map<Integer, TradingPhase>> asked;
+    private Map<Integer, TradingPhase> told = Map.of();
+    private String subscriptionId;
+
+    TradingStatus(final Link link, final TradingService service)
+    {
+        this.link = link;
+        this.service = service;
+    }
+
+    void onRequest(final Message request) throws FieldNotFound
+    {
+        final String id = request.getString(TradSesReqID.FIELD);
+        final char type = request.getChar(SubscriptionRequestType.FIELD);
+        if (type == SubscriptionRequestType.DISABLE_PREVIOUS_SNAPSHOT_UPDATE_REQUEST)
+        {
+            subscriptionId = null;
+            return;
+        }
+        try
+        {
+            final Map<Integer, TradingPhase> phases = OrderFlow.await(ask());
+            phases.forEach((groupId, phase) -> tell(id, groupId, phase, false));
+            if (type != SubscriptionRequestType.SNAPSHOT)
+            {
+                subscriptionId = id;
+                told = phases;
+                asked = completedFuture(phases);
+            }
+        }
+        catch (final CompletionException e)
+        {
+            link.send(new Reports(link.version()).businessReject(
+                request, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, "the venue does not answer"));
+        }
+    }
+
+    void watch()
+    {
+        if (subscriptionId != null && asked.isDone())
+        {
+            // A question that failed is asked again.
+            final Map<Integer, TradingPhase> phases = asked.isCompletedExceptionally() ? told : asked.join();
+            phases.keySet().stream().filter(groupId -> phases.get(groupId) != told.get(groupId))
+                .forEach(groupId -> tell(subscriptionId, groupId, phases.get(groupId), true));
+            told = phases;
+            asked = ask();
+        }
+    }
+
+    private CompletableFuture<Map<Integer, TradingPhase>> ask()
+    {
+        return service.groups().thenCombine(service.tradingStates(), (groups, market) -> groups.stream().collect(
+            Collectors.toMap(InstrumentGroup::groupId,
+                group -> market.isMarketHalted() || market.isMarketKilled() ? TradingPhase.HALTED : group.phase())));
+    }
+
+    private void tell(final String id, final int groupId, final TradingPhase phase, final boolean isUnsolicited)
+    {
+        final Message status = Reports.message(MsgType.TRADING_SESSION_STATUS);
+        status.setString(TradSesReqID.FIELD, id);
+        status.setString(TradingSessionID.FIELD, TradingSessionID.DAY);
+        status.setBoolean(UnsolicitedIndicator.FIELD, isUnsolicited);
+        Mapping.PHASE.write(status, phase, link.version());
+        status.setString(Text.FIELD, phase.name());
+        status.setInt(UserTags.GROUP_ID, groupId);
+        link.send(status);
+    }
+}
