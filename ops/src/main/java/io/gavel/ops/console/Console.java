@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.Supervisor;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.trading.http.WebServer;
@@ -10,9 +11,7 @@ import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ public final class Console implements Monitored, AutoCloseable
      */
     public Console(final Settings settings) throws IOException
     {
-        makePrivate(settings.directory);
+        Secrets.directory(settings.directory);
         sessions = new Sessions(settings);
         audit = new AuditTrail(settings.directory.resolve("audit.db"));
         try
@@ -86,13 +85,6 @@ public final class Console implements Monitored, AutoCloseable
             throw e;
         }
         every(1, sessions::tend);
-    }
-
-    /** Makes a directory that only its owner can enter, unless it is there. */
-    static Path makePrivate(final Path directory) throws IOException
-    {
-        return Files.createDirectories(
-            directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     /** In the order of the navigation. */

@@ -5,6 +5,7 @@ import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.VenueOptions;
 import picocli.CommandLine.Command;
@@ -77,7 +78,7 @@ public final class ConsoleCommand implements Callable<Integer>
         settings.connectionId = venue.connectionId(output, settings.connectionId);
         settings.sessionIdle = sessionIdle;
         cluster.applyTo(settings, output);
-        server.applyTo(settings, Console.makePrivate(settings.directory), output);
+        server.applyTo(settings, Secrets.directory(settings.directory), output);
         // Passwords must not be sent without TLS by mistake.
         settings.isPlainToo = false;
         if (settings.tls == null && !InetAddress.getByName(settings.host).isLoopbackAddress())

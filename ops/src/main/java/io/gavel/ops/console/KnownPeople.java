@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -23,25 +24,28 @@ import java.util.concurrent.TimeUnit;
 final class KnownPeople
 {
     private static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
-    private static final Known NOBODY = Known.of(Secrets.random(), null, null);
+    private static final Known NOBODY = Known.of(Secrets.random(), null, null, 0);
 
     private final Path file;
+    private final InstantSource clock;
+    private final boolean hasOperatorOnFile;
     private final Map<String, Known> people = new ConcurrentHashMap<>();
 
     private record Known(String verifier, Role role, String address, long timeMs)
     {
-        static Known of(final String password, final Role role, final String address)
+        static Known of(final String password, final Role role, final String address, final long timeMs)
         {
             final byte[] salt = new byte[ScramSha256.SALT_LENGTH];
             new SecureRandom().nextBytes(salt);
             return new Known(ScramSha256.verifier(password.toCharArray(), salt, ScramSha256.ITERATIONS).format(),
-                role, address, System.currentTimeMillis());
+                role, address, timeMs);
         }
     }
 
-    KnownPeople(final Path file, final VenueFile venue) throws IOException
+    KnownPeople(final Path file, final VenueFile venue, final InstantSource clock) throws IOException
     {
         this.file = file;
+        this.clock = clock;
         if (Files.exists(file))
         {
             try
@@ -54,9 +58,10 @@ final class KnownPeople
             }
         }
         final String password = venue.passwords().get(VenueFile.OPERATOR);
-        if (password != null && roleOf(VenueFile.OPERATOR, password) == null)
+        hasOperatorOnFile = password != null;
+        if (hasOperatorOnFile && roleOf(VenueFile.OPERATOR, password) == null)
         {
-            people.put(VenueFile.OPERATOR, Known.of(password, Role.OPERATOR, null));
+            people.put(VenueFile.OPERATOR, Known.of(password, Role.OPERATOR, null, clock.millis()));
         }
     }
 
@@ -66,8 +71,9 @@ final class KnownPeople
         final Known known = people.getOrDefault(name, NOBODY);
         final ScramSha256.Verifier kept = ScramSha256.Verifier.parse(known.verifier);
         final byte[] key = ScramSha256.verifier(password.toCharArray(), kept.salt(), kept.iterations()).storedKey();
-        return MessageDigest.isEqual(key, kept.storedKey()) && System.currentTimeMillis() - known.timeMs < KEPT_MS ?
-            known.role : null;
+        final boolean isCurrent =
+            hasOperatorOnFile && VenueFile.OPERATOR.equals(name) || clock.millis() - known.timeMs < KEPT_MS;
+        return MessageDigest.isEqual(key, kept.storedKey()) && isCurrent ? known.role : null;
     }
 
     boolean cameLastFrom(final String name, final String address)
@@ -77,7 +83,7 @@ final class KnownPeople
 
     synchronized void remember(final Person person, final String password, final String address) throws IOException
     {
-        people.put(person.name(), Known.of(password, person.role(), address));
+        people.put(person.name(), Known.of(password, person.role(), address, clock.millis()));
         Secrets.write(file, TradingJson.text(people));
     }
 

@@ -39,7 +39,7 @@ final class Sessions implements AutoCloseable
     Sessions(final Console.Settings settings) throws IOException
     {
         this.settings = settings;
-        known = new KnownPeople(settings.directory.resolve("people.json"), settings.venue);
+        known = new KnownPeople(settings.directory.resolve("people.json"), settings.venue, settings.clock);
     }
 
     /** Begins a session with a new id, or throws an {@link ApiException} that says why not. */
