@@ -96,6 +96,7 @@ configs:
     content: |
       gavel.members=node0:9000,node1:9000,node2:9000
       gavel.gateway.url=http://gateway:8080/
+      gavel.client.gateway.url=http://client-gateway:8091/
 
 secrets:
   operator: {environment: OPERATOR_PASSWORD}

@@ -1,15 +1,16 @@
 package io.gavel.ops;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.ScramSha256;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -17,11 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 /** The build has no systemd, Docker or Kubernetes. So the code reads the commands and settings of their files here. */
 class DeploymentFilesTest
@@ -78,8 +79,12 @@ class DeploymentFilesTest
     {
         GatewayContext.load(Path.of("deploy/etc/gateway.properties"));
         GatewayContext.load(extract(COMPOSE, "gateway:\\s+content: .((?:\\n {6}.*)+)"));
-        assertNotNull(VenueFile.read(Path.of("deploy/etc/venue.properties")).gateway());
-        assertNotNull(VenueFile.read(extract(COMPOSE, "venue:\\s+content: .((?:\\n {6}.*)+)")).gateway());
+        for (final Path file : List.of(
+            Path.of("deploy/etc/venue.properties"), extract(COMPOSE, "venue:\\s+content: .((?:\\n {6}.*)+)")))
+        {
+            assertNotNull(VenueFile.read(file).gateway());
+            assertNotNull(VenueFile.read(file).clientGateway());
+        }
         for (final String file : List.of(COMPOSE, KUBERNETES, PAGE))
         {
             find(file, "(?:-D|`|\\\\n)(gavel\\.[a-z.]+)").forEach(key -> assertNotNull(NodeSetting.byKey(key), key));

@@ -101,9 +101,10 @@ final class OverviewView implements View
             .columns("Gateway", "State", "#Newest event", "#Events behind", "#Behind for");
         for (final Sample.Gateway gateway : sample.gateways())
         {
-            if (Sample.Gateway.UNREACHABLE.equals(gateway.state()))
+            if (!gateway.isLagKnown())
             {
-                gateways.row(words(gateway.name()), Cell.badge("Down", Tone.BAD), null, null, null);
+                final String state = Sample.Gateway.STALLED.equals(gateway.state()) ? "Stalled" : "Down";
+                gateways.row(words(gateway.name()), Cell.badge(state, Tone.BAD), null, null, null);
                 continue;
             }
             gateways.row(words(gateway.name()),

@@ -57,7 +57,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
      * A gateway.
      *
      * @param name  "market data gateway" or "client gateway".
-     * @param state LIVE, UNREACHABLE, or what else it says of itself.
+     * @param state LIVE, UNREACHABLE, STALLED, or what else it says of itself.
      * @param lagMs for how long, at least, a node has had an event that it lacks.
      */
     public record Gateway(String name, String state, long eventSeq, long lagEvents, long lagMs)
@@ -67,6 +67,15 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
 
         /** The state of one that does not answer. */
         public static final String UNREACHABLE = "UNREACHABLE";
+
+        /** The state of a client gateway that runs, but waits for the venue or for its own records. */
+        public static final String STALLED = "STALLED";
+
+        /** Whether it told its newest event. Otherwise its figures are 0. */
+        public boolean isLagKnown()
+        {
+            return !UNREACHABLE.equals(state) && !STALLED.equals(state);
+        }
 
         /** Whether what it serves is out of date. */
         public boolean isStale()

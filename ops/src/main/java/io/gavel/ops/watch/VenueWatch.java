@@ -1,6 +1,7 @@
 package io.gavel.ops.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.Members;
@@ -41,9 +42,13 @@ public final class VenueWatch
     /** Asks all parts at once, so it takes about two seconds however many of them are silent. */
     public Sample poll() throws InterruptedException
     {
-        final Question clientGateway = new Question(venue.clientGateway(), "/v1/health");
+        // A client gateway tells its health only once it has caught up. The time it tells whenever it runs.
+        final Question health = new Question(venue.clientGateway(), "/v1/health");
+        final Question time = new Question(venue.clientGateway(), "/v1/time");
         final long timeMs = startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        return see(timeMs, VenueStatus.ask(members, venue.gateway()), clientGateway.answer());
+        final VenueStatus status = VenueStatus.ask(members, venue.gateway());
+        return see(timeMs, status, health.answer().isPresent() ? health.answer() :
+            time.answer().map(told -> Output.object().put("state", Sample.Gateway.STALLED)));
     }
 
     Sample see(final long timeMs, final VenueStatus status, final Optional<JsonNode> clientGateway)
@@ -94,13 +99,14 @@ public final class VenueWatch
     private Sample.Gateway gateway(final long timeMs, final VenueStatus status, final String name,
         final Optional<JsonNode> answer, final String eventSeqField)
     {
-        if (answer.isEmpty())
+        final String state =
+            answer.map(told -> told.path("state").asText(Sample.Gateway.LIVE)).orElse(Sample.Gateway.UNREACHABLE);
+        if (answer.isEmpty() || Sample.Gateway.STALLED.equals(state))
         {
-            return new Sample.Gateway(name, Sample.Gateway.UNREACHABLE, 0, 0, 0);
+            return new Sample.Gateway(name, state, 0, 0, 0);
         }
         final long eventSeq = answer.get().path(eventSeqField).asLong();
-        return new Sample.Gateway(name, answer.get().path("state").asText(Sample.Gateway.LIVE), eventSeq,
-            Math.max(0, highest(status, NodeStatus::eventSeq) - eventSeq),
+        return new Sample.Gateway(name, state, eventSeq, Math.max(0, highest(status, NodeStatus::eventSeq) - eventSeq),
             lagMs(timeMs, NodeStatus::eventSeq, eventSeq));
     }
 

@@ -121,12 +121,23 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     private static Stream<Verdict> gateways(final Sample sample)
     {
         return sample.gateways().stream().filter(gateway -> sample.leader().isPresent() && gateway.isStale())
-            .map(gateway -> Sample.Gateway.UNREACHABLE.equals(gateway.state()) ?
-                warning("The " + gateway.name() + " is down: the venue trades, but not for its clients.",
-                    "The " + gateway.name() + " does not answer.", "Start it. It catches up from the events.") :
-                warning("The " + gateway.name() + " serves stale data.",
-                    "The " + gateway.name() + " is " + gateway.state() + ", " + gateway.lagEvents() + " events behind.",
-                    "Let it catch up. If its lag grows, check its load and its network; restarting it is safe."));
+            .map(Verdict::staleGateway);
+    }
+
+    private static Verdict staleGateway(final Sample.Gateway gateway)
+    {
+        final String subject = "The " + gateway.name();
+        return switch (gateway.state())
+        {
+            case Sample.Gateway.UNREACHABLE -> warning(subject + " is down: the venue trades, but not for its clients.",
+                subject + " does not answer.", "Start it. It catches up from the events.");
+            case Sample.Gateway.STALLED -> warning(subject + " keeps its clients waiting.",
+                subject + " runs, but its records are behind or it can't reach the venue.",
+                "Let it catch up. If it doesn't, check its log, its load and its network.");
+            default -> warning(subject + " serves stale data.",
+                subject + " is " + gateway.state() + ", " + gateway.lagEvents() + " events behind.",
+                "Let it catch up. If its lag grows, check its load and its network; restarting it is safe.");
+        };
     }
 
     private static Stream<Verdict> errors(final Sample sample)

@@ -1,6 +1,7 @@
 package io.gavel.ops.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.upgrade.Restarts;
 import io.gavel.ops.venue.NodeStatus;
@@ -9,12 +10,16 @@ import io.gavel.ops.watch.Verdict.Level;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -115,6 +120,41 @@ class VenueWatchTest
         gateway.put("eventSeq", 10);
         clientGateway = null;
         assertVerdict(6, Level.WARNING, "The client gateway is down: the venue trades, but not for its clients.");
+    }
+
+    @Test
+    void shouldNameAClientGatewayWhoseRecordsStayBehind()
+    {
+        clientGateway.put("recordsEventSeq", 4);
+        assertVerdict(0, Level.OK, HEALTHY);
+        assertVerdict(5, Level.WARNING, "The client gateway serves stale data.");
+        clientGateway = Output.object().put("state", Sample.Gateway.STALLED);
+        assertVerdict(6, Level.WARNING, "The client gateway keeps its clients waiting.");
+    }
+
+    @Test
+    void shouldTellAClientGatewayWithoutHealthFromADeadOne() throws IOException, InterruptedException
+    {
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange ->
+        {
+            exchange.sendResponseHeaders("/v1/time".equals(exchange.getRequestURI().getPath()) ? 200 : 503, 0);
+            Output.JSON.writeValue(exchange.getResponseBody(), Map.of());
+            exchange.close();
+        });
+        final VenueWatch asking = new VenueWatch(new VenueFile("127.0.0.77:20000", null,
+            URI.create("http://127.0.0.1:" + server.getAddress().getPort()), Map.of(), null));
+        server.start();
+        try
+        {
+            await().atMost(Duration.ofSeconds(30))
+                .until(() -> asking.poll().gateways().get(0).state(), Sample.Gateway.STALLED::equals);
+        }
+        finally
+        {
+            server.stop(0);
+        }
+        assertEquals(Sample.Gateway.UNREACHABLE, asking.poll().gateways().get(0).state());
     }
 
     @Test
