@@ -48,6 +48,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
 {
     private static final int UNANSWERED_MAX = 2_048;
     private static final int COMMANDS_MAX = 256;
+    private static final int OWN_COMMANDS = 4;
     private static final int EVENTS_MAX = 4_096;
     private static final int WAIT_SECONDS = 30;
     private static final Pattern EXIT = Pattern.compile("exitOf:(\\d{1,18})");
@@ -171,7 +172,9 @@ final class OrderFlow implements AccountListener, AutoCloseable
     {
         while (hasBegun() && barrier == null && !waiting.isEmpty())
         {
-            if (commands.get() >= COMMANDS_MAX || !sharedCommands.tryAcquire())
+            // A session has a few commands for itself, whatever the others send.
+            final int permits = commands.get() < OWN_COMMANDS ? 0 : 1;
+            if (commands.get() >= COMMANDS_MAX || !sharedCommands.tryAcquire(permits))
             {
                 return false;
             }
@@ -192,7 +195,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
                 outcome.whenComplete((value, failure) ->
                 {
                     commands.decrementAndGet();
-                    sharedCommands.release();
+                    sharedCommands.release(permits);
                 });
             }
             outcome.whenComplete((value, failure) -> link.wake());

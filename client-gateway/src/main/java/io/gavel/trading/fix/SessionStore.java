@@ -27,6 +27,7 @@ import java.util.Set;
  */
 final class SessionStore implements MessageStore, AutoCloseable
 {
+    private static final int SQLITE_BUSY = 5;
     private static final List<String> SET_UP = List.of(
         // A broker may be back before its last connection has let go.
         "PRAGMA busy_timeout = 1000",
@@ -85,6 +86,10 @@ final class SessionStore implements MessageStore, AutoCloseable
         catch (final SQLException | RuntimeException e)
         {
             connection.close();
+            if (e instanceof SQLException failure && failure.getErrorCode() == SQLITE_BUSY)
+            {
+                throw new SQLException("the session is logged on already, here or at another gateway", e);
+            }
             throw e;
         }
     }

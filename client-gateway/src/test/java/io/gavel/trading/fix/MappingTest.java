@@ -1,0 +1,53 @@
+package io.gavel.trading.fix;
+
+import io.gavel.schema.ExecType;
+import io.gavel.schema.OrdType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import quickfix.Message;
+
+import java.util.EnumSet;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class MappingTest
+{
+    @ParameterizedTest
+    @EnumSource
+    void shouldHaveAValueOfTheDictionaryForEachOfTheSchema(final FixVersion version)
+    {
+        for (final Mapping<?> mapping : List.of(Mapping.SIDE, Mapping.ORD_TYPE, Mapping.TIME_IN_FORCE, Mapping.PHASE,
+            Mapping.SELF_TRADE_PREVENTION, Mapping.SELF_TRADE_SCOPE, Mapping.ORD_STATUS, Mapping.ORD_REJ_REASON))
+        {
+            assertEquals(List.of(), lost(mapping, version, false));
+        }
+        assertEquals(version != FixVersion.FIX42 ? List.of() :
+            List.of(ExecType.TRADE, ExecType.ORDER_STATUS, ExecType.TRADE_CANCEL, ExecType.TRADE_CORRECT),
+            lost(Mapping.EXEC_TYPE, version, false));
+    }
+
+    @Test
+    void shouldReadWhatItWrites()
+    {
+        for (final Mapping<?> mapping : List.of(Mapping.SIDE, Mapping.TIME_IN_FORCE, Mapping.SELF_TRADE_PREVENTION,
+            Mapping.SELF_TRADE_SCOPE, Mapping.LIQUIDITY))
+        {
+            assertEquals(List.of(), lost(mapping, FixVersion.FIX50SP2, true));
+        }
+        // That one has a tag of its own.
+        assertEquals(List.of(OrdType.ONE_CANCELS_OTHER), lost(Mapping.ORD_TYPE, FixVersion.FIX50SP2, true));
+    }
+
+    private static <E extends Enum<E>> List<E> lost(
+        final Mapping<E> mapping, final FixVersion version, final boolean isReadBack)
+    {
+        return EnumSet.allOf(mapping.type).stream().filter(value -> !"NULL_VAL".equals(value.name())).filter(value ->
+        {
+            final Message message = new Message();
+            mapping.write(message, value, version);
+            return isReadBack ? mapping.read(message) != value : !message.isSetField(mapping.tag);
+        }).toList();
+    }
+}
