@@ -56,7 +56,7 @@ public final class BinanceDialect implements Dialect
         final Symbols symbols = new Symbols(service::instruments);
         final MarketQueries market = new MarketQueries(marketData, symbols);
         endpoints = new Endpoints(service, requests, symbols, market);
-        streams = new MarketStreams(market, symbols);
+        streams = new MarketStreams(market, symbols, marketData);
     }
 
     @Override

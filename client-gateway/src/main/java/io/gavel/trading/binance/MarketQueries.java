@@ -1,7 +1,7 @@
 package io.gavel.trading.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.market.Upstream;
 import io.gavel.venue.Listing;
 
 import java.net.URI;
@@ -9,7 +9,6 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -26,12 +25,13 @@ import java.util.stream.Stream;
 import static io.gavel.trading.binance.Wire.decimal;
 import static io.gavel.trading.binance.Wire.object;
 import static io.gavel.trading.binance.Wire.rows;
+import static io.gavel.trading.market.Upstream.unavailable;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** Answers questions about the market by asking the market data gateway. It keeps no state. */
 final class MarketQueries
 {
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final URI gateway;
@@ -139,17 +139,6 @@ final class MarketQueries
             .thenApply(tickers -> request.has("symbol") ? tickers.get(0) : tickers);
     }
 
-    CompletableFuture<WebSocket> openStream(final WebSocket.Listener listener)
-    {
-        final URI address = URI.create(address("/v1/stream").toString().replaceFirst("^http", "ws"));
-        return http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(address, listener);
-    }
-
-    static ApiException unavailable(final String why)
-    {
-        return new ApiException(503, "NOT_READY", "No market data: " + why).withHeader("Retry-After", 1);
-    }
-
     /** Binance's answers cannot say that they are out of date. */
     private static JsonNode fresh(final JsonNode answer)
     {
@@ -186,7 +175,7 @@ final class MarketQueries
 
     private CompletableFuture<JsonNode> get(final String path)
     {
-        final HttpRequest request = HttpRequest.newBuilder(address(path)).timeout(TIMEOUT).build();
+        final HttpRequest request = HttpRequest.newBuilder(Upstream.address(gateway, path)).timeout(TIMEOUT).build();
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).handle((answer, failure) ->
         {
             if (null != failure || 200 != answer.statusCode())
@@ -196,15 +185,6 @@ final class MarketQueries
             }
             return Wire.parse(answer.body());
         });
-    }
-
-    private URI address(final String path)
-    {
-        if (null == gateway)
-        {
-            throw unavailable("this gateway was started without --market-data.");
-        }
-        return gateway.resolve(path);
     }
 
     private static String path(final String what, final Listing instrument, final String query)

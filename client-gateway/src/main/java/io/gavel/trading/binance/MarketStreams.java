@@ -3,7 +3,9 @@ package io.gavel.trading.binance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.gavel.trading.http.Peer;
+import io.gavel.trading.market.Upstream;
 
+import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,26 +25,18 @@ final class MarketStreams implements AutoCloseable
 {
     private static final int STREAMS_MAX = 1_024;
 
-    // What connections report after the end is of no interest.
-    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
-        1, MarketStreams::newThread, new ThreadPoolExecutor.DiscardPolicy());
+    private final Executor thread;
     private final Map<String, MarketStream> streams = new HashMap<>();
     private final MarketQueries queries;
     private final Symbols symbols;
     private final Upstream upstream;
 
-    MarketStreams(final MarketQueries queries, final Symbols symbols)
+    MarketStreams(final MarketQueries queries, final Symbols symbols, final URI marketData)
     {
         this.queries = queries;
         this.symbols = symbols;
-        upstream = new Upstream(queries, thread);
-    }
-
-    private static Thread newThread(final Runnable task)
-    {
-        final Thread thread = new Thread(task, "binance-streams");
-        thread.setDaemon(true);
-        return thread;
+        upstream = new Upstream(marketData, "binance-streams");
+        thread = upstream.thread();
     }
 
     /**
@@ -64,8 +56,7 @@ final class MarketStreams implements AutoCloseable
     @Override
     public void close()
     {
-        thread.execute(upstream::close);
-        thread.shutdown();
+        upstream.close();
     }
 
     /** One connection. */

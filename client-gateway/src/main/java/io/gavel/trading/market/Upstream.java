@@ -1,12 +1,16 @@
-package io.gavel.trading.binance;
+package io.gavel.trading.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.gateway.republish.ApiException;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Errors;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,22 +23,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
- * The one WebSocket to the market data gateway that all clients' streams share. It is opened when a stream needs it.
- * Whenever something may have been missed, the channels concerned fail: nothing is patched over. For one thread.
+ * The one WebSocket to the market data gateway that all clients of a dialect share. It is opened when one needs it.
+ * Whenever something may have been missed, the channels concerned fail: nothing is patched over.
+ * Listeners are called on its {@link #thread()}, and only that thread may use the channels.
  */
-final class Upstream implements AutoCloseable
+public final class Upstream implements AutoCloseable
 {
-    private final MarketQueries gateway;
-    private final Executor thread;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final URI gateway;
+    private final ScheduledExecutorService thread;
     private final Map<List<String>, Channel> channels = new HashMap<>();
+    private HttpClient http;
     private Connection connection;
 
     /** Follows a channel. */
-    interface Listener
+    public interface Listener
     {
         void onMessage();
 
@@ -42,15 +54,16 @@ final class Upstream implements AutoCloseable
     }
 
     /** A channel of one symbol, and what it has told. */
-    static final class Channel
+    public static final class Channel
     {
-        final Set<Listener> listeners = new HashSet<>();
-        final Map<BigDecimal, JsonNode> bids = new TreeMap<>(Comparator.reverseOrder());
-        final Map<BigDecimal, JsonNode> asks = new TreeMap<>();
+        public final Set<Listener> listeners = new HashSet<>();
+        /** Rows of price, quantity and number of orders, best first. */
+        public final Map<BigDecimal, JsonNode> bids = new TreeMap<>(Comparator.reverseOrder());
+        public final Map<BigDecimal, JsonNode> asks = new TreeMap<>();
         /** Null until the snapshot has come. */
-        JsonNode message;
+        public JsonNode message;
         /** Of the message before. */
-        long previousEventSeq;
+        public long previousEventSeq;
 
         private void take(final JsonNode next)
         {
@@ -73,16 +86,44 @@ final class Upstream implements AutoCloseable
         }
     }
 
-    Upstream(final MarketQueries gateway, final ScheduledExecutorService thread)
+    /** The gateway's address is null where there is none. */
+    public Upstream(final URI gateway, final String threadName)
     {
         this.gateway = gateway;
-        this.thread = thread;
-        final long periodMs = MarketQueries.TIMEOUT.toMillis();
+        // What connections report after the end is of no interest.
+        thread = new ScheduledThreadPoolExecutor(1, task ->
+        {
+            final Thread daemon = new Thread(task, threadName);
+            daemon.setDaemon(true);
+            return daemon;
+        }, new ThreadPoolExecutor.DiscardPolicy());
+        final long periodMs = TIMEOUT.toMillis();
         thread.scheduleWithFixedDelay(this::sweep, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
 
+    /** The error for a client that asks for market data while there is none. */
+    public static ApiException unavailable(final String why)
+    {
+        return new ApiException(503, "NOT_READY", "No market data: " + why).withHeader("Retry-After", 1);
+    }
+
+    /** A path at the market data gateway. Throws {@link #unavailable} where that is null. */
+    public static URI address(final URI gateway, final String path)
+    {
+        if (null == gateway)
+        {
+            throw unavailable("this gateway was started without --market-data.");
+        }
+        return gateway.resolve(path);
+    }
+
+    public Executor thread()
+    {
+        return thread;
+    }
+
     /** Subscribes to a channel, unless that is done. It lasts while it has listeners. */
-    Channel channel(final String name, final Listing instrument)
+    public Channel channel(final String name, final Listing instrument)
     {
         if (null == connection)
         {
@@ -98,10 +139,21 @@ final class Upstream implements AutoCloseable
     @Override
     public void close()
     {
-        if (null != connection)
+        thread.execute(() ->
         {
-            connection.fail("the gateway ends");
-        }
+            if (null != connection)
+            {
+                connection.fail("the gateway ends");
+            }
+        });
+        thread.shutdown();
+    }
+
+    private CompletableFuture<WebSocket> openStream(final WebSocket.Listener listener)
+    {
+        final URI stream = URI.create(address(gateway, "/v1/stream").toString().replaceFirst("^http", "ws"));
+        http = Objects.requireNonNullElseGet(http, HttpClient::newHttpClient);
+        return http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(stream, listener);
     }
 
     /** Channels are given up only here, so clients that come and go cannot flood the market data gateway. */
@@ -162,7 +214,7 @@ final class Upstream implements AutoCloseable
     private final class Connection implements WebSocket.Listener
     {
         private final StringBuilder parts = new StringBuilder();
-        private final CompletableFuture<WebSocket> socket = gateway.openStream(this);
+        private final CompletableFuture<WebSocket> socket = openStream(this);
         private CompletableFuture<WebSocket> lastSend = socket;
         private boolean isSilent;
 
@@ -194,7 +246,7 @@ final class Upstream implements AutoCloseable
                 open.request(1);
                 return null;
             }
-            final JsonNode message = Wire.parse(parts.toString());
+            final JsonNode message = TradingJson.read(parts.toString().getBytes(UTF_8), JsonNode.class);
             parts.setLength(0);
             return CompletableFuture.runAsync(() ->
             {
