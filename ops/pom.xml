@@ -49,6 +49,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.quickfixj</groupId>
+      <artifactId>quickfixj-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>client-sdk</artifactId>
       <version>${project.version}</version>

@@ -67,7 +67,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
             if (settings.fix != null)
             {
                 settings.fix.directory = Objects.requireNonNullElse(settings.fix.directory, directory.resolve("fix"));
-                fix = FixAcceptor.launch(settings.fix, service);
+                fix = FixAcceptor.launch(settings.fix, service, settings.marketData);
             }
             return new ClientGateway(directory, service, fix, new WebServer(settings, service.keys()::find, requests ->
             {

@@ -23,6 +23,7 @@ import io.gavel.ops.console.ConsoleCommand;
 import io.gavel.ops.demo.DemoCommand;
 import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
+import io.gavel.ops.fix.FixCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
 import io.gavel.ops.market.CollarCommand;
@@ -90,6 +91,7 @@ import java.nio.charset.StandardCharsets;
         GatewayCommand.class,
         DropCopyCommand.class,
         ClientGatewayCommand.class,
+        FixCommand.class,
         ConsoleCommand.class,
         StatusCommand.class,
         TopCommand.class,

@@ -1,16 +1,8 @@
 package io.gavel.ops;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.ScramSha256;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +11,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Arguments, errors and the forms of output, without a venue. */
 class GavelTest
@@ -65,6 +66,13 @@ class GavelTest
         "node --config /no/such/file",
         "gateway",
         "gateway --config /no/such/file",
+        "fix",
+        "fix logon",
+        "fix logon --to 127.0.0.1:9878",
+        "fix order AAPL hold 1",
+        "fix send nonsense",
+        "fix session list",
+        "fix session list --fix-dir /no/such/directory",
         "key",
         "key new --members 127.0.0.1:9000",
         "key new --rights all",

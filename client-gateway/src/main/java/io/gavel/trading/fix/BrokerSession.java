@@ -5,6 +5,7 @@ import io.gavel.trading.TradingService;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.market.Upstream;
 import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
@@ -38,12 +39,14 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     private final Semaphore commands;
     private final Reports reports;
     private final TradingStatus status;
+    private final MarketData marketData;
     private OrderFlow orders;
     private CompletableFuture<?> renewal = completedFuture(null);
     private long renewNs = System.nanoTime();
     private long watchNs = System.nanoTime();
 
-    BrokerSession(final Link link, final Logons.Proof proof, final TradingService service, final Semaphore commands)
+    BrokerSession(final Link link, final Logons.Proof proof, final TradingService service, final Semaphore commands,
+        final Upstream upstream)
     {
         this.link = link;
         this.proof = proof;
@@ -51,6 +54,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         this.commands = commands;
         reports = new Reports(link.version());
         status = new TradingStatus(link, service);
+        marketData = new MarketData(service, upstream, link::publish);
     }
 
     @Override
@@ -107,6 +111,16 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             }
             case MsgType.ORDER_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST -> orders.take(message);
             case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(message);
+            case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(message);
+            case MsgType.SECURITY_LIST_REQUEST -> Securities.list(message, service.instruments(), link::send);
+            case MsgType.SECURITY_DEFINITION_REQUEST ->
+            {
+                if (link.version() != FixVersion.FIX42)
+                {
+                    throw new UnsupportedMessageType();
+                }
+                Securities.define(message, service.instruments(), link::send);
+            }
             // To reject a reject could go on for ever.
             case MsgType.BUSINESS_MESSAGE_REJECT -> link.log().onErrorEvent("the broker rejects: " + message);
             default -> throw new UnsupportedMessageType();
@@ -157,6 +171,6 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     @Override
     public void close()
     {
-        CloseHelper.close(orders);
+        CloseHelper.closeAll(orders, marketData);
     }
 }

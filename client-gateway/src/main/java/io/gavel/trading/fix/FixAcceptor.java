@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import io.gavel.gateway.Certificates;
 import io.gavel.trading.TradingService;
+import io.gavel.trading.market.Upstream;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -20,6 +21,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.Message;
 
@@ -27,6 +29,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,6 +52,8 @@ public final class FixAcceptor implements AutoCloseable
     private static final int CLOSE_SECONDS = 5;
 
     private final Settings settings;
+    // Null in a bare acceptor.
+    private final Upstream upstream;
     private final BiFunction<Link, Message, Link.Desk> desks;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final EventLoopGroup sockets =
@@ -75,9 +80,11 @@ public final class FixAcceptor implements AutoCloseable
         public Map<String, String> engine = new HashMap<>();
     }
 
-    private FixAcceptor(final Settings settings, final BiFunction<Link, Message, Link.Desk> desks) throws IOException
+    private FixAcceptor(final Settings settings, final Upstream upstream,
+        final BiFunction<Link, Message, Link.Desk> desks) throws IOException
     {
         this.settings = settings;
+        this.upstream = upstream;
         this.desks = desks;
         final ChannelFuture bound = new ServerBootstrap().group(sockets).channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -98,13 +105,15 @@ public final class FixAcceptor implements AutoCloseable
         }
     }
 
-    /** Begins to serve brokers. */
-    public static FixAcceptor launch(final Settings settings, final TradingService service) throws IOException
+    /** Begins to serve brokers. The address of the market data gateway is null where there is none. */
+    public static FixAcceptor launch(final Settings settings, final TradingService service, final URI marketData)
+        throws IOException
     {
         final Logons logons = new Logons(service.keys()::find);
         final Semaphore commands = new Semaphore(COMMANDS_MAX);
-        return new FixAcceptor(settings,
-            (link, logon) -> new BrokerSession(link, logons.check(link, logon), service, commands));
+        final Upstream upstream = new Upstream(marketData, "fix-market-data");
+        return new FixAcceptor(settings, upstream,
+            (link, logon) -> new BrokerSession(link, logons.check(link, logon), service, commands, upstream));
     }
 
     /**
@@ -113,7 +122,7 @@ public final class FixAcceptor implements AutoCloseable
      */
     public static FixAcceptor bare(final Settings settings, final Application application) throws IOException
     {
-        return new FixAcceptor(settings, (link, logon) -> () -> application);
+        return new FixAcceptor(settings, null, (link, logon) -> () -> application);
     }
 
     /** TLS from PEM files, which lets clients show any certificate: the Logon holds it against the session's. */
@@ -187,6 +196,7 @@ public final class FixAcceptor implements AutoCloseable
             Thread.currentThread().interrupt();
         }
         threads.shutdownNow();
+        CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

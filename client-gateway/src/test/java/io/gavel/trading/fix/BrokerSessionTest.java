@@ -78,7 +78,7 @@ class BrokerSessionTest
     {
         venue = new TradedVenue();
         registry = new SessionRegistry(directory);
-        acceptor = FixAcceptor.launch(settings(), venue.gateway().service());
+        acceptor = FixAcceptor.launch(settings(), venue.gateway().service(), null);
     }
 
     @AfterAll
@@ -332,7 +332,7 @@ class BrokerSessionTest
         settings.isPlainToo = true;
         final SSLContext anonymous = SSLContext.getInstance("TLS");
         anonymous.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-        try (FixAcceptor secure = FixAcceptor.launch(settings, venue.gateway().service()))
+        try (FixAcceptor secure = FixAcceptor.launch(settings, venue.gateway().service(), null))
         {
             assertTrue(answer(connect(anonymous, secure), key).contains("|35=A|"));
             session.certificateSha256 = "0".repeat(64);

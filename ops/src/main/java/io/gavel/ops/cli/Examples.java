@@ -17,6 +17,17 @@ public final class Examples
         drop-copy serve --port 8090
         drop-copy read --url ws://127.0.0.1:8090/v1/drop-copy --participant alice-copy --from 1
         client-gateway serve --participant web --master-key-file master.key --data data --port 8091
+        fix session add BOB --for bob
+        fix session add BOB-COPY --for bob --drop-copy --address 10.1.0.0/16 --fix-dir data/fix
+        fix session list
+        fix session remove BOB
+        fix logon --for 60s
+        fix logon --to 10.0.0.5:9878 --sender BOB-COPY --password-file copy.password --after 0
+        fix order AAPL buy 10
+        fix order AAPL buy 100 300.00 --id first --field 59=1
+        fix cancel AAPL buy first
+        fix book AAPL --for 10s --raw
+        fix send "35=x|320=list|559=4" --fix-version FIX50SP2
         console --port 8092
         status
         status --members 10.0.0.1:9000,10.0.0.2:9000,10.0.0.3:9000 --json

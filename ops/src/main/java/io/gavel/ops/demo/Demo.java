@@ -7,12 +7,15 @@ import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.history.History;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.Console;
+import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.StateHash;
+import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
@@ -34,6 +37,7 @@ final class Demo implements AutoCloseable
 {
     private static final List<String> MAKERS = List.of("maker1", "maker2");
     private static final List<String> TAKERS = List.of("taker1", "taker2");
+    private static final String FIX_COMP_ID = "ALICE";
     private static final int MAKER_SHARE_PERCENT = 70;
     private static final long WALK_MS = 200;
     // On a machine that is busy, the gateway takes long to make room for alerts.
@@ -89,7 +93,7 @@ final class Demo implements AutoCloseable
                 directory.resolve("users"), Users.line(DemoAccounts.PERSON, userKey)).toString());
         });
         final Demo demo = new Demo(seed, symbols, progress, userKey,
-            LocalVenue.start(context.startTimeout(START_TIMEOUT).progress(progress)));
+            LocalVenue.start(context.withFix().startTimeout(START_TIMEOUT).progress(progress)));
         try
         {
             demo.startTraders(rate);
@@ -121,6 +125,10 @@ final class Demo implements AutoCloseable
             apiKey = venue.clientGateway().addKey(operator, person.participantId());
             accounts.setFees(funded);
         }
+        final SessionDefinition session = new SessionDefinition();
+        session.compId = FIX_COMP_ID;
+        session.participantId = person.participantId();
+        new SessionRegistry(venue.clientGateway().fixDirectory()).put(session);
         final DemoTrader.Setting setting = new DemoTrader.Setting(market, totals, progress);
         final long makerPaceNs = paceNs(rate * MAKER_SHARE_PERCENT, MAKERS.size());
         final long takerPaceNs = paceNs(rate * (100 - MAKER_SHARE_PERCENT), TAKERS.size());
@@ -199,7 +207,10 @@ final class Demo implements AutoCloseable
     /** Where and with which key the person's programs trade. */
     DemoAccess access()
     {
-        return new DemoAccess(venue.clientGateway().url(), apiKey.key().keyId(), apiKey.secret());
+        final LocalClientGateway gateway = venue.clientGateway();
+        return new DemoAccess(gateway.url(), apiKey.key().keyId(), apiKey.secret(),
+            URI.create(gateway.url()).getHost() + ":" + gateway.fixPort(), FIX_COMP_ID,
+            gateway.fixDirectory().toString());
     }
 
     /** Who gives the orders that a person types, or a program sends: with an account that has money and shares. */

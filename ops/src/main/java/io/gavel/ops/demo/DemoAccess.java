@@ -2,14 +2,25 @@ package io.gavel.ops.demo;
 
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.venue.VenuePointer;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** What a script needs to trade on the demo, as {@code .gavel/demo.json} has it while the demo runs. */
-record DemoAccess(String url, String apiKey, String secret)
+public record DemoAccess(
+    String url, String apiKey, String secret, String fixAddress, String fixCompId, String fixDirectory)
 {
     static final String FILE_NAME = "demo.json";
+
+    /** Nothing where no demo of this project runs. */
+    public static Optional<DemoAccess> ofRunningDemo() throws IOException
+    {
+        final Path file = VenuePointer.ofProject().resolveSibling(FILE_NAME);
+        return Optional.ofNullable(Files.exists(file) ? Output.JSON.readValue(file.toFile(), DemoAccess.class) : null);
+    }
 
     void write(final Path file) throws IOException
     {

@@ -153,10 +153,13 @@ public final class DemoCommand implements Callable<Integer>
             "Admin console: " + demo.consoleUrl() + "\n" +
             "  name       " + VenueFile.OPERATOR + "\n" +
             "  password   " + new String(demo.venue().operatorPassword()) + "\n" +
+            "FIX: " + access.fixAddress() + ", SenderCompID " + access.fixCompId() +
+            ", TargetCompID GAVEL, the API key as Username, its secret as Password\n" +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +
             "  ./gavel order new AAPL buy 100 325.00\n" +
+            "  ./gavel fix order AAPL buy 10\n" +
             "Or paste into node, after npm install ccxt (scripts find address and key in .gavel/demo.json):\n" +
             access.ccxt().indent(2) +
             "Or the README's example of the SDK, whose arguments are:\n" +

@@ -5,8 +5,11 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
+import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -57,6 +60,10 @@ public final class LocalClientGateway
         {
             arguments.add("--market-data=" + venue.gatewayUri());
         }
+        if (hasFix())
+        {
+            arguments.addAll(List.of("--fix-port=" + fixPort(), "--fix-dir=" + file("-fix")));
+        }
         arguments.addAll(context.clientGatewayOptions);
         Secrets.write(file(".arguments"), String.join("\n", arguments));
         children.setClientGateway(process);
@@ -80,10 +87,36 @@ public final class LocalClientGateway
         return file("");
     }
 
+    public boolean hasFix()
+    {
+        return context.withFix;
+    }
+
+    /** Where it accepts FIX sessions, if it does. */
+    public int fixPort()
+    {
+        return uri.getPort() + 2;
+    }
+
+    /** Gives a trader a session for orders. Sessions and their stores are kept outside {@link #data()}. */
+    public void addFixSession(final String compId, final int traderId, final String password)
+    {
+        final SessionDefinition session = new SessionDefinition().password(password);
+        session.compId = compId;
+        session.participantId = traderId;
+        new SessionRegistry(file("-fix")).put(session);
+    }
+
     /** As whom it logs on to the venue. */
     public int participantId()
     {
         return participantId;
+    }
+
+    /** The directory of its FIX sessions and their stores. */
+    public Path fixDirectory()
+    {
+        return file("-fix");
     }
 
     /** What {@link NewKey#hmac} seals a secret with, for this gateway to open. */

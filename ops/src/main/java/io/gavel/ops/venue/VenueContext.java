@@ -30,6 +30,7 @@ public final class VenueContext
     String clientGatewayHeap = "256m";
     // Null where there is no client gateway.
     List<String> clientGatewayOptions;
+    boolean withFix;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
     private Path aotCache = ofLauncher();
     int nodes = 3;
@@ -54,6 +55,13 @@ public final class VenueContext
     public VenueContext withClientGateway(final String... options)
     {
         clientGatewayOptions = List.of(options);
+        return this;
+    }
+
+    /** Has the client gateway accept FIX sessions too. */
+    public VenueContext withFix()
+    {
+        withFix = true;
         return this;
     }
 

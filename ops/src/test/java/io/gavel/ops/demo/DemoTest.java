@@ -191,6 +191,43 @@ class DemoTest
         assertEquals(1, refused.err().lines().count(), refused.err());
     }
 
+    @Test
+    @Order(4)
+    void shouldTradeOverFixWithoutOptionsAndOnASessionThatIsAdded() throws Exception
+    {
+        demo.access().write(temporary.resolve(".gavel").resolve(DemoAccess.FILE_NAME));
+        System.setProperty("gavel.home", temporary.toString());
+        try
+        {
+            assertFix(0, "150 ExecType +0  NEW", "order AAPL buy 100 300.00 --id first --field 59=1");
+            assertFix(0, "150 ExecType +4  CANCELED", "cancel AAPL buy first");
+            assertFix(1, "20002 RejectReason.*rejected: ", "cancel AAPL buy first");
+            assertFix(0, "35=W", "book AAPL --raw --fix-version FIX42");
+            assertFix(0, "\"name\":\"MinPriceIncrement\"", "send 35=x|320=list|559=4 --fix-version FIX50SP2 --json");
+
+            final Path password = Files.writeString(temporary.resolve("copy.password"),
+                json("fix", "session", "add", "COPY", "--for", "alice", "--drop-copy").path("password").asText());
+            assertFix(1, "--replace", "session add COPY --for alice");
+            assertFix(0, "COPY +GAVEL +\\d+ +drop copy", "session list");
+            assertFix(0, "< LOGON", "logon --sender COPY --after 0 --password-file " + password);
+            assertFix(0, "removed", "session remove COPY");
+            assertFix(1, "was refused", "logon --sender COPY --password-file " + password);
+        }
+        finally
+        {
+            System.clearProperty("gavel.home");
+        }
+    }
+
+    private static void assertFix(final int status, final String pattern, final String arguments)
+    {
+        final Run run = Run.of(Run.words("fix " + arguments));
+        final String text = run.out() + run.err();
+        assertEquals(status, run.status(), text);
+        assertTrue(text.matches("(?si).*" + pattern + ".*"), text);
+        assertFalse(text.contains(demo.access().secret()), text);
+    }
+
     /** The HTTP status of a request in Alpaca's dialect, where the secret itself is the proof. */
     private static int statusWith(final JsonNode key, final String method) throws Exception
     {

@@ -1,0 +1,286 @@
+package io.gavel.trading.fix;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.trading.market.Upstream;
+import io.gavel.venue.Listing;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.DeleteReason;
+import quickfix.field.MDEntryDate;
+import quickfix.field.MDEntryID;
+import quickfix.field.MDEntryPx;
+import quickfix.field.MDEntrySize;
+import quickfix.field.MDEntryTime;
+import quickfix.field.MDEntryType;
+import quickfix.field.MDReqID;
+import quickfix.field.MDUpdateAction;
+import quickfix.field.MsgType;
+import quickfix.field.NoMDEntries;
+import quickfix.field.NumberOfOrders;
+import quickfix.field.Symbol;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The book and the trades of one instrument, as one MarketDataRequest asks for them. For the upstream's thread. */
+final class MarketFeed implements Upstream.Listener
+{
+    private static final int[] ENTRY_TAGS = {
+        MDEntryType.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, NumberOfOrders.FIELD };
+    private static final int[] INCREMENT_TAGS = {
+        MDUpdateAction.FIELD, DeleteReason.FIELD, MDEntryType.FIELD, MDEntryID.FIELD, Symbol.FIELD, MDEntryPx.FIELD,
+        MDEntrySize.FIELD, MDEntryDate.FIELD, MDEntryTime.FIELD, NumberOfOrders.FIELD };
+
+    private final Subscription request;
+    private final String symbol;
+    private final Consumer<Message> out;
+    private final Consumer<String> onFailure;
+    private final Upstream.Channel book;
+    /** Null where trades are not asked for. */
+    private final Upstream.Channel trades;
+    private final List<BookSide> sides;
+    /** The channels' messages that were dealt with last; null before the snapshot. */
+    private JsonNode bookMessage;
+    private JsonNode tradeMessage;
+
+    /** What follows the first snapshot. */
+    enum Updates
+    {
+        NONE, SNAPSHOTS, INCREMENTS
+    }
+
+    /** A checked request. Its depth is in price levels of each side, 0 for all. */
+    record Subscription(String id, Updates updates, int depth, Set<Character> entryTypes)
+    {
+    }
+
+    MarketFeed(final Subscription request, final Listing instrument, final Upstream upstream,
+        final Consumer<Message> out, final Consumer<String> onFailure)
+    {
+        this.request = request;
+        this.out = out;
+        this.onFailure = onFailure;
+        symbol = instrument.symbol();
+        book = upstream.channel("book.l2", instrument);
+        // A snapshot has the last trade, which the quote tells.
+        trades = !request.entryTypes.contains(MDEntryType.TRADE) ? null :
+            upstream.channel(Updates.INCREMENTS == request.updates ? "trades" : "book.l1", instrument);
+        sides = Stream.of(
+            new BookSide(MDEntryType.BID, "bids", book.bids), new BookSide(MDEntryType.OFFER, "asks", book.asks))
+            .filter(side -> request.entryTypes.contains(side.entryType)).toList();
+        channels().forEach(channel -> channel.listeners.add(this));
+        onMessage();
+    }
+
+    @Override
+    public void onMessage()
+    {
+        if (channels().anyMatch(channel -> null == channel.message))
+        {
+            return;
+        }
+        final List<Group> changes = new ArrayList<>();
+        if (bookMessage != book.message)
+        {
+            sides.forEach(side -> side.update(changes));
+        }
+        if (null == bookMessage || Updates.INCREMENTS != request.updates)
+        {
+            if (null == bookMessage || !changes.isEmpty() || hasLastTradeChanged())
+            {
+                out.accept(snapshot());
+            }
+        }
+        else
+        {
+            if (null != trades && tradeMessage != trades.message)
+            {
+                changes.add(trade(trades.message));
+            }
+            if (!changes.isEmpty())
+            {
+                out.accept(refresh(MsgType.MARKET_DATA_INCREMENTAL_REFRESH, changes));
+            }
+        }
+        bookMessage = book.message;
+        tradeMessage = null == trades ? null : trades.message;
+        if (Updates.NONE == request.updates)
+        {
+            close();
+        }
+    }
+
+    @Override
+    public void onFailure(final String why)
+    {
+        if (isOpen())
+        {
+            onFailure.accept(why);
+        }
+    }
+
+    boolean isOpen()
+    {
+        return book.listeners.contains(this);
+    }
+
+    void close()
+    {
+        channels().forEach(channel -> channel.listeners.remove(this));
+    }
+
+    private Stream<Upstream.Channel> channels()
+    {
+        return Stream.of(book, trades).filter(Objects::nonNull);
+    }
+
+    private boolean hasLastTradeChanged()
+    {
+        return null != trades &&
+            Stream.of("last", "lastSize").anyMatch(name -> !tradeMessage.path(name).equals(trades.message.path(name)));
+    }
+
+    private Message snapshot()
+    {
+        final List<Group> entries = new ArrayList<>();
+        for (final BookSide side : sides)
+        {
+            side.best().forEach(price -> entries.add(withLevel(entry(side.entryType), side.levels.get(price))));
+        }
+        if (null != trades && trades.message.hasNonNull("last"))
+        {
+            final Group last = entry(MDEntryType.TRADE);
+            last.setString(MDEntryPx.FIELD, trades.message.get("last").asText());
+            last.setString(MDEntrySize.FIELD, trades.message.get("lastSize").asText());
+            entries.add(last);
+        }
+        final Message snapshot = refresh(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, entries);
+        snapshot.setString(Symbol.FIELD, symbol);
+        return snapshot;
+    }
+
+    private Message refresh(final String type, final List<Group> entries)
+    {
+        final Message refresh = Reports.message(type);
+        refresh.setString(MDReqID.FIELD, request.id);
+        refresh.setInt(NoMDEntries.FIELD, entries.size());
+        entries.forEach(refresh::addGroupRef);
+        return refresh;
+    }
+
+    private Group trade(final JsonNode trade)
+    {
+        final char action = switch (trade.get("type").asText())
+        {
+            case "bust" -> MDUpdateAction.DELETE;
+            case "correction" -> MDUpdateAction.CHANGE;
+            default -> MDUpdateAction.NEW;
+        };
+        final Group entry = increment(action, MDEntryType.TRADE);
+        if (MDUpdateAction.DELETE == action)
+        {
+            entry.setChar(DeleteReason.FIELD, DeleteReason.CANCELLATION_TRADE_BUST);
+        }
+        final LocalDateTime time =
+            LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(trade.get("timeNs").asLong()), ZoneOffset.UTC);
+        entry.setString(MDEntryID.FIELD, trade.get("matchId").asText());
+        entry.setString(MDEntryPx.FIELD, trade.get("price").asText());
+        entry.setString(MDEntrySize.FIELD, trade.get("quantity").asText());
+        entry.setUtcDateOnly(MDEntryDate.FIELD, time.toLocalDate());
+        entry.setUtcTimeOnly(MDEntryTime.FIELD, time.toLocalTime(), true);
+        return entry;
+    }
+
+    private static Group entry(final char entryType)
+    {
+        final Group entry = new Group(NoMDEntries.FIELD, MDEntryType.FIELD, ENTRY_TAGS);
+        entry.setChar(MDEntryType.FIELD, entryType);
+        return entry;
+    }
+
+    private Group increment(final char action, final char entryType)
+    {
+        final Group entry = new Group(NoMDEntries.FIELD, MDUpdateAction.FIELD, INCREMENT_TAGS);
+        entry.setChar(MDUpdateAction.FIELD, action);
+        entry.setChar(MDEntryType.FIELD, entryType);
+        entry.setString(Symbol.FIELD, symbol);
+        return entry;
+    }
+
+    private static Group withLevel(final Group entry, final JsonNode level)
+    {
+        entry.setString(MDEntryPx.FIELD, level.get(0).asText());
+        entry.setString(MDEntrySize.FIELD, level.get(1).asText());
+        entry.setString(NumberOfOrders.FIELD, level.get(2).asText());
+        return entry;
+    }
+
+    /** A side of the book, and what the client has of it. */
+    private final class BookSide
+    {
+        private final char entryType;
+        private final String name;
+        private final Map<BigDecimal, JsonNode> levels;
+        private final Map<BigDecimal, JsonNode> told = new HashMap<>();
+
+        BookSide(final char entryType, final String name, final Map<BigDecimal, JsonNode> levels)
+        {
+            this.entryType = entryType;
+            this.name = name;
+            this.levels = levels;
+        }
+
+        Set<BigDecimal> best()
+        {
+            return 0 == request.depth ? levels.keySet() :
+                levels.keySet().stream().limit(request.depth).collect(Collectors.toCollection(LinkedHashSet::new));
+        }
+
+        /** Levels that leave come before those that enter, so the client never has more than its depth. */
+        void update(final List<Group> changes)
+        {
+            final Set<BigDecimal> best = best();
+            final Set<BigDecimal> prices = new LinkedHashSet<>();
+            if (0 == request.depth && null != bookMessage)
+            {
+                book.message.get(name).forEach(level -> prices.add(new BigDecimal(level.get(0).asText())));
+            }
+            else
+            {
+                prices.addAll(told.keySet());
+                prices.addAll(best);
+            }
+            for (final BigDecimal price : prices)
+            {
+                if (best.contains(price))
+                {
+                    final JsonNode level = levels.get(price);
+                    final JsonNode old = told.put(price, level);
+                    if (!level.equals(old))
+                    {
+                        changes.add(withLevel(
+                            increment(null == old ? MDUpdateAction.NEW : MDUpdateAction.CHANGE, entryType), level));
+                    }
+                }
+                else if (null != told.remove(price))
+                {
+                    final Group gone = increment(MDUpdateAction.DELETE, entryType);
+                    gone.setString(MDEntryPx.FIELD, price.toPlainString());
+                    changes.add(gone);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.gavel.ops.fix;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Participants;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.demo.DemoAccess;
+import io.gavel.schema.Role;
+import io.gavel.trading.fix.FixVersion;
+import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.trading.fix.SessionRegistry;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/** The sessions that a client gateway accepts. They are files, whose changes a running gateway sees. */
+@Command(
+    name = "session",
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Add, list and remove the sessions that a client gateway accepts.",
+    subcommands = { SessionCommand.Add.class, SessionCommand.ListAll.class, SessionCommand.Remove.class })
+final class SessionCommand extends CommandGroup
+{
+    private static ObjectNode document(final SessionDefinition session)
+    {
+        final ObjectNode document = Output.JSON.valueToTree(session);
+        document.remove("passwordHash");
+        return document.put("hasPassword", session.passwordHash != null);
+    }
+
+    /** A command on one gateway's sessions. */
+    abstract static class OnRegistry implements Callable<Integer>
+    {
+        @Mixin
+        Output output;
+
+        @Option(names = "--fix-dir", paramLabel = "DIR",
+            description = "The gateway's --fix-dir, or the folder fix of its --data (default: the demo's).")
+        private Path directory;
+
+        SessionRegistry registry() throws IOException
+        {
+            final Path chosen = directory != null ? directory :
+                Path.of(DemoAccess.ofRunningDemo().orElseThrow(() -> output.wrongArgument(
+                    "no demo runs: name the gateway's directory by --fix-dir")).fixDirectory());
+            if (!Files.isDirectory(chosen))
+            {
+                throw output.wrongArgument(chosen + " is no directory: make it, or correct --fix-dir");
+            }
+            return new SessionRegistry(chosen);
+        }
+    }
+
+    @Command(name = "add", description = "Add a session. Its password is shown this once.")
+    static final class Add extends OnRegistry
+    {
+        @Mixin
+        private VenueOptions venue;
+
+        @Parameters(index = "0", paramLabel = "COMPID", description = "The broker's SenderCompID.")
+        private String compId;
+
+        @Option(names = "--for", required = true, paramLabel = "NAME", description = "The trader: name or id.")
+        private String owner;
+
+        @Option(names = "--venue-comp-id", defaultValue = "GAVEL", paramLabel = "COMPID",
+            description = "The broker's TargetCompID (default: ${DEFAULT-VALUE}).")
+        private String venueCompId;
+
+        @Option(names = "--drop-copy", description = "Report all of the trader's executions, and take no orders.")
+        private boolean isDropCopy;
+
+        @Option(names = "--versions", split = ",", defaultValue = "FIX42,FIX44,FIX50SP2", paramLabel = "VERSION",
+            description = "Those that it may speak (default: ${DEFAULT-VALUE}).")
+        private Set<FixVersion> versions;
+
+        @Option(names = "--heartbeat", paramLabel = "SECONDS",
+            description = "The HeartBtInt that a Logon must have (default: the broker's choice).")
+        private int heartbeatSeconds;
+
+        @Option(names = "--reset-time", paramLabel = "HH:MM",
+            description = "When sequence numbers begin at 1 each day, in UTC (default: never).")
+        private String resetTime;
+
+        @Option(names = "--cancel-on-disconnect", paramLabel = "SECONDS",
+            description = "Cancel ALL of the trader's orders when the session is away so long (default: never).")
+        private int cancelOnDisconnectSeconds;
+
+        @Option(names = "--address", split = ",", paramLabel = "ADDRESS",
+            description = "IP addresses or networks, such as 10.1.0.0/16, that may log on (default: all).")
+        private List<String> addresses = new ArrayList<>();
+
+        @Option(names = "--certificate", paramLabel = "PEMFILE",
+            description = "The client certificate that the broker must show over TLS.")
+        private Path certificate;
+
+        @Option(names = "--new-password-file", paramLabel = "FILE",
+            description = "Its first line is the session's password (default: a random one).")
+        private Path passwordFile;
+
+        @Option(names = "--api-key-only", description = "Make no password: the trader logs on by an API key.")
+        private boolean isKeyOnly;
+
+        @Option(names = "--replace", description = "Replace the settings and password of a session of this CompID.")
+        private boolean isReplacing;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            if (isKeyOnly && passwordFile != null)
+            {
+                throw output.wrongArgument("give only one of --api-key-only and --new-password-file");
+            }
+            final SessionRegistry registry = registry();
+            if (registry.find(compId).isPresent() && !isReplacing)
+            {
+                throw new CommandFailure("there is a session " + compId + ": give --replace to change it");
+            }
+            final SessionDefinition session = definition();
+            final String made = isKeyOnly || passwordFile != null ? null : Secrets.random();
+            if (!isKeyOnly)
+            {
+                session.password(made != null ? made : new String(Secrets.fromFile(passwordFile)));
+            }
+            registry.put(session);
+            output.print(document(session).put("password", made),
+                "SenderCompID  " + compId + "\nTargetCompID  " + venueCompId +
+                (made == null ? "" : "\npassword      " + made + "\nKeep the password now: it is not shown again."));
+            return 0;
+        }
+
+        private SessionDefinition definition() throws IOException, InterruptedException
+        {
+            final SessionDefinition session = new SessionDefinition();
+            session.compId = compId;
+            session.venueCompId = venueCompId;
+            session.isDropCopy = isDropCopy;
+            session.versions = versions;
+            session.heartbeatSeconds = heartbeatSeconds;
+            session.resetTime = resetTime;
+            session.cancelOnDisconnectSeconds = cancelOnDisconnectSeconds;
+            session.addresses = addresses;
+            session.certificateSha256 = certificate == null ? null : fingerprint();
+            try (GavelClient client = venue.connectOperator(output))
+            {
+                session.participantId = Participants.idOf(client, owner, output, "--for");
+                if (VenueOptions.await(client.operator().participants()).stream()
+                    .noneMatch(each -> each.participantId() == session.participantId && each.role() == Role.TRADER))
+                {
+                    throw output.wrongArgument("--for " + owner + ": expected a participant of the role TRADER");
+                }
+            }
+            return session;
+        }
+
+        private String fingerprint() throws IOException
+        {
+            try (InputStream in = Files.newInputStream(certificate))
+            {
+                return SessionDefinition.fingerprint(CertificateFactory.getInstance("X.509").generateCertificate(in));
+            }
+            catch (final CertificateException e)
+            {
+                throw output.wrongArgument("--certificate " + certificate + ": expected an X.509 certificate in PEM");
+            }
+        }
+    }
+
+    @Command(name = "list", description = "List the sessions and their settings.")
+    static final class ListAll extends OnRegistry
+    {
+        @Override
+        public Integer call() throws IOException
+        {
+            final ObjectNode document = Output.object();
+            final ArrayNode rows = document.putArray("sessions");
+            final Table table = new Table("SENDER", "TARGET", ">PARTICIPANT", "KIND", "VERSIONS", "LOGON",
+                ">HEARTBEAT", "RESET", ">CANCEL AFTER", "ADDRESSES");
+            for (final SessionDefinition session : registry().all())
+            {
+                rows.add(document(session));
+                final String logon = (session.passwordHash == null ? "key" : "password or key") +
+                    (session.certificateSha256 == null ? "" : ", with certificate");
+                table.row(session.compId, session.venueCompId, session.participantId,
+                    session.isDropCopy ? "drop copy" : "orders",
+                    session.versions.stream().sorted().map(FixVersion::name).collect(Collectors.joining(",")), logon,
+                    seconds(session.heartbeatSeconds), session.resetTime, seconds(session.cancelOnDisconnectSeconds),
+                    session.addresses.isEmpty() ? null : String.join(",", session.addresses));
+            }
+            output.print(document, table.toString());
+            return 0;
+        }
+
+        private static String seconds(final int seconds)
+        {
+            return seconds == 0 ? null : seconds + " s";
+        }
+    }
+
+    @Command(name = "remove", description = "Remove a session. The gateway logs it out.")
+    static final class Remove extends OnRegistry
+    {
+        @Parameters(index = "0", paramLabel = "COMPID", description = "The broker's SenderCompID.")
+        private String compId;
+
+        @Override
+        public Integer call() throws IOException
+        {
+            if (!registry().remove(compId))
+            {
+                throw new CommandFailure("there is no session " + compId + ": see ./gavel fix session list");
+            }
+            output.print(Output.object().put("compId", compId).put("removed", true), "removed " + compId);
+            return 0;
+        }
+    }
+}
