@@ -1,23 +1,22 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
-import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
-import static io.gavel.chaos.check.Violations.Kind.LOST;
-
 import io.gavel.chaos.load.HttpJournal;
 import io.gavel.chaos.load.HttpJournal.Claim;
 import io.gavel.chaos.load.HttpJournal.Entry;
 import io.gavel.chaos.load.HttpJournal.Order;
 import io.gavel.chaos.load.HttpJournal.Report;
 import io.gavel.schema.ExecType;
+
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+
+import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
+import static io.gavel.chaos.check.Violations.Kind.DUPLICATED;
+import static io.gavel.chaos.check.Violations.Kind.LOST;
 
 /** Holds what the client gateway told one trader, by answers, stream and records, against the recorded events. */
 final class HttpJournalCheck
@@ -45,12 +44,12 @@ final class HttpJournalCheck
     {
         final String who = journal.trader() + ": ";
         checkAnswers(who, journal.answers(), violations);
-        if (compare(who + "the stream", reports, journal.streamed(), violations))
+        if (violations.compare(who + "the stream", reports, journal.streamed()))
         {
             violations.check(reports.equals(journal.streamed()), DIVERGED, who + "the stream is out of order");
         }
-        compare(who + "the list of orders", orders.values(), journal.orders(), violations);
-        compare(who + "the list of executions", reports(ExecType.TRADE), journal.trades(), violations);
+        violations.compare(who + "the list of orders", orders.values(), journal.orders());
+        violations.compare(who + "the list of executions", reports(ExecType.TRADE), journal.trades());
     }
 
     private List<Report> reports(final ExecType execType)
@@ -84,26 +83,5 @@ final class HttpJournalCheck
         }
         answers.forEach(answer -> placed.remove(answer.clOrdId()));
         placed.keySet().forEach(clOrdId -> violations.add(DIVERGED, who + "never heard of its order " + clOrdId));
-    }
-
-    /** True where each was told once, and nothing else. */
-    private static <T> boolean compare(
-        final String what, final Collection<T> recorded, final List<T> told, final Violations violations)
-    {
-        final Set<T> missing = new HashSet<>(recorded);
-        final Set<T> seen = new HashSet<>();
-        for (final T each : told)
-        {
-            if (!seen.add(each))
-            {
-                violations.add(DUPLICATED, what + " has " + each + " twice");
-            }
-            else if (!missing.remove(each))
-            {
-                violations.add(DIVERGED, what + " has " + each + ", and the events do not");
-            }
-        }
-        missing.forEach(each -> violations.add(LOST, what + " lacks " + each));
-        return missing.isEmpty() && told.size() == recorded.size();
     }
 }

@@ -1,13 +1,14 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
-
+import io.gavel.chaos.load.FixJournal;
 import io.gavel.chaos.load.HttpJournal;
 import io.gavel.schema.*;
-import io.gavel.schema.ExecType;
+import org.agrona.DirectBuffer;
+
 import java.util.HashMap;
 import java.util.Map;
-import org.agrona.DirectBuffer;
+
+import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
 /**
  * The state of a venue as its event stream tells it, checked while it is read: orders, trades, money and shares, books,
@@ -36,6 +37,7 @@ final class StreamModel
     private final LedgerModel ledger = new LedgerModel(books, violations);
     private final AnswerLog answers = new AnswerLog(violations);
     private final Map<Integer, HttpJournalCheck> httpTraders = new HashMap<>();
+    private final Map<Integer, FixJournalCheck> fixTraders = new HashMap<>();
     private long lastStateHash;
 
     void onEvent(final int templateId, final DirectBuffer buffer, final int offset)
@@ -111,6 +113,7 @@ final class StreamModel
         if (event.senderId() != event.participantId())
         {
             httpTrader(event.participantId()).onEvent(HttpJournal.Report.of(event), HttpJournal.Order.of(event));
+            fixTrader(event.participantId()).onEvent(FixJournal.Report.of(event));
         }
         if (event.execType() == ExecType.TRADE)
         {
@@ -156,6 +159,11 @@ final class StreamModel
     HttpJournalCheck httpTrader(final int participantId)
     {
         return httpTraders.computeIfAbsent(participantId, id -> new HttpJournalCheck());
+    }
+
+    FixJournalCheck fixTrader(final int participantId)
+    {
+        return fixTraders.computeIfAbsent(participantId, id -> new FixJournalCheck());
     }
 
     OrderLives orders()

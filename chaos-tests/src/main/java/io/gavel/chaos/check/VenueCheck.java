@@ -1,9 +1,8 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
-import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.chaos.load.FixTrader;
+import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.load.HttpTrader;
 import io.gavel.chaos.load.Journal;
 import io.gavel.chaos.load.TradingLoad;
@@ -14,11 +13,15 @@ import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.venue.Members;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+
+import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
+import static io.gavel.chaos.check.Violations.Kind.UNRESOLVED;
 
 /**
  * Checks a venue at rest, again and again over its life: each time only what came since is read, so that a check costs
@@ -81,10 +84,18 @@ public final class VenueCheck implements AutoCloseable
         final List<Journal.Pages> journals = load.takeJournals();
         final long commands = model.answers().logs().values().stream().mapToLong(log -> log.executed().size()).sum();
         checkJournals(journals, violations);
-        for (final HttpTrader trader : load.httpTraders())
+        for (final GatewayTrader trader : load.gatewayTraders())
         {
-            final HttpJournalCheck check = model.httpTrader(trader.participantId());
-            check.check(trader.journal(check.lastEventSeq()), violations);
+            if (trader instanceof HttpTrader http)
+            {
+                final HttpJournalCheck check = model.httpTrader(trader.participantId());
+                check.check(http.journal(check.lastEventSeq()), violations);
+            }
+            else
+            {
+                final FixJournalCheck check = model.fixTrader(trader.participantId());
+                check.check(((FixTrader)trader).journal(check.lastEventSeq()), violations);
+            }
         }
         violations.addAll(model.takeViolations());
         final AccountCheck accounts = new AccountCheck(model, violations);

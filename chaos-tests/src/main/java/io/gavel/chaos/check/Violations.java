@@ -1,9 +1,12 @@
 package io.gavel.chaos.check;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What was found wrong: counted by kind, with a sentence for the first of each. */
 public final class Violations
@@ -54,6 +57,26 @@ public final class Violations
         {
             add(kind, sentence);
         }
+    }
+
+    /** True where each was told once, and nothing else. */
+    <T> boolean compare(final String what, final Collection<T> recorded, final List<T> told)
+    {
+        final Set<T> missing = new HashSet<>(recorded);
+        final Set<T> seen = new HashSet<>();
+        for (final T each : told)
+        {
+            if (!seen.add(each))
+            {
+                add(Kind.DUPLICATED, what + " has " + each + " twice");
+            }
+            else if (!missing.remove(each))
+            {
+                add(Kind.DIVERGED, what + " has " + each + ", and the events do not");
+            }
+        }
+        missing.forEach(each -> add(Kind.LOST, what + " lacks " + each));
+        return missing.isEmpty() && told.size() == recorded.size();
     }
 
     /** Adds those of another. */

@@ -7,17 +7,15 @@ import io.gavel.chaos.load.SignedHttp.Reply;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.Patience;
 import io.gavel.trading.keys.NewKey;
+
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
 /**
@@ -25,27 +23,16 @@ import java.util.function.Function;
  * that got no answer in one of the two ways that the API promises: it sends it again under the same id, or it asks for
  * it by that id and believes what it hears.
  */
-public final class HttpTrader implements AutoCloseable
+public final class HttpTrader extends GatewayTrader
 {
-    /** How long the gateway may be away. On a machine that does much else its JVM alone takes a minute. */
-    public static final Duration PATIENCE = Duration.ofMinutes(3);
-
-    private static final Duration STREAM_PATIENCE = Duration.ofSeconds(20);
-    private static final long RETRY_MS = 50;
-    private static final int KEPT_ORDERS = 20;
-    private static final int LOTS_MAX = 100;
     private static final String ORDER = "/v1/order";
 
-    private final String name;
-    private final int participantId;
     private final SignedHttp http;
     private final ResumingStream stream;
     private final SplittableRandom random;
     private final FaultClock clock;
     private final List<Entry> answers = Collections.synchronizedList(new ArrayList<>());
     private final Deque<Placed> kept = new ArrayDeque<>();
-    private FutureTask<Void> trading;
-    private volatile boolean isTrading;
     private long orders;
 
     private record Placed(String clOrdId, String body, long orderId)
@@ -54,63 +41,29 @@ public final class HttpTrader implements AutoCloseable
 
     HttpTrader(final String name, final String url, final NewKey key, final long seed, final FaultClock clock)
     {
-        this.name = name;
+        super(name, key.key().participantId());
         this.clock = clock;
-        participantId = key.key().participantId();
         random = new SplittableRandom(seed);
         http = new SignedHttp(url, key);
         stream = new ResumingStream(http);
     }
 
-    public int participantId()
+    @Override
+    int answered()
     {
-        return participantId;
+        return answers.size();
     }
 
-    /** Waits for so many more answers; fails where the trader has had to give up. */
-    public void awaitAnswers(final int more) throws InterruptedException
+    @Override
+    void awaitAdmission() throws InterruptedException
     {
-        final int target = answers.size() + more;
-        new Patience(PATIENCE, RETRY_MS).await(() -> answers.size() >= target || trading.isDone(),
-            () -> new IllegalStateException(name + " got no " + more + " answers in " + PATIENCE.toSeconds() + " s"));
-        if (trading.isDone())
-        {
-            rest();
-        }
+        // The gateway learns of a new key a moment after the venue.
+        new Patience(PATIENCE, RETRY_MS).await(() -> http.send("GET", "/v1/accounts", "", "").isOk(),
+            () -> new IllegalStateException("the gateway does not take the key"));
     }
 
-    void trade()
-    {
-        isTrading = true;
-        trading = new FutureTask<>(() ->
-        {
-            // The gateway learns of a new key a moment after the venue.
-            new Patience(PATIENCE, RETRY_MS).await(() -> http.send("GET", "/v1/accounts", "", "").isOk(),
-                () -> new IllegalStateException("the gateway does not take the key"));
-            while (isTrading)
-            {
-                act();
-            }
-            return null;
-        });
-        new Thread(trading, "drill-" + name).start();
-    }
-
-    /** Returns when the last request is settled; fails where one got an answer that it should never get, or none. */
-    void rest() throws InterruptedException
-    {
-        isTrading = false;
-        try
-        {
-            trading.get();
-        }
-        catch (final ExecutionException e)
-        {
-            throw new IllegalStateException(name + ": " + e.getCause().getMessage(), e);
-        }
-    }
-
-    private void act() throws InterruptedException
+    @Override
+    void act() throws InterruptedException
     {
         if (kept.size() > KEPT_ORDERS)
         {
@@ -226,11 +179,7 @@ public final class HttpTrader implements AutoCloseable
     @Override
     public void close()
     {
-        isTrading = false;
-        if (trading != null)
-        {
-            trading.cancel(true);
-        }
+        super.close();
         stream.close();
     }
 }

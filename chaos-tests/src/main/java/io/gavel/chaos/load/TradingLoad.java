@@ -4,9 +4,12 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.Role;
+import io.gavel.trading.fix.FixVersion;
+
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +21,7 @@ import java.util.function.Consumer;
 
 /**
  * Brokers that trade with each other through the SDK, and keep journals of what they sent and what they were told.
- * Where the venue has a client gateway, traders join them over HTTP, and the clock measures their answers instead.
+ * Where the venue has a client gateway, traders join them through it, and the clock measures their answers instead.
  */
 public final class TradingLoad implements AutoCloseable
 {
@@ -29,10 +32,10 @@ public final class TradingLoad implements AutoCloseable
     private static final long SHARES = 10_000_000;
     private static final int MAKER_MILLIONTHS = 100;
     private static final int TAKER_MILLIONTHS = 300;
-    private static final int HTTP_TRADERS = 6;
+    private static final int GATEWAY_TRADERS = 6;
 
     private final List<Broker> brokers = new ArrayList<>();
-    private final List<HttpTrader> httpTraders = new ArrayList<>();
+    private final List<GatewayTrader> gatewayTraders = new ArrayList<>();
     private final List<Journal> journals = new ArrayList<>();
     private volatile Consumer<String> watcher = line ->
     {
@@ -66,13 +69,9 @@ public final class TradingLoad implements AutoCloseable
         done(admin.ledger().setFeeAccount(done(admin.addAccount(house))));
         done(admin.ledger().setFees(
             new FeeRates(GavelOperator.NO_PARTICIPANT, 0, MAKER_MILLIONTHS, TAKER_MILLIONTHS, 0)));
-        for (int i = 0; venue.hasClientGateway() && i < HTTP_TRADERS; i++)
+        for (int i = 0; venue.hasClientGateway() && i < GATEWAY_TRADERS; i++)
         {
-            final String name = "http" + i;
-            final int participantId = (int)done(admin.addParticipant(name, "http-secret".toCharArray(), Role.TRADER));
-            fund(admin, participantId);
-            httpTraders.add(new HttpTrader(name, venue.clientGateway().url(),
-                venue.clientGateway().addKey(operator, participantId), seed + brokerCount + i, clock));
+            gatewayTraders.add(gatewayTrader(venue.clientGateway(), admin, i, seed + brokerCount + i));
         }
         for (int i = 0; i < brokerCount; i++)
         {
@@ -94,6 +93,24 @@ public final class TradingLoad implements AutoCloseable
                 process.awaitUp();
             }
         }
+    }
+
+    /** One over HTTP; or over FIX, in the versions in turn, where the gateway speaks it. */
+    private GatewayTrader gatewayTrader(
+        final LocalClientGateway gateway, final GavelOperator admin, final int number, final long seed) throws Exception
+    {
+        final String name = (gateway.hasFix() ? "fix" : "http") + number;
+        final String password = "trader-secret-" + number;
+        final int participantId = (int)done(admin.addParticipant(name, password.toCharArray(), Role.TRADER));
+        fund(admin, participantId);
+        if (!gateway.hasFix())
+        {
+            return new HttpTrader(name, gateway.url(), gateway.addKey(operator, participantId), seed, clock);
+        }
+        gateway.addFixSession(name, participantId, password);
+        final String version = FixVersion.values()[number % FixVersion.values().length].beginString();
+        return new FixTrader(
+            new FixInitiator.Logon(gateway.fixPort(), version, name, password), participantId, seed, clock);
     }
 
     private static long fund(final GavelOperator admin, final int participantId) throws Exception
@@ -147,15 +164,15 @@ public final class TradingLoad implements AutoCloseable
     }
 
     /** Who trades through the client gateway: nobody where there is none. */
-    public List<HttpTrader> httpTraders()
+    public List<GatewayTrader> gatewayTraders()
     {
-        return httpTraders;
+        return gatewayTraders;
     }
 
     /** Of how many the clock measures the answers: 1 or more. */
     public int brokerCount()
     {
-        return httpTraders.isEmpty() ? journals.size() : httpTraders.size();
+        return gatewayTraders.isEmpty() ? journals.size() : gatewayTraders.size();
     }
 
     /** The broker that is a process of its own: alive, unless a drill killed it. */
@@ -181,13 +198,13 @@ public final class TradingLoad implements AutoCloseable
     {
         brokers.forEach(broker -> broker.trade(true));
         process.trade();
-        httpTraders.forEach(HttpTrader::trade);
+        gatewayTraders.forEach(GatewayTrader::trade);
     }
 
     /** No more commands; waits until every one that was sent is answered: false where some have no answer. */
     public boolean rest(final Duration timeout) throws InterruptedException
     {
-        for (final HttpTrader trader : httpTraders)
+        for (final GatewayTrader trader : gatewayTraders)
         {
             trader.rest();
         }
@@ -217,7 +234,7 @@ public final class TradingLoad implements AutoCloseable
             process.close();
         }
         brokers.forEach(Broker::close);
-        httpTraders.forEach(HttpTrader::close);
+        gatewayTraders.forEach(GatewayTrader::close);
         operator.close();
     }
 }

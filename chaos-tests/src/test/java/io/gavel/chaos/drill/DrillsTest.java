@@ -1,20 +1,21 @@
 package io.gavel.chaos.drill;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.gavel.chaos.drill.catalog.DrillCatalog;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * One round of a drill of each kind; {@code ./gavel drill all} runs them all. How long a failover takes is for that
@@ -28,7 +29,7 @@ class DrillsTest
     private static final int BOUND_FACTOR = 10;
     private static final Set<String> DRILLS = Set.of("leader-kill", "snapshot-under-load", "gateway-kill",
         "broker-kill", "flipped-byte-in-log", "partition-leader", "full-disk-leader", "clock-jump-leader",
-        "returning-leader", "client-gateway-kill");
+        "returning-leader", "client-gateway-kill", "fix-gateway-kill");
 
     private final DrillRun run = new DrillRun(
         new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line)));

@@ -7,6 +7,7 @@ import io.gavel.chaos.fault.SlowDisk;
 import io.gavel.chaos.fault.SmallDisk;
 import io.gavel.chaos.fault.WallClock;
 import io.gavel.ops.venue.VenueContext;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,9 @@ public final class DrillCatalog
         new Drill("client-gateway-kill",
             "kill -9 of the client gateway, at times with the leader or its files; HTTP clients resend, ask and resume",
             30, KillDrills::clientGateway).ownVenue(() -> new VenueContext().withClientGateway("--requests=0")),
+        new Drill("fix-gateway-kill",
+            "kill -9 of the client gateway under FIX sessions, at times with the leader; QuickFIX/J initiators resume",
+            30, KillDrills::fixGateway).ownVenue(() -> new VenueContext().withClientGateway().withFix()),
         new Drill("broker-kill",
             "kill -9 of a broker's process; it comes back with its journal, resolves all, and gets what it missed",
             1, KillDrills::broker),

@@ -3,15 +3,16 @@ package io.gavel.chaos.drill.catalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.BrokerProcess;
-import io.gavel.chaos.load.HttpTrader;
+import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.ops.replay.GatewayBook;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.NodeStatus;
+import org.agrona.IoUtil;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.agrona.IoUtil;
 
 /** Kills processes (SIGKILL). */
 final class KillDrills
@@ -105,7 +106,7 @@ final class KillDrills
     static void clientGateway(final DrillStage stage) throws Exception
     {
         final LocalClientGateway gateway = stage.venue().clientGateway();
-        awaitHttpAnswers(stage, 10 + stage.random().nextInt(20));
+        awaitGatewayAnswers(stage, 10 + stage.random().nextInt(20));
         if (stage.random().nextInt(3) == 0)
         {
             final int leader = stage.awaitLeader();
@@ -124,15 +125,33 @@ final class KillDrills
         }
         gateway.restart();
         stage.faultEnds("started the client gateway" + (isBlank ? " on a blank directory" : ""));
-        gateway.awaitReady(HttpTrader.PATIENCE);
-        awaitHttpAnswers(stage, 30);
+        gateway.awaitReady(GatewayTrader.PATIENCE);
+        awaitGatewayAnswers(stage, 30);
         stage.awaitNewAnswer();
     }
 
-    private static void awaitHttpAnswers(final DrillStage stage, final int ofEach) throws InterruptedException
+    /**
+     * As {@link #clientGateway}; the sessions' stores outlive the gateway's other files, as on a shared volume. In a
+     * quarter of the rounds the sessions first have to live through the leader's death alone.
+     */
+    static void fixGateway(final DrillStage stage) throws Exception
     {
-        final List<HttpTrader> traders = stage.load().httpTraders();
-        for (final HttpTrader trader : traders)
+        awaitGatewayAnswers(stage, 60);
+        if (stage.random().nextInt(4) == 0)
+        {
+            final int leader = stage.awaitLeader();
+            stage.fault("kill -9 of the leader alone, node " + leader);
+            stage.killNode(leader);
+            stage.awaitNewAnswer();
+            stage.bringBack(leader);
+        }
+        clientGateway(stage);
+    }
+
+    private static void awaitGatewayAnswers(final DrillStage stage, final int ofEach) throws InterruptedException
+    {
+        final List<GatewayTrader> traders = stage.load().gatewayTraders();
+        for (final GatewayTrader trader : traders)
         {
             // They all trade while one is waited for.
             trader.awaitAnswers(ofEach / traders.size());

@@ -1,0 +1,95 @@
+package io.gavel.chaos.load;
+
+import io.gavel.ops.venue.Patience;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Trades through the client gateway, on a thread of its own. */
+public abstract class GatewayTrader implements AutoCloseable
+{
+    /** How long the gateway may be away. On a machine that does much else its JVM alone takes a minute. */
+    public static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    static final Duration STREAM_PATIENCE = Duration.ofSeconds(20);
+    static final long RETRY_MS = 50;
+    static final int KEPT_ORDERS = 20;
+    static final int LOTS_MAX = 100;
+
+    final String name;
+    private final int participantId;
+    private FutureTask<Void> trading;
+    private volatile boolean isTrading;
+
+    GatewayTrader(final String name, final int participantId)
+    {
+        this.name = name;
+        this.participantId = participantId;
+    }
+
+    public int participantId()
+    {
+        return participantId;
+    }
+
+    /** Waits until the gateway lets this trader in. */
+    abstract void awaitAdmission() throws InterruptedException;
+
+    /** Sends the next request. */
+    abstract void act() throws InterruptedException;
+
+    /** How many requests have been answered. */
+    abstract int answered();
+
+    /** Waits for so many more answers; fails where the trader has had to give up. */
+    public void awaitAnswers(final int more) throws InterruptedException
+    {
+        final int target = answered() + more;
+        new Patience(PATIENCE, RETRY_MS).await(() -> answered() >= target || trading.isDone(),
+            () -> new IllegalStateException(name + " got no " + more + " answers in " + PATIENCE.toSeconds() + " s"));
+        if (trading.isDone())
+        {
+            rest();
+        }
+    }
+
+    void trade()
+    {
+        isTrading = true;
+        trading = new FutureTask<>(() ->
+        {
+            awaitAdmission();
+            while (isTrading)
+            {
+                act();
+            }
+            return null;
+        });
+        new Thread(trading, "drill-" + name).start();
+    }
+
+    /** Returns when the last request is settled; fails where one got an answer that it should never get. */
+    void rest() throws InterruptedException
+    {
+        isTrading = false;
+        try
+        {
+            trading.get();
+        }
+        catch (final ExecutionException e)
+        {
+            throw new IllegalStateException(name + ": " + e.getCause().getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isTrading = false;
+        if (trading != null)
+        {
+            trading.cancel(true);
+        }
+    }
+}
