@@ -136,6 +136,8 @@ public final class Examples
         bench growth
         bench observed --rounds 30
         bench recovery --orders 100000
+        bench fix
+        bench fix --sessions 5 --warm-up 20
         bench rest
         bench rest --traders 100 --warm-up 20
         bench warmup

@@ -1,0 +1,210 @@
+package io.gavel.benchmarks.fix;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.Rounds;
+import io.gavel.benchmarks.ServerJvm;
+import io.gavel.chaos.load.FixInitiator;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.Report;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Progress;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.venue.HugePages;
+import io.gavel.ops.venue.LocalClientGateway;
+import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.Shares;
+import io.gavel.ops.venue.VenueContext;
+import io.gavel.schema.Role;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import quickfix.FixVersions;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import static io.gavel.ops.cli.VenueOptions.done;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Measures what the venue behind a FIX session costs. */
+@Command(name = "fix", description = "Orders over FIX, beside a bare acceptor of the same engine.")
+public final class FixCommand extends Benchmark
+{
+    private static final String HEAP = "2g";
+    private static final BigDecimal FUNDS = BigDecimal.valueOf(1_000_000_000);
+
+    @Option(names = "--sessions", defaultValue = "20", paramLabel = "COUNT",
+        description = "Sessions at once; one alone is measured too (default: ${DEFAULT-VALUE}).")
+    private int sessions;
+
+    @Option(names = "--window", defaultValue = "400", paramLabel = "COUNT",
+        description = "Orders under way for throughput, over all sessions (default: ${DEFAULT-VALUE}).")
+    private int window;
+
+    @Option(names = "--warm-up", defaultValue = "30", paramLabel = "SECONDS",
+        description = "Load on each side before it is measured (default: ${DEFAULT-VALUE}).")
+    private int warmUpSeconds;
+
+    @Option(names = "--seconds", defaultValue = "4", paramLabel = "COUNT",
+        description = "Seconds of a round; the round trip takes a quarter (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Option(names = "--rounds", defaultValue = "3", paramLabel = "COUNT",
+        description = "Rounds of each side and load, in turns (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    private record Side(String name, ProcessHandle process, FixLoad load)
+    {
+        long processorNs()
+        {
+            return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        }
+    }
+
+    private record Row(Side side, int sessions, int window)
+    {
+        String name()
+        {
+            return side.name + ", " + window + " under way on " + sessions;
+        }
+    }
+
+    private record Stats(FixLoad.Round round, long processorNs)
+    {
+        double ordersPerSecond()
+        {
+            return round.ordersPerSecond();
+        }
+    }
+
+    @Override
+    protected void check()
+    {
+        output().checkRange("--sessions", sessions, 2, 100);
+        output().checkRange("--window", window, sessions + 1, 10_000);
+        output().checkRange("--warm-up", warmUpSeconds, 0, 120);
+        output().checkRange("--seconds", seconds, 1, 60);
+        output().checkRange("--rounds", rounds, 1, 10);
+    }
+
+    @Override
+    protected Report measure(final Progress progress) throws Exception
+    {
+        progress.onProgress("starting the venue", 0, 1);
+        try (LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(HEAP)
+            .withClientGateway("--requests=0").withFix().clientGatewayHeap(HEAP).startTimeout(Duration.ofMinutes(3))))
+        {
+            final List<String> command = HugePages.areThere() ?
+                ServerJvm.command(BareAcceptor.class, "-Xmx" + HEAP, HugePages.FLAG) :
+                ServerJvm.command(BareAcceptor.class, "-Xmx" + HEAP);
+            command.add(venue.clientGateway().data().resolveSibling("bare-acceptor").toString());
+            command.addAll(names("bare"));
+            final Process bare = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            try (FixLoad bareLoad = new FixLoad(false); FixLoad gatewayLoad = new FixLoad(true))
+            {
+                return measure(List.of(bare(bare, bareLoad), gateway(venue, gatewayLoad)), progress);
+            }
+            finally
+            {
+                bare.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private Report measure(final List<Side> sides, final Progress progress) throws Exception
+    {
+        for (final Side side : sides)
+        {
+            progress.onProgress(side.name + ", warming up", 0, 1);
+            side.load.run(sessions, window, Duration.ofSeconds(warmUpSeconds));
+        }
+        final List<Row> rows = new ArrayList<>();
+        for (final int count : List.of(1, sessions))
+        {
+            sides.forEach(side -> rows.add(new Row(side, count, count)));
+            sides.forEach(side -> rows.add(new Row(side, count, window)));
+        }
+        return report(Rounds.inTurns(rows, Row::name, rounds, (row, step) ->
+        {
+            progress.onProgress(step, 0, 1);
+            final Duration time = Duration.ofSeconds(seconds).dividedBy(row.window == window ? 1 : 4);
+            final long beforeNs = row.side.processorNs();
+            return new Stats(row.side.load.run(row.sessions, row.window, time), row.side.processorNs() - beforeNs);
+        }));
+    }
+
+    private List<String> names(final String prefix)
+    {
+        return IntStream.range(0, sessions).mapToObj(i -> prefix + i).toList();
+    }
+
+    private Side bare(final Process process, final FixLoad load)
+    {
+        final int port = Integer.parseInt(process.inputReader(UTF_8).lines().findFirst()
+            .orElseThrow(() -> new CommandFailure("the bare acceptor's process ended before it listened")));
+        names("bare").forEach(
+            name -> load.add(new FixInitiator.Logon(port, FixVersions.BEGINSTRING_FIX44, name, "none")));
+        return new Side("bare", process.toHandle(), load);
+    }
+
+    private Side gateway(final LocalVenue venue, final FixLoad load) throws IOException, InterruptedException
+    {
+        final LocalClientGateway gateway = venue.clientGateway();
+        final String password = UUID.randomUUID().toString();
+        try (GavelClient operator = venue.connectOperator())
+        {
+            final GavelOperator desk = operator.operator().because("benchmark");
+            Shares.list(desk, FixLoad.SYMBOL, BigDecimal.valueOf(1, 2));
+            for (final String name : names("firm"))
+            {
+                final int participantId = (int)done(desk.addParticipant(name, password.toCharArray(), Role.TRADER));
+                final long accountId = done(desk.addAccount(participantId));
+                done(desk.deposit(accountId, Shares.CURRENCY, FUNDS));
+                done(desk.deposit(accountId, FixLoad.SYMBOL, FUNDS));
+                gateway.addFixSession(name, participantId, password);
+                load.add(new FixInitiator.Logon(gateway.fixPort(), FixVersions.BEGINSTRING_FIX44, name, password));
+            }
+        }
+        return new Side("gateway", ProcessHandle.of(gateway.pid()).orElseThrow(), load);
+    }
+
+    private Report report(final Map<Row, Rounds<Stats>> figures)
+    {
+        final ObjectNode document = Output.object().put("seconds", seconds).put("rounds", rounds);
+        final ArrayNode rows = document.putArray("rows");
+        final Table table = new Table("ACCEPTOR", ">SESSIONS", ">UNDER WAY", ">ORDERS/S", ">SLOWEST", ">FASTEST",
+            ">P50", ">P99", ">CPU US/ORDER");
+        figures.forEach((row, all) ->
+        {
+            final Histogram latencyNs = all.latencyNs(stats -> stats.round.latencyNs());
+            final double rate = all.median(Stats::ordersPerSecond);
+            final long processorUs = all.sum(Stats::processorNs) / latencyNs.getTotalCount() / 1_000;
+            table.row(row.side.name, row.sessions, row.window, Math.round(rate),
+                Math.round(all.min(Stats::ordersPerSecond)), Math.round(all.max(Stats::ordersPerSecond)),
+                Rounds.text(latencyNs.getValueAtPercentile(50)), Rounds.text(latencyNs.getValueAtPercentile(99)),
+                processorUs);
+            rows.addObject().put("acceptor", row.side.name).put("sessions", row.sessions).put("window", row.window)
+                .put("ordersPerSecond", rate).put("processorUsPerOrder", processorUs)
+                .set("latencyMs", Rounds.latencyJson(latencyNs));
+        });
+        final JsonNode gateway = rows.get(rows.size() - 1);
+        final double rate = gateway.get("ordersPerSecond").asDouble();
+        final double ofBare = rate / rows.get(rows.size() - 2).get("ordersPerSecond").asDouble();
+        return new Report(document.put("ofBare", ofBare), String.format(Locale.ROOT,
+            "\n%s\n\neach order was accepted once, and each trade reported to both sides\n" +
+            "fix: %.0f orders/s, %.2f of a bare acceptor, p99 %.0f ms",
+            table, rate, ofBare, gateway.at("/latencyMs/p99").asDouble()), null);
+    }
+}
