@@ -49,8 +49,8 @@ class AcceptanceTest
     private static final List<Amendment> AMENDMENTS = List.of(
         // The gateway serves 5.0 SP2 and not 5.0. Both have the same session layer.
         new Amendment("fix50/", "1137=7", "1137=9"),
-        // SP2 has a list of values for TradingSessionID.
-        new Amendment("fix50/21_", "336=ONE_MAIN", "336=1"),
+        // In SP2 a SecurityDefinition has no TradingSessionID of its own.
+        new Amendment("fix50/21_", "336=ONE_MAIN.", ""),
         // The expected Logon lacks DefaultApplVerID, which FIXT requires.
         new Amendment("fix50/QFJ650_", "(?m)^E.*35=A", "$0|1137=9"),
         // A Logout gives the reason first, as this case demands of 4.2 and 4.4.

@@ -62,7 +62,7 @@ public final class LocalClientGateway
         }
         if (hasFix())
         {
-            arguments.addAll(List.of("--fix-port=" + fixPort(), "--fix-dir=" + file("-fix")));
+            arguments.addAll(List.of("--fix-port=" + fixPort(), "--fix-dir=" + fixDirectory()));
         }
         arguments.addAll(context.clientGatewayOptions);
         Secrets.write(file(".arguments"), String.join("\n", arguments));
@@ -104,7 +104,7 @@ public final class LocalClientGateway
         final SessionDefinition session = new SessionDefinition().password(password);
         session.compId = compId;
         session.participantId = traderId;
-        new SessionRegistry(file("-fix")).put(session);
+        new SessionRegistry(fixDirectory()).put(session);
     }
 
     /** As whom it logs on to the venue. */
