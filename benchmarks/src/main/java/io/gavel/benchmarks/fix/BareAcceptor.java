@@ -28,15 +28,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** The gateway's transport, engine and message store with nothing behind them: each order is accepted at once. */
 public final class BareAcceptor extends ApplicationAdapter
 {
+    private static final Logger SESSION_LOG = Logger.getLogger(FixAcceptor.class.getPackageName());
+
     private final AtomicLong orders = new AtomicLong();
 
     /** Takes a directory and the CompIDs of the sessions, prints its port, and serves until its input ends. */
     public static void main(final String[] args) throws IOException
     {
+        SESSION_LOG.setLevel(Level.WARNING);
         try (FixAcceptor acceptor = launch(Path.of(args[0]), List.of(args).subList(1, args.length), new BareAcceptor()))
         {
             System.out.println(acceptor.port());
