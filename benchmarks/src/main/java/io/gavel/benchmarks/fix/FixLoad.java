@@ -15,6 +15,7 @@ import quickfix.field.MsgType;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,8 @@ final class FixLoad implements AutoCloseable
         {
             sender.initiator.awaitLogon();
         }
+        // Sessions take turns at being the only one, as a participant may have only so many open orders.
+        Collections.rotate(senders, 1);
         latencyNs = new ConcurrentHistogram(PATIENCE.plus(time).toNanos(), 3);
         final long startNs = System.nanoTime();
         untilNs = startNs + time.toNanos();
