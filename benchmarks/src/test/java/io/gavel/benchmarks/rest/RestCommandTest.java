@@ -1,22 +1,23 @@
 package io.gavel.benchmarks.rest;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.benchmarks.BenchCommands;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.trading.http.WebServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import picocli.CommandLine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RestCommandTest
 {
@@ -24,7 +25,7 @@ class RestCommandTest
     private final StringWriter err = new StringWriter();
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Timeout(600)
     void shouldHaveEveryOrderAnsweredAndStreamed()
     {

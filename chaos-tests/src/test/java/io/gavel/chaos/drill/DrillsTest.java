@@ -29,7 +29,7 @@ class DrillsTest
     private static final int BOUND_FACTOR = 10;
     private static final Set<String> DRILLS = Set.of("leader-kill", "snapshot-under-load", "gateway-kill",
         "broker-kill", "flipped-byte-in-log", "partition-leader", "full-disk-leader", "clock-jump-leader",
-        "returning-leader", "client-gateway-kill", "fix-gateway-kill");
+        "returning-leader");
 
     private final DrillRun run = new DrillRun(
         new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line)));
@@ -43,9 +43,21 @@ class DrillsTest
     @TestFactory
     Stream<DynamicTest> shouldLoseAndDoubleNothing()
     {
+        return tests(DRILLS);
+    }
+
+    @Tag("long")
+    @TestFactory
+    Stream<DynamicTest> shouldLoseAndDoubleNothingBehindAClientGateway()
+    {
+        return tests(Set.of("client-gateway-kill", "fix-gateway-kill"));
+    }
+
+    private Stream<DynamicTest> tests(final Set<String> names)
+    {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);
         final Stream<DynamicTest> drills = DrillCatalog.all().stream()
-            .filter((drill) -> DRILLS.contains(drill.name())).map(this::test);
+            .filter((drill) -> names.contains(drill.name())).map(this::test);
         return Stream.concat(drills, Stream.of(DynamicTest.dynamicTest("the logs executed again", () ->
         {
             run.end();
