@@ -15,6 +15,12 @@
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
     </dependency>
+    <!-- Whoever runs a driver has it; a reader of the schemas does not need it. -->
+    <dependency>
+      <groupId>io.aeron</groupId>
+      <artifactId>aeron-driver</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Servers declare it themselves; users of the SDK do not get it. -->
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -1,0 +1,36 @@
+package io.gavel.venue;
+
+import io.aeron.driver.MediaDriver;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+
+/**
+ * Aeron's receive buffers are as large as one sender's window. But several senders share a socket, and the kernel
+ * counts a packet at twice its size or more. It then drops packets, and each loss can stall a stream for 10 ms.
+ */
+public final class ReceiveBuffers
+{
+    private static final int WANTED_BYTES = 8 << 20;
+
+    private ReceiveBuffers()
+    {
+    }
+
+    /** Gives a driver the largest that the system grants, up to 8 MiB, unless it has larger ones. Windows stay. */
+    public static MediaDriver.Context widen(final MediaDriver.Context driver)
+    {
+        try (DatagramChannel probe = DatagramChannel.open())
+        {
+            probe.setOption(StandardSocketOptions.SO_RCVBUF, WANTED_BYTES);
+            return driver.socketRcvbufLength(
+                Math.max(driver.socketRcvbufLength(), probe.getOption(StandardSocketOptions.SO_RCVBUF)));
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException("cannot open a UDP socket", e);
+        }
+    }
+}
