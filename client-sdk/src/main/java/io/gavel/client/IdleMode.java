@@ -3,11 +3,11 @@ package io.gavel.client;
 /** What the client's thread does while there is nothing to do: a choice between its latency and its use of a core. */
 public enum IdleMode
 {
-    /** Spins, yields, then parks for up to a millisecond: next to no load, up to a millisecond of added latency. */
+    /**
+     * Sleeps until a command is given or a packet arrives: next to no load, and the latency of waking a thread. With a
+     * media driver that somebody else runs, it polls at least once a millisecond instead.
+     */
     BACKOFF,
-
-    /** Parks for 1 to 16 ms, and never spins: for a session that is mostly idle. A command wakes it at once. */
-    SLEEP,
 
     /** Yields: low latency where cores are shared; a core is busy as long as nobody else wants it. */
     YIELD,

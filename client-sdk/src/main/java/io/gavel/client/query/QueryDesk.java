@@ -53,11 +53,6 @@ public final class QueryDesk
         return queue.offer(query);
     }
 
-    public boolean isAnyWaiting()
-    {
-        return !queue.isEmpty();
-    }
-
     /** Begins to ask a query of the client's own, or for its next page. */
     public void ask(final Query<?, ?, ?> query)
     {

@@ -5,6 +5,11 @@ import io.gavel.client.ConnectTimeoutException;
 import io.gavel.client.IdleMode;
 import io.gavel.client.NodeAttempt;
 import io.gavel.client.transport.Transport;
+import io.gavel.venue.Sleeper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.BusySpinIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +26,6 @@ public final class ClientAgent implements Runnable
     private static final int YIELDS = 20;
     private static final long PARK_MIN_NS = 1_000;
     private static final long PARK_MAX_NS = 1_000_000;
-    private static final long SLEEP_MAX_NS = 16_000_000;
     private static final long CONNECT_PARK_NS = 50_000;
 
     private final VenueSession session;
@@ -36,9 +40,9 @@ public final class ClientAgent implements Runnable
     private boolean isInTurn;
     private boolean isOver;
     private long startNs;
-    private volatile boolean isParked;
-    private int idleCycles;
-    private long parkNs = PARK_MIN_NS;
+    private final Sleeper sleeper;
+    private final IdleStrategy backoff = new BackoffIdleStrategy(SPINS, YIELDS, PARK_MIN_NS, PARK_MAX_NS);
+    private volatile boolean isBackingOff;
 
     public ClientAgent(
         final VenueSession session,
@@ -55,6 +59,7 @@ public final class ClientAgent implements Runnable
         this.connectTimeout = connectTimeout;
         this.onEnd = onEnd;
         isDriven = idleMode == IdleMode.DRIVEN;
+        sleeper = new Sleeper().watching(transport::sockets).alertedBy(transport::activity);
         thread = isDriven ? Thread.currentThread() : new Thread(this, "gavel-client");
     }
 
@@ -103,9 +108,13 @@ public final class ClientAgent implements Runnable
     /** Something was queued: wakes the thread where it is parked. */
     public void wake()
     {
-        if (isParked)
+        if (isBackingOff)
         {
             LockSupport.unpark(thread);
+        }
+        if (idleMode == IdleMode.BACKOFF)
+        {
+            sleeper.wake();
         }
     }
 
@@ -123,7 +132,7 @@ public final class ClientAgent implements Runnable
             return;
         }
         isClosing = true;
-        LockSupport.unpark(thread);
+        wake();
         if (Thread.currentThread() == thread)
         {
             return;
@@ -219,49 +228,18 @@ public final class ClientAgent implements Runnable
 
     private void idle(final int work)
     {
-        if (work > 0)
+        if (isBackingOff != (transport.sockets() == null))
         {
-            idleCycles = 0;
-            parkNs = PARK_MIN_NS;
-            return;
+            isBackingOff = !isBackingOff;
         }
-        switch (idleMode)
+        // The venue's call for a packet that it has missed wakes nobody.
+        sleeper.sleepMaxNs(session.commands().pending().size() > 0 ? PARK_MAX_NS : Sleeper.SLEEP_MAX_NS);
+        final IdleStrategy strategy = switch (idleMode)
         {
-            case SPIN -> Thread.onSpinWait();
-            case YIELD -> Thread.yield();
-            case SLEEP -> park(PARK_MAX_NS, SLEEP_MAX_NS);
-            default -> backOff();
-        }
-    }
-
-    private void backOff()
-    {
-        if (idleCycles < SPINS)
-        {
-            idleCycles++;
-            Thread.onSpinWait();
-        }
-        else if (idleCycles < SPINS + YIELDS)
-        {
-            idleCycles++;
-            Thread.yield();
-        }
-        else
-        {
-            park(PARK_MIN_NS, PARK_MAX_NS);
-        }
-    }
-
-    private void park(final long minNs, final long maxNs)
-    {
-        parkNs = Math.max(parkNs, minNs);
-        // The queues are looked at again after the flag is set, so that what comes between is not slept over.
-        isParked = true;
-        if (!session.isWorkQueued())
-        {
-            LockSupport.parkNanos(parkNs);
-        }
-        isParked = false;
-        parkNs = Math.min(parkNs * 2, maxNs);
+            case SPIN -> BusySpinIdleStrategy.INSTANCE;
+            case YIELD -> YieldingIdleStrategy.INSTANCE;
+            default -> isBackingOff ? backoff : sleeper;
+        };
+        strategy.idle(work);
     }
 }

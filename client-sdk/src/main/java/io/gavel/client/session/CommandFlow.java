@@ -6,9 +6,10 @@ import io.gavel.client.Report;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.transport.Transport;
 import io.gavel.schema.RejectReason;
+import org.agrona.DirectBuffer;
+
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 
 /** The commands of a connection, from the application's queue over the wire to their answers. */
 public final class CommandFlow
@@ -77,12 +78,6 @@ public final class CommandFlow
     boolean isStalled(final long nowNs)
     {
         return pending.isAnyInFlight() && nowNs - lastProgressNs > STALL_TIMEOUT_NS;
-    }
-
-    /** Whether something waits in the queue and nothing keeps it there. */
-    boolean isSendable()
-    {
-        return pending.isAllSent() && pending.size() < window && (recovery.isAnyWaiting() || !queue.isEmpty());
     }
 
     /** Sends what is due, as far as the window lets it; 0 where there was nothing to do. */

@@ -176,12 +176,6 @@ public final class CommandRecovery
         return conflict;
     }
 
-    /** Whether something waits to be sent. */
-    public boolean isAnyWaiting()
-    {
-        return !waiting.isEmpty();
-    }
-
     /** The next command to be sent; null where there is none. */
     public Command poll()
     {

@@ -1,13 +1,10 @@
 package io.gavel.client.session;
 
-import static io.gavel.client.transport.Message.message;
-
 import io.aeron.cluster.ConsensusModule;
 import io.gavel.client.ConnectionListener;
 import io.gavel.client.DisconnectCause;
 import io.gavel.client.FencedException;
 import io.gavel.client.GavelException;
-import io.gavel.venue.Listing;
 import io.gavel.client.NodeAttempt;
 import io.gavel.client.Report;
 import io.gavel.client.query.InstrumentCache;
@@ -20,10 +17,14 @@ import io.gavel.client.transport.TransportListener;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
+import io.gavel.venue.Listing;
+import org.agrona.DirectBuffer;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.agrona.DirectBuffer;
+
+import static io.gavel.client.transport.Message.message;
 
 /**
  * One connection's conversation with the venue: resume, sequence, answer, resend. Knows nothing of threads, sockets or
@@ -140,13 +141,6 @@ public final class VenueSession implements TransportListener
         }
         commands.keep();
         return work;
-    }
-
-    /** Whether the next {@link #doWork(long)} would find something in the queues that it can send. */
-    boolean isWorkQueued()
-    {
-        return state == SessionState.LIVE && commands.isSendable() ||
-            state != SessionState.DISCONNECTED && queries.isAnyWaiting();
     }
 
     /** Ends the conversation: everything unanswered fails. */

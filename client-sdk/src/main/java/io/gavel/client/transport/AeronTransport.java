@@ -1,5 +1,6 @@
 package io.gavel.client.transport;
 
+import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
@@ -9,15 +10,17 @@ import io.aeron.security.AuthenticationException;
 import io.gavel.client.DisconnectCause;
 import io.gavel.client.NodeAttempt;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NoOpIdleStrategy;
+
+import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.NoOpIdleStrategy;
 
 /** Sessions with an Aeron Cluster, one after the other, over UDP. */
 public final class AeronTransport implements Transport, EgressListener
@@ -237,7 +240,9 @@ public final class AeronTransport implements Transport, EgressListener
     @Override
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {
-        return cluster != null && cluster.offer(buffer, offset, length) > 0;
+        final long result = cluster == null ? Publication.NOT_CONNECTED : cluster.offer(buffer, offset, length);
+        // A term has ended, and the next has room.
+        return result > 0 || result == Publication.ADMIN_ACTION && cluster.offer(buffer, offset, length) > 0;
     }
 
     @Override
@@ -295,6 +300,19 @@ public final class AeronTransport implements Transport, EgressListener
     public String endpoints()
     {
         return members.nodes().stream().map(Members.Node::ingressEndpoint).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public Selector sockets()
+    {
+        // A session is opened in steps that go by the clock.
+        return cluster == null || driver.signals() == null ? null : driver.signals().sockets();
+    }
+
+    @Override
+    public long activity()
+    {
+        return driver.signals().activity();
     }
 
     private void closeDriver()

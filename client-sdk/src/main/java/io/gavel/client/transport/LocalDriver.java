@@ -5,10 +5,14 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.DriverSignals;
+import io.gavel.venue.ReceiveBuffers;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentInvoker;
 
 /**
  * The Aeron client of a transport, and the media driver beneath it: one of its own, which has no thread but is driven
@@ -24,13 +28,15 @@ public final class LocalDriver implements AutoCloseable
     static final int NETWORK_MTU_LENGTH = 1_408;
 
     /** Within one machine a packet may be large, and each costs two calls of the system. */
-    static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
+    public static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
 
     private static final int TERM_LENGTH = 1024 * 1024;
 
     private final MediaDriver driver;
     private final Aeron aeron;
     private final DriverDirectory directory;
+    private DriverSignals signals;
+    private AgentInvoker invoker;
 
     /**
      * Launches or joins a driver.
@@ -54,7 +60,9 @@ public final class LocalDriver implements AutoCloseable
         MediaDriver launched = null;
         try
         {
-            launched = MediaDriver.launch(new MediaDriver.Context()
+            final MediaDriver.Context settings = ReceiveBuffers.widen(new MediaDriver.Context());
+            signals = new DriverSignals(settings);
+            launched = MediaDriver.launch(settings
                 .aeronDirectoryName(this.directory.path())
                 .threadingMode(ThreadingMode.INVOKER)
                 .counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN)
@@ -66,9 +74,9 @@ public final class LocalDriver implements AutoCloseable
                 .errorHandler(errorHandler::accept)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true));
-            aeron = Aeron.connect(context
-                .aeronDirectoryName(this.directory.path())
-                .driverAgentInvoker(launched.sharedAgentInvoker()));
+            invoker = new AgentInvoker(errorHandler::accept, null, new Cycle(launched.sharedAgentInvoker(), signals));
+            invoker.start();
+            aeron = Aeron.connect(context.aeronDirectoryName(this.directory.path()).driverAgentInvoker(invoker));
         }
         catch (final RuntimeException | Error e)
         {
@@ -78,21 +86,47 @@ public final class LocalDriver implements AutoCloseable
         driver = launched;
     }
 
+    private record Cycle(AgentInvoker driver, DriverSignals signals) implements Agent
+    {
+        @Override
+        public int doWork()
+        {
+            final int work = driver.invoke();
+            if (work > 0)
+            {
+                signals.onInvoked();
+            }
+            return work;
+        }
+
+        @Override
+        public String roleName()
+        {
+            return "driver";
+        }
+    }
+
+    /** Null where the driver is somebody else's. */
+    DriverSignals signals()
+    {
+        return signals;
+    }
+
     public Aeron aeron()
     {
         return aeron;
     }
 
     /** Drives the private driver, for whoever waits for it; null where the driver is somebody else's. */
-    AgentInvoker invoker()
+    public AgentInvoker invoker()
     {
-        return driver != null ? driver.sharedAgentInvoker() : null;
+        return invoker;
     }
 
     /** Moves driver and client on; 0 where there was nothing to do. */
     public int poll()
     {
-        return (driver != null ? driver.sharedAgentInvoker().invoke() : 0) + aeron.conductorAgentInvoker().invoke();
+        return (driver != null ? invoker.invoke() : 0) + aeron.conductorAgentInvoker().invoke();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.gavel.client.transport;
 
 import io.gavel.client.NodeAttempt;
-import java.util.List;
 import org.agrona.DirectBuffer;
+
+import java.nio.channels.Selector;
+import java.util.List;
 
 /** The way to the venue's leader. Used by the client's thread only, which it never blocks. */
 public interface Transport extends AutoCloseable
@@ -35,6 +37,18 @@ public interface Transport extends AutoCloseable
     default String endpoints()
     {
         return "the venue";
+    }
+
+    /** The sockets at which the venue's messages arrive; null where they can't be waited for. */
+    default Selector sockets()
+    {
+        return null;
+    }
+
+    /** While there are sockets: a number that changes when the transport has to be polled although nothing comes. */
+    default long activity()
+    {
+        return 0;
     }
 
     /** Logs off and frees everything. */

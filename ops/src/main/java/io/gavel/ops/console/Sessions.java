@@ -1,7 +1,6 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.GavelClient;
-import io.gavel.client.IdleMode;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
@@ -93,7 +92,7 @@ final class Sessions implements AutoCloseable
         }
         try
         {
-            final Person person = new Person(name, knownRole, new GavelClient.Context().idleMode(IdleMode.SLEEP)
+            final Person person = new Person(name, knownRole, new GavelClient.Context()
                 .members(settings.venue.members()).password(password.toCharArray())
                 .connectionId(settings.connectionId).connectTimeout(settings.logonTimeout));
             if (!person.connect() && knownRole == null)
