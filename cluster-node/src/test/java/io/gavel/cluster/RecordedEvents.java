@@ -8,17 +8,18 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.PackedEvents;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.UUID;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.MutableLong;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * The whole recorded event stream of one node, read from its archive and proved to be contiguous from event 1 on.
@@ -74,7 +75,7 @@ public record RecordedEvents(long lastEventSeq, long position, String sha256)
     /** One pass over the recording. */
     private static final class Reader
     {
-        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        private final PackedEvents batches = new PackedEvents();
         private final Aeron aeron;
         private final AeronArchive archive;
         private final EventStream.EventConsumer consumer;
@@ -155,7 +156,7 @@ public record RecordedEvents(long lastEventSeq, long position, String sha256)
 
         private void onBatch(final DirectBuffer buffer, final int offset, final int length, final Header frame)
         {
-            EventStream.forEachEvent(header, buffer, offset, length, this::onEvent);
+            batches.forEachEvent(buffer, offset, length, this::onEvent);
             position = frame.position();
             final byte[] bytes = new byte[length + Long.BYTES];
             buffer.getBytes(offset, bytes, 0, length);

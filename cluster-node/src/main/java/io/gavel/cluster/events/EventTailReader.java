@@ -5,8 +5,8 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.Header;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -20,7 +20,7 @@ final class EventTailReader
     private static final int REPLAY_STREAM_ID = EventStream.STREAM_ID + 1;
     private static final int FRAGMENT_LIMIT = 64;
 
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final PackedEvents batches = new PackedEvents();
     private final AeronArchive archive;
     private final IdleStrategy idle;
     private long eventSeq;
@@ -92,7 +92,7 @@ final class EventTailReader
         try
         {
             batchSeq = eventSeq;
-            EventStream.forEachEvent(header, buffer, offset, length, this::onEvent);
+            batches.forEachEvent(buffer, offset, length, this::onEvent);
         }
         catch (final IllegalStateException e)
         {

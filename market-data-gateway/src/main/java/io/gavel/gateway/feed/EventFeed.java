@@ -6,6 +6,7 @@ import io.aeron.logbuffer.Header;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 
@@ -38,7 +39,7 @@ public final class EventFeed implements Agent
     private final EventListener listener;
     private final FeedCounters counters = new FeedCounters();
     private final SourceSelector selector;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final PackedEvents batches = new PackedEvents();
     private final EventStream.EventConsumer eventConsumer = this::onEvent;
     // The one that is followed for longest comes first.
     private final List<ReplaySource> sources = new ArrayList<>();
@@ -445,7 +446,7 @@ public final class EventFeed implements Agent
         source.isAhead = false;
         try
         {
-            EventStream.forEachEvent(header, buffer, offset, length, eventConsumer);
+            batches.forEachEvent(buffer, offset, length, eventConsumer);
         }
         catch (final IllegalStateException e)
         {

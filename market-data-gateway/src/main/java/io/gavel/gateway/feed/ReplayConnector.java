@@ -10,9 +10,9 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import io.gavel.venue.PackedEvents;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -259,10 +259,10 @@ final class ReplayConnector
         throws SourceUnavailableException
     {
         final FirstEvent[] first = {new FirstEvent(0, 0)};
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final PackedEvents batches = new PackedEvents();
         replay(archive, node, recording.recordingId(), position,
             Math.min(PROBE_LENGTH, recording.recordedPosition() - position), (buffer, offset, length, frame) ->
-            EventStream.forEachEvent(header, buffer, offset, length, (template, event, at, bytes, seq) ->
+            batches.forEachEvent(buffer, offset, length, (template, event, at, bytes, seq) ->
                 first[0] = 0 == first[0].eventSeq ? new FirstEvent(seq, EventSearch.timeNs(event, at)) : first[0]),
             () -> 0 != first[0].eventSeq);
         return first[0];
