@@ -105,6 +105,7 @@ public final class TradingService implements AutoCloseable
             records = settings.recordsUrl == null ?
                 Records.launch(settings.directory, days, listings::instrument, listings::asset, streams) :
                 Records.launch(settings.recordsUrl, days, listings::instrument, listings::asset, streams);
+            driver.feeds(records.sleeper());
             updates = new Updates(records, keys::refresh);
             atStart(keys.refreshAll());
         }
@@ -418,6 +419,12 @@ public final class TradingService implements AutoCloseable
     {
         meters.gauge("gavel_trading_unanswered", "Commands that wait for the venue.", unanswered::size);
         records.register(meters);
+    }
+
+    /** As {@link RecordsReader#keptAfter}, without waiting for records that are behind. */
+    public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
+    {
+        return records.ask(0, 0, reader -> reader.keptAfter(participantId, afterSeq));
     }
 
     /** The newest event that the records have. */

@@ -93,6 +93,7 @@ public final class Gateway implements Monitored, AutoCloseable
         lock = lockDataDir();
         driver = launchDriver();
         history = openHistory();
+        driver.feeds(history.sleeper());
         final Republisher republisher = new Republisher(history);
         final CheckpointFile checkpoints = new CheckpointFile(context.dataDir(), republisher.markets());
         final Checkpoint from = checkpoints.restore();
@@ -106,7 +107,7 @@ public final class Gateway implements Monitored, AutoCloseable
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .beginWithSnapshot(REPLAY_MAX_BYTES));
         counters = feed.counters();
-        runner = new AgentRunner(FeedDriver.idleStrategy(),
+        runner = new AgentRunner(driver.feeds(republisher.sleeper()),
             (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
             new FeedThread(feed, republisher, checkpoints, feed::checkpoint, alerts.desk()));
         server = openServer(republisher);

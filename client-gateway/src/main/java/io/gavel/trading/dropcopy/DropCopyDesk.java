@@ -9,6 +9,7 @@ import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.Sleeper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 
@@ -36,6 +37,8 @@ final class DropCopyDesk implements Agent, EventListener
     static final int REPLAYS_MAX = 4;
 
     private static final long SEARCH_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    final Sleeper sleeper = new Sleeper();
 
     private final Queue<Runnable> requests = new ConcurrentLinkedQueue<>();
     private final List<ReaderSession> readers = new ArrayList<>();
@@ -89,6 +92,7 @@ final class DropCopyDesk implements Agent, EventListener
             readers.add(reader);
             waiting.add(reader);
         });
+        sleeper.wake();
         return reader;
     }
 

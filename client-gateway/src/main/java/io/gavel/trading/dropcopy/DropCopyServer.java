@@ -116,7 +116,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             () -> new EventFeed.Context().aeron(aeron).members(context.members()).messageTimeoutNs(ARCHIVE_TIMEOUT_NS),
             search::find, worker, instruments, context.recentMax());
         runner = new AgentRunner(
-            FeedDriver.idleStrategy(), (error) -> LOGGER.log(Level.ERROR, "drop copy", error), null, desk);
+            driver.feeds(desk.sleeper), (error) -> LOGGER.log(Level.ERROR, "drop copy", error), null, desk);
         listen();
         AgentRunner.startOnThread(runner);
     }

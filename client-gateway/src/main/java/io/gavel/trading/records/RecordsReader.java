@@ -1,11 +1,10 @@
 package io.gavel.trading.records;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.OrdStatus;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Looks orders and executions up, all of one question as of the same commit. Each is found for the participant whose it
@@ -224,5 +225,13 @@ public final class RecordsReader
         final Listing instrument = catalog.instrument(row.getInt(1));
         return new Position(instrument, instrument.quantity(row.getLong(2)),
             OrderRecord.averagePrice(instrument, new BigDecimal(row.getString(3))));
+    }
+
+    /** Where a participant's updates can be followed from: behind this event, or later where some are not kept. */
+    public long keptAfter(final int participantId, final long afterSeq)
+    {
+        final Extent extent = extent();
+        return afterSeq >= extent.forgottenSeq() ? afterSeq : rows(participantId, extent.forgottenSeq(), 1).stream()
+            .mapToLong(row -> row.eventSeq() - 1).findFirst().orElse(extent.reachedSeq());
     }
 }

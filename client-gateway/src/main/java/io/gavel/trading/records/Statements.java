@@ -1,6 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.gateway.projection.DatabaseException;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -66,7 +67,7 @@ public final class Statements
     }
 
     /** Executes a statement for each of some things, as one batch. */
-    <T> void updateEach(final String sql, final Collection<T> things, final Function<T, Object[]> values)
+    public <T> void updateEach(final String sql, final Collection<T> things, final Function<T, Object[]> values)
     {
         try
         {

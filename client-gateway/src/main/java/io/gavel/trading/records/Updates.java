@@ -2,11 +2,11 @@ package io.gavel.trading.records;
 
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.trading.records.RecordsReader.Row;
+import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -38,17 +38,17 @@ public final class Updates implements AutoCloseable
 {
     private static final Logger LOGGER = System.getLogger(Updates.class.getName());
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long IDLE_MS = 2;
     private static final int CLOSE_TIMEOUT_MS = 5_000;
     private static final int TAIL_ROWS = 2_000;
     private static final int PAGE_ROWS = 100;
-    private static final int TURNS_PER_CYCLE = 32;
+    private static final int PAGES_PER_CYCLE = 32;
     private static final long BEHIND_EVENTS_MAX = 1_000;
     private static final long HOLD_MS_MAX = 100;
 
     private final Records records;
     private final IntConsumer onKeysChanged;
     private final AgentRunner runner;
+    private final Sleeper sleeper = new Sleeper();
     private final Queue<Held> held = new ConcurrentLinkedQueue<>();
     // Subscriptions that were opened or closed. The fields below it are the thread's own.
     private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
@@ -96,8 +96,8 @@ public final class Updates implements AutoCloseable
         this.records = records;
         this.onKeysChanged = onKeysChanged;
         tailSeq = records.eventSeq();
-        runner = new AgentRunner(new SleepingMillisIdleStrategy(IDLE_MS),
-            error -> LOGGER.log(Level.ERROR, "updates", error), null, new TailAgent());
+        records.tailedBy(sleeper);
+        runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, "updates", error), null, new TailAgent());
         AgentRunner.startOnThread(runner);
     }
 
@@ -110,6 +110,7 @@ public final class Updates implements AutoCloseable
     {
         final Subscriber subscriber = new Subscriber(participantId, afterSeq, listener);
         changed.add(subscriber);
+        sleeper.wake();
         if (runner.isClosed())
         {
             subscriber.fail(closed());
@@ -232,7 +233,7 @@ public final class Updates implements AutoCloseable
     private int catchUp() throws SQLException
     {
         int pages = 0;
-        for (int turns = Math.min(behind.size(), TURNS_PER_CYCLE); turns > 0; turns--)
+        for (int turns = behind.size(); turns > 0 && pages < PAGES_PER_CYCLE; turns--)
         {
             // It stays in the queue while the database may fail.
             final Subscriber next = behind.element();
@@ -274,13 +275,21 @@ public final class Updates implements AutoCloseable
                 return;
             }
             afterSeq = Math.max(afterSeq, tailSeq);
-            if (updates.size() > PAGE_ROWS || updates.get(0).eventSeq() <= afterSeq || !isReady())
+            int from = 0;
+            while (from < updates.size() && updates.get(from).eventSeq() > afterSeq && isReady())
+            {
+                // Room stays for the second half of a transfer.
+                final long endSeq = updates.get(Math.min(from + PAGE_ROWS - 1, updates.size()) - 1).eventSeq();
+                final int first = from;
+                while (from < updates.size() && updates.get(from).eventSeq() <= endSeq)
+                {
+                    from++;
+                }
+                deliver(Collections.unmodifiableList(updates.subList(first, from)), endSeq);
+            }
+            if (from < updates.size())
             {
                 fallBehind();
-            }
-            else
-            {
-                deliver(Collections.unmodifiableList(updates), updates.get(updates.size() - 1).eventSeq());
             }
         }
 

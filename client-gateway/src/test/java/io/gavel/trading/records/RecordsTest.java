@@ -341,6 +341,8 @@ class RecordsTest
             assertEquals(2, read(records, reader -> reader.executions(0, open.orderId, 0, 10)).size());
             assertTrue(read(records, reader -> reader.order(0, "closed")).isEmpty());
             assertTrue(read(records, reader -> reader.executions(0, closed.orderId, 0, 10)).isEmpty());
+            assertEquals(List.of(7L, 8L, 8L), read(records,
+                reader -> List.of(reader.keptAfter(0, 2), reader.keptAfter(0, 8), reader.keptAfter(1, 2))));
             try (Updates updates = new Updates(records, keyChanges::add))
             {
                 assertTrue(listen(updates, 0, 6).awaitFailure().startsWith("afterSeq 6: updates are kept after 7"));

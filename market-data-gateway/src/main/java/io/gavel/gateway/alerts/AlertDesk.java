@@ -8,9 +8,17 @@ import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.TextFrame;
 import io.gavel.gateway.republish.TradeListener;
 import io.gavel.venue.Listing;
+import io.gavel.venue.Sleeper;
+import org.agrona.CloseHelper;
+import org.agrona.collections.LongArrayList;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,13 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
-import org.agrona.collections.LongArrayList;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
-import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
  * Keeps the alerts, looks at each trade, and tells users of the conditions that it meets. All of that is done on a
@@ -52,7 +53,6 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private static final int TASKS_AT_ONCE = 64;
     private static final int TRADES_AT_ONCE = 64;
     private static final int EXPIRIES_AT_ONCE = 64;
-    private static final long IDLE_MIN_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long IDLE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final OneToOneConcurrentArrayQueue<PublicTrade> trades =
@@ -61,6 +61,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private final Webhook webhook;
     private final int alertsMax;
     private final AgentRunner runner;
+    private final Sleeper sleeper = new Sleeper();
     private final AlertStore store;
     private final Deliveries deliveries;
     private final AlertBook book = new AlertBook();
@@ -103,7 +104,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         this.webhook = webhook;
         store = new AlertStore(directory, alertsMax);
         deliveries = new Deliveries(store, webhook, firstPauseNs, this::onDelivered);
-        runner = new AgentRunner(new BackoffIdleStrategy(1, 1, IDLE_MIN_NS, IDLE_MAX_NS),
+        runner = new AgentRunner(sleeper,
             error -> LOGGER.log(Level.ERROR, "alerts: " + error.getMessage(), error), null, new Loop());
         AgentRunner.startOnThread(runner);
     }
@@ -238,6 +239,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         {
             LockSupport.parkNanos(IDLE_MAX_NS);
         }
+        sleeper.wake();
     }
 
     private void look(final PublicTrade next)
@@ -403,6 +405,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
                 answer.completeExceptionally(e);
             }
         });
+        sleeper.wake();
         if (isClosed)
         {
             answer.completeExceptionally(unavailable());

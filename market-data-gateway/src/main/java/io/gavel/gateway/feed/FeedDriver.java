@@ -3,11 +3,12 @@ package io.gavel.gateway.feed;
 import io.aeron.Aeron;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.DriverSignals;
+import io.gavel.venue.ReceiveBuffers;
+import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 
@@ -15,8 +16,10 @@ import java.util.concurrent.TimeUnit;
 public final class FeedDriver implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(FeedDriver.class.getName());
+    private static final int BULK_BYTES = 32 * 1024;
 
     private final DriverDirectory directory;
+    private final Sleeper sleeper;
     private MediaDriver driver;
     private Aeron aeron;
 
@@ -24,21 +27,26 @@ public final class FeedDriver implements AutoCloseable
     public FeedDriver(final DriverDirectory directory, final String clientName)
     {
         this.directory = directory;
+        final MediaDriver.Context context = ReceiveBuffers.widen(new MediaDriver.Context());
+        final Sleeper conductor = new Sleeper();
+        final DriverSignals signals = new DriverSignals(context);
+        sleeper = signals.share().wakes(conductor.alertedBy(signals::commands), signals::commands);
+        // A replay goes on only when the driver has seen that it was read, and not every reader wakes it.
+        sleeper.alertedBy(() -> signals.activity() +
+            context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED).get() / BULK_BYTES);
         try
         {
-            driver = MediaDriver.launch(new MediaDriver.Context()
+            driver = MediaDriver.launch(context
                 .aeronDirectoryName(directory.path())
                 .counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(idleStrategy())
                 .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(1))
                 .termBufferSparseFile(true));
             aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .clientName(clientName)
-                .idleStrategy(idleStrategy())
+                .idleStrategy(conductor)
                 .errorHandler((error) -> LOGGER.log(System.Logger.Level.WARNING, "aeron: " + error)));
         }
         catch (final RuntimeException e)
@@ -48,10 +56,11 @@ public final class FeedDriver implements AutoCloseable
         }
     }
 
-    /** What a thread that follows events does while none come. */
-    public static IdleStrategy idleStrategy()
+    /** The driver wakes a thread when events come, and that wakes the driver when it has made room for more. */
+    public Sleeper feeds(final Sleeper follower)
     {
-        return new BackoffIdleStrategy(1, 1, TimeUnit.MICROSECONDS.toNanos(50), TimeUnit.MILLISECONDS.toNanos(1));
+        sleeper.wakes(follower);
+        return follower.wakes(sleeper);
     }
 
     public Aeron aeron()

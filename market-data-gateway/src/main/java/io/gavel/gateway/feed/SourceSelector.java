@@ -2,6 +2,8 @@ package io.gavel.gateway.feed;
 
 import io.aeron.exceptions.AeronException;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
@@ -12,13 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
 
 /** Finds nodes to follow. Has a thread of its own, as talking to an archive blocks, and the feed's thread may not. */
 final class SourceSelector implements Runnable, AutoCloseable
 {
     private static final Logger LOGGER = System.getLogger(SourceSelector.class.getName());
-    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RETRY_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long RETRY_MAX_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long AVOID_NS = TimeUnit.SECONDS.toNanos(2);
@@ -91,6 +92,7 @@ final class SourceSelector implements Runnable, AutoCloseable
     void release(final ReplaySource source)
     {
         released.add(source);
+        LockSupport.unpark(thread);
     }
 
     /** True where every node was tried for the open wish, and none could be followed. */

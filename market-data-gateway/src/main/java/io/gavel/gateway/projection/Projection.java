@@ -7,12 +7,11 @@ import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.Members;
+import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -46,6 +45,8 @@ public abstract class Projection<R> implements AutoCloseable
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long AWAITED_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int CLOSE_TIMEOUT_MS = 5_000;
+    // Early commits take a third of the time at most, so they grow with the load.
+    private static final int REST_PER_COMMIT = 2;
     private static final int READERS = 4;
     private static final int QUESTIONS_MAX = 1_024;
 
@@ -56,12 +57,14 @@ public abstract class Projection<R> implements AutoCloseable
     private final BiFunction<Checkpoint, EventListener, Stream> streams;
     private final Follower follower = new Follower();
     private final AgentRunner runner;
+    private final Sleeper sleeper = new Sleeper();
     private final Queue<Question<?, R>> questions = new ConcurrentLinkedQueue<>();
     private final Queue<Reading<R>> readings = new ConcurrentLinkedQueue<>();
     private final ExecutorService readers;
     private final Set<String> toldFailures = ConcurrentHashMap.newKeySet();
     private volatile long eventSeq;
     private volatile boolean isForgotten;
+    private volatile Sleeper tail;
 
     /** The venue's events from a place on, delivered by the thread that polls. */
     public interface Stream extends AutoCloseable
@@ -142,9 +145,7 @@ public abstract class Projection<R> implements AutoCloseable
                 thread.setDaemon(true);
                 return thread;
             });
-        final IdleStrategy idle = new BackoffIdleStrategy(
-            1, 1, TimeUnit.MICROSECONDS.toNanos(100), TimeUnit.MILLISECONDS.toNanos(5));
-        runner = new AgentRunner(idle, error -> LOGGER.log(Level.ERROR, name, error), null, follower);
+        runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, name, error), null, follower);
     }
 
     /** Makes the tables where they are missing, and takes the right to write; false where another process has it. */
@@ -162,6 +163,18 @@ public abstract class Projection<R> implements AutoCloseable
         AgentRunner.startOnThread(runner);
     }
 
+    /** Of the thread that follows and writes. */
+    public Sleeper sleeper()
+    {
+        return sleeper;
+    }
+
+    /** Commits early from now on while that is cheap, and wakes a thread that reads each commit. */
+    public void tailedBy(final Sleeper reader)
+    {
+        tail = reader;
+    }
+
     /** Of the last event that is committed. */
     public final long eventSeq()
     {
@@ -177,6 +190,7 @@ public abstract class Projection<R> implements AutoCloseable
     public final void forget()
     {
         isForgotten = true;
+        sleeper.wake();
     }
 
     /**
@@ -199,6 +213,7 @@ public abstract class Projection<R> implements AutoCloseable
         else
         {
             questions.add(asked);
+            sleeper.alert();
             if (runner.isClosed())
             {
                 reject(asked);
@@ -305,6 +320,8 @@ public abstract class Projection<R> implements AutoCloseable
         private Stream stream;
         private long deliveredSeq;
         private long committedNs;
+        // Before this time a commit is early.
+        private long restedNs = System.nanoTime();
         private long triedNs = System.nanoTime() - RETRY_NS;
         private RuntimeException failure;
 
@@ -378,7 +395,7 @@ public abstract class Projection<R> implements AutoCloseable
             final boolean isWriter = claim(connection);
             final Checkpoint from = progress.read(connection);
             connection.rollback();
-            eventSeq = from.eventSeq();
+            onCommitted(from.eventSeq());
             if (isWriter)
             {
                 writer = writer(connection);
@@ -400,15 +417,26 @@ public abstract class Projection<R> implements AutoCloseable
             final long reachedSeq = stream.reached().eventSeq();
             // A batch that broke off is not committed: the stream's position is that of whole ones.
             if (reachedSeq == deliveredSeq && reachedSeq > eventSeq && (nowNs - committedNs > commitIntervalNs ||
+                isDrained && null != tail && nowNs - restedNs > 0 ||
                 (isDrained || nowNs - committedNs > AWAITED_INTERVAL_NS) && isAwaited(reachedSeq)))
             {
                 writer.commit(stream.reached());
-                eventSeq = reachedSeq;
-                committedNs = nowNs;
+                onCommitted(reachedSeq);
+                committedNs = System.nanoTime();
+                restedNs = committedNs + REST_PER_COMMIT * (committedNs - nowNs);
                 toldFailures.clear();
                 return 1;
             }
             return 0;
+        }
+
+        private void onCommitted(final long reachedSeq)
+        {
+            eventSeq = reachedSeq;
+            if (null != tail)
+            {
+                tail.wake();
+            }
         }
 
         private void answer()

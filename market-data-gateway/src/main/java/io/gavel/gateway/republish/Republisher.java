@@ -15,15 +15,17 @@ import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.LiveCandles;
 import io.gavel.schema.MarketDataType;
-import java.lang.System.Logger.Level;
+import io.gavel.venue.Sleeper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
  * Turns the events into what clients get. Owns the books, and runs on the feed's thread alone: other threads post a
@@ -44,6 +46,7 @@ public final class Republisher implements EventListener, MarketListener
     private final List<TradeListener> tradeListeners = new ArrayList<>();
     private final ManyToOneConcurrentArrayQueue<Question<?>> questions =
         new ManyToOneConcurrentArrayQueue<>(QUESTIONS_MAX);
+    private final Sleeper sleeper = new Sleeper();
     private FeedState state = FeedState.CATCHING_UP;
     private int node = -1;
     private long eventSeq;
@@ -104,7 +107,14 @@ public final class Republisher implements EventListener, MarketListener
             answer.completeExceptionally(new ApiException(503, "OVERLOADED",
                 "the gateway has too many requests waiting: try again later"));
         }
+        sleeper.wake();
         return answer;
+    }
+
+    /** For the feed's thread to idle by: a question wakes it. */
+    public Sleeper sleeper()
+    {
+        return sleeper;
     }
 
     /** Has someone who gets all trades; before the feed's thread begins. */

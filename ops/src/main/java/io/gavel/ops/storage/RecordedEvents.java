@@ -12,6 +12,7 @@ import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class RecordedEvents implements AutoCloseable
     {
         final Delivery delivery = new Delivery(consumer);
         final long deadlineNs = System.nanoTime() + patience.toNanos();
-        final IdleStrategy idle = FeedDriver.idleStrategy();
+        final IdleStrategy idle = new BackoffIdleStrategy();
         try (Projection.Stream stream = Projection.Stream.of(driver.aeron(), members).apply(from, delivery))
         {
             boolean isNewest = false;
