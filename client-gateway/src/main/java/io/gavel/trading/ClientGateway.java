@@ -111,6 +111,10 @@ public final class ClientGateway implements Monitored, AutoCloseable
     {
         service.register(meters);
         server.register(meters);
+        if (fix != null)
+        {
+            fix.register(meters);
+        }
         meters.disk(directory.toFile());
     }
 

@@ -17,6 +17,7 @@ import quickfix.UnsupportedMessageType;
 import quickfix.field.ApplVerID;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.DefaultApplVerID;
+import quickfix.field.HeartBtInt;
 import quickfix.field.MsgType;
 
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
 {
     private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int RENEWALS_PER_TIMEOUT = 4;
+    private static final int HEARTBEAT_SECONDS_MAX = 3_600;
 
     private final Link link;
     private final Logons.Proof proof;
@@ -78,6 +80,11 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             if (id.isFIXT() && !ApplVerID.FIX50SP2.equals(message.getString(DefaultApplVerID.FIELD)))
             {
                 throw new RejectLogon("expected DefaultApplVerID=9");
+            }
+            // Without heartbeats nobody notices a dead broker, whose orders and store would then stay.
+            if (message.getInt(HeartBtInt.FIELD) < 1 || message.getInt(HeartBtInt.FIELD) > HEARTBEAT_SECONDS_MAX)
+            {
+                throw new RejectLogon("expected HeartBtInt from 1 to " + HEARTBEAT_SECONDS_MAX);
             }
             try
             {
@@ -134,6 +141,12 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     }
 
     @Override
+    public boolean delaysLogout()
+    {
+        return orders.isBarred();
+    }
+
+    @Override
     public void beforeCommit()
     {
         final long nowNs = System.nanoTime();
@@ -149,6 +162,12 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             status.watch();
         }
         orders.report();
+    }
+
+    @Override
+    public void onResending()
+    {
+        renewTimer(System.nanoTime());
     }
 
     private void renewTimer(final long nowNs)

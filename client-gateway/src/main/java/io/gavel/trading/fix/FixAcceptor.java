@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.gateway.Certificates;
+import io.gavel.monitoring.Meters;
 import io.gavel.trading.TradingService;
 import io.gavel.trading.market.Upstream;
 import io.netty.bootstrap.ServerBootstrap;
@@ -59,6 +60,7 @@ public final class FixAcceptor implements AutoCloseable
     private final EventLoopGroup sockets =
         new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("fix-sockets", true), NioIoHandler.newFactory());
     private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("fix", true));
+    private final FixCounts counts = new FixCounts();
     private final Channel server;
 
     /** How an acceptor listens. */
@@ -141,7 +143,7 @@ public final class FixAcceptor implements AutoCloseable
 
     private void accept(final Channel channel)
     {
-        final Link link = new Link(settings, channel);
+        final Link link = new Link(settings, counts, channel);
         final InetAddress address = link.transport().address();
         if (links.size() >= CONNECTIONS_MAX ||
             links.stream().filter(each -> each.transport().address().equals(address)).count() >= settings.connections)
@@ -169,6 +171,11 @@ public final class FixAcceptor implements AutoCloseable
                 links.remove(link);
             }
         });
+    }
+
+    public void register(final Meters meters)
+    {
+        counts.register(meters);
     }
 
     public int port()

@@ -31,6 +31,7 @@ import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
+import quickfix.field.NoMDEntries;
 import quickfix.field.OrigSendingTime;
 import quickfix.field.PossDupFlag;
 import quickfix.field.SendingTime;
@@ -48,6 +49,7 @@ import java.util.TreeSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
@@ -62,18 +64,24 @@ final class Link extends ApplicationAdapter
     private static final int LOGOUT_TICKS_MAX = 15;
     private static final int MESSAGES_PER_CYCLE = 256;
     private static final int BEHIND_GAP_MAX = 2_000;
+    // A parsed message takes up to fifty times its length.
+    static final int WAITING_BYTES_MAX = 1 << 20;
     private static final int PUBLISHED_MAX = 10_000;
+    private static final int PUBLISHED_ENTRIES_MAX = 100_000;
     private static final int RESEND_PAGE = 1_000;
     // The engine counts up to each NewSeqNo.
     private static final int NEW_SEQ_NO_MAX = 100_000_000;
     private static final DefaultMessageFactory MESSAGES = new DefaultMessageFactory();
 
     private final FixAcceptor.Settings settings;
+    private final FixCounts counts;
     private final SessionRegistry registry;
     private final Transport transport;
     private final Semaphore news = new Semaphore(0);
     private final Queue<Message> published = new LinkedBlockingQueue<>(PUBLISHED_MAX);
     private final NavigableSet<Integer> behindGap = new TreeSet<>();
+    private final AtomicInteger publishedEntries = new AtomicInteger();
+    private int behindGapBytes;
     private volatile String logoutText;
     private SessionLog log;
     private SessionDefinition definition;
@@ -81,6 +89,9 @@ final class Link extends ApplicationAdapter
     private SessionStore store;
     private Session session;
     private int logoutTicks;
+    private String heldLogout;
+    private boolean hasAsked;
+    private boolean wasLoggedOn;
     private Desk desk;
     private Application application;
 
@@ -93,6 +104,16 @@ final class Link extends ApplicationAdapter
         default boolean isFull()
         {
             return false;
+        }
+
+        default boolean delaysLogout()
+        {
+            return false;
+        }
+
+        /** The broker is there, and the link has no time for a cycle. */
+        default void onResending()
+        {
         }
 
         /** Sends what is due; only while the session is logged on. */
@@ -112,8 +133,9 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    Link(final FixAcceptor.Settings settings, final Channel channel)
+    Link(final FixAcceptor.Settings settings, final FixCounts counts, final Channel channel)
     {
+        this.counts = counts;
         this.settings = settings;
         registry = new SessionRegistry(settings.directory);
         transport = new Transport(channel, this::wake);
@@ -128,6 +150,7 @@ final class Link extends ApplicationAdapter
             final String first = awaitFirst();
             if (first != null)
             {
+                hasAsked = true;
                 final Message logon = admit(first);
                 desk = desks.apply(this, logon);
                 open(logon);
@@ -146,6 +169,8 @@ final class Link extends ApplicationAdapter
         }
         finally
         {
+            counts.sessions.add(wasLoggedOn ? -1 : 0);
+            counts.refusedLogons.add(hasAsked && !wasLoggedOn ? 1 : 0);
             CloseHelper.closeAll(desk, session, store, transport::close);
         }
     }
@@ -225,6 +250,7 @@ final class Link extends ApplicationAdapter
                 desk.beforeCommit();
                 for (int count = published.size(); count > 0; count--)
                 {
+                    publishedEntries.addAndGet(-entries(published.element()));
                     send(published.remove());
                 }
             }
@@ -283,8 +309,9 @@ final class Link extends ApplicationAdapter
         int count = 0;
         for (; count < MESSAGES_PER_CYCLE && !desk.isFull() && !transport.isFull(); count++)
         {
-            final String text = transport.poll();
-            if (text == null)
+            final String text = heldLogout != null ? heldLogout : transport.poll();
+            heldLogout = text != null && desk.delaysLogout() && text.contains("\00135=5\001") ? text : null;
+            if (text == null || heldLogout != null)
             {
                 break;
             }
@@ -300,11 +327,13 @@ final class Link extends ApplicationAdapter
         {
             final Message message = MessageUtils.parse(session, text);
             session.next(message);
-            behindGap.add(message.getHeader().getInt(MsgSeqNum.FIELD));
+            final int seqNum = message.getHeader().getInt(MsgSeqNum.FIELD);
+            behindGap.add(seqNum);
             behindGap.headSet(store.getNextTargetMsgSeqNum()).clear();
-            if (behindGap.size() > BEHIND_GAP_MAX)
+            behindGapBytes += behindGap.contains(seqNum) ? text.length() : behindGap.isEmpty() ? -behindGapBytes : 0;
+            if (behindGap.size() > BEHIND_GAP_MAX || behindGapBytes > WAITING_BYTES_MAX)
             {
-                session.logout("more than " + BEHIND_GAP_MAX + " messages wait behind a gap");
+                session.logout("more than " + BEHIND_GAP_MAX + " messages wait behind a gap, or more than 1 MiB");
                 session.next();
                 session.disconnect("the gap is not filled", true);
             }
@@ -352,6 +381,7 @@ final class Link extends ApplicationAdapter
             for (int from = next; (long)from + RESEND_PAGE <= last; from += RESEND_PAGE)
             {
                 store.commit();
+                desk.onResending();
                 final List<String> page = new ArrayList<>();
                 store.get(from, from + RESEND_PAGE - 1, page);
                 for (final String text : page)
@@ -393,6 +423,7 @@ final class Link extends ApplicationAdapter
     public void fromApp(final Message message, final SessionID id)
         throws FieldNotFound, IncorrectDataFormat, IncorrectTagValue, UnsupportedMessageType
     {
+        counts.received.increment();
         application.fromApp(message, id);
     }
 
@@ -400,6 +431,8 @@ final class Link extends ApplicationAdapter
     public void onLogon(final SessionID id)
     {
         log.log(Level.INFO, "logged on");
+        counts.sessions.add(wasLoggedOn ? 0 : 1);
+        wasLoggedOn = true;
         application.onLogon(id);
     }
 
@@ -413,17 +446,23 @@ final class Link extends ApplicationAdapter
     /** Sends with the next commit. For the link's thread. */
     void send(final Message message)
     {
+        counts.sent.increment();
         session.send(message);
     }
 
     /** Sends from any thread, and never blocks. A broker that is too far behind is disconnected. */
     void publish(final Message message)
     {
-        if (!published.offer(message))
+        if (publishedEntries.getAndAdd(entries(message)) > PUBLISHED_ENTRIES_MAX || !published.offer(message))
         {
             transport.close();
         }
         wake();
+    }
+
+    private static int entries(final Message message)
+    {
+        return message.getOptionalString(NoMDEntries.FIELD).map(Integer::valueOf).orElse(0);
     }
 
     /** For any thread. */

@@ -30,11 +30,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The subscriptions of one connection. Its thread checks requests; the upstream's thread has the feeds. */
 final class MarketData implements AutoCloseable
 {
     private static final int FEEDS_MAX = 1_000;
+    private static final int FEEDS_OF_SYMBOL_MAX = 16;
     private static final int WAITING_REQUESTS_MAX = 1_000;
 
     private final TradingService service;
@@ -174,6 +176,14 @@ final class MarketData implements AutoCloseable
         {
             reject(id, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
                 "a session's subscriptions have at most " + FEEDS_MAX + " symbols together");
+        }
+        else if (feeds.values().stream().flatMap(List::stream)
+            .collect(Collectors.groupingBy(MarketFeed::symbol, Collectors.counting())).entrySet().stream()
+            .anyMatch(each -> each.getValue() >= FEEDS_OF_SYMBOL_MAX &&
+                instruments.contains(service.instrument(each.getKey()))))
+        {
+            reject(id, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
+                "a session has at most " + FEEDS_OF_SYMBOL_MAX + " subscriptions to one symbol");
         }
         else
         {

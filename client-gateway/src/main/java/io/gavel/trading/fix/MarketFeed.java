@@ -131,6 +131,11 @@ final class MarketFeed implements Upstream.Listener
         }
     }
 
+    String symbol()
+    {
+        return symbol;
+    }
+
     boolean isOpen()
     {
         return book.listeners.contains(this);

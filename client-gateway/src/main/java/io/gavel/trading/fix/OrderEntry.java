@@ -157,7 +157,7 @@ final class OrderEntry
         if (cause instanceof IllegalArgumentException || cause instanceof ArithmeticException)
         {
             return refuse(request, new Refusal(cause instanceof UnknownSymbolException ?
-                RejectReason.UNKNOWN_INSTRUMENT : RejectReason.MALFORMED_COMMAND, cause.getMessage(), 0), afterSeq);
+                RejectReason.UNKNOWN_INSTRUMENT : request.fault(service::instrument), cause.getMessage(), 0), afterSeq);
         }
         if (cause instanceof CommandRejectedException e && e.reason() != RejectReason.CLIENT_SEQ_TOO_OLD)
         {

@@ -51,6 +51,8 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private static final int OWN_COMMANDS = 4;
     private static final int EVENTS_MAX = 4_096;
     private static final int WAIT_SECONDS = 30;
+    // A replace may wait for the records, and heartbeats must go on.
+    private static final long SUBMIT_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Pattern EXIT = Pattern.compile("exitOf:(\\d{1,18})");
 
     private final Link link;
@@ -70,6 +72,9 @@ final class OrderFlow implements AccountListener, AutoCloseable
     private volatile long heardSeq;
     private long acceptedSeq;
     private int inDoubt;
+    private int unanswered;
+    private int unansweredBytes;
+    private int massRequests;
     // A mass request that is unanswered. Nothing passes it, so that it means the same orders if it is repeated.
     private Request barrier;
     private Updates.Subscription subscription;
@@ -119,9 +124,23 @@ final class OrderFlow implements AccountListener, AutoCloseable
                     .forEach(newest -> store.set(Mark.ADOPTED_NS, newest.placedNs()));
             }
         }
+        afterSeq = kept(participantId, afterSeq);
         subscription = await(service.follow(participantId, afterSeq, this));
         store.set(Mark.REPLAYED_SEQ, Math.min(reportedSeq, newestSeq));
         store.set(Mark.REPORTED_SEQ, afterSeq);
+    }
+
+    private long kept(final int participantId, final long afterSeq)
+    {
+        final long keptSeq = await(service.keptAfter(participantId, afterSeq));
+        if (keptSeq > afterSeq)
+        {
+            link.publish(Reports.news("Reports are not kept", "If you had reports from ExecID " + (afterSeq + 1) +
+                " to " + keptSeq + ", they are no longer kept: ask for the status of your orders"));
+            accepted.keySet().stream().filter(eventSeq -> eventSeq <= keptSeq).toList()
+                .forEach(eventSeq -> onAnswered(accepted.remove(eventSeq)));
+        }
+        return keptSeq;
     }
 
     private void recover(final long reportedSeq)
@@ -129,6 +148,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         final List<Request> requests = store.requests().stream().map(OrderFlow::stored).toList();
         final List<Optional<Outcome>> outcomes = requests.isEmpty() ? List.of() : await(entry.read(
             reader -> requests.stream().map(request -> entry.done(reader, request, reportedSeq)).toList()));
+        requests.forEach(request -> count(request, 1));
         for (int i = 0; i < requests.size(); i++)
         {
             if (outcomes.get(i).isEmpty() || !accept(requests.get(i), outcomes.get(i).get().eventSeq()))
@@ -159,22 +179,44 @@ final class OrderFlow implements AccountListener, AutoCloseable
 
     boolean isFull()
     {
-        return waiting.size() + submitted.size() + accepted.size() + replies.size() >= UNANSWERED_MAX;
+        return unanswered >= UNANSWERED_MAX || unansweredBytes > Link.WAITING_BYTES_MAX;
+    }
+
+    /** Whether the end of the connection would leave requests undone that wait behind a mass request. */
+    boolean isBarred()
+    {
+        return massRequests > 0;
     }
 
     void take(final Message message)
     {
-        waiting.add(new Request(store.addRequest(message.toRawString()), message, false));
+        final Request request = new Request(store.addRequest(message.toRawString()), message, false);
+        count(request, 1);
+        waiting.add(request);
+    }
+
+    private void onAnswered(final Request request)
+    {
+        count(request, -1);
+        store.removeRequest(request.id());
+    }
+
+    private void count(final Request request, final int change)
+    {
+        unanswered += change;
+        unansweredBytes += change * request.message().toRawString().length();
+        massRequests += request.isMass() ? change : 0;
     }
 
     /** Hands in the requests, all of which are committed. Returns false where some wait for room. */
     boolean submit()
     {
+        final long endNs = System.nanoTime() + SUBMIT_NS_MAX;
         while (hasBegun() && barrier == null && !waiting.isEmpty())
         {
             // A session has a few commands for itself, whatever the others send.
             final int permits = commands.get() < OWN_COMMANDS ? 0 : 1;
-            if (commands.get() >= COMMANDS_MAX || !sharedCommands.tryAcquire(permits))
+            if (System.nanoTime() - endNs > 0 || commands.get() >= COMMANDS_MAX || !sharedCommands.tryAcquire(permits))
             {
                 return false;
             }
@@ -198,9 +240,16 @@ final class OrderFlow implements AccountListener, AutoCloseable
                     sharedCommands.release(permits);
                 });
             }
-            outcome.whenComplete((value, failure) -> link.wake());
+            outcome.whenComplete((value, failure) ->
+            {
+                // An acceptance is sent when its event comes, which wakes the link too.
+                if (failure != null || !value.messages().isEmpty() || !events.isEmpty() || value.eventSeq() <= heardSeq)
+                {
+                    link.wake();
+                }
+            });
             submitted.add(new Submitted(waiting.remove(), beforeSeq, outcome));
-            if (request.is(MsgType.ORDER_MASS_CANCEL_REQUEST) || request.is(MsgType.ORDER_MASS_STATUS_REQUEST))
+            if (request.isMass())
             {
                 barrier = request;
             }
@@ -258,7 +307,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         {
             final Reply reply = replies.remove();
             reply.messages.forEach(link::send);
-            store.removeRequest(reply.request.id());
+            onAnswered(reply.request);
             barrier = barrier == reply.request ? null : barrier;
         }
     }
@@ -269,7 +318,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         final Request request = accepted.remove(event.eventSeq());
         if (request != null)
         {
-            store.removeRequest(request.id());
+            onAnswered(request);
             store.addOrder(event.orderId());
         }
         if (request != null || link.definition().isDropCopy || isOwn(execution.order()))

@@ -10,6 +10,7 @@ import io.gavel.schema.TimeInForce;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.Terms;
+import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.AvgPx;
@@ -26,10 +27,12 @@ import quickfix.field.ExecInst;
 import quickfix.field.ExecRestatementReason;
 import quickfix.field.ExecTransType;
 import quickfix.field.ExpireTime;
+import quickfix.field.Headline;
 import quickfix.field.LastPx;
 import quickfix.field.LastQty;
 import quickfix.field.LastRptRequested;
 import quickfix.field.LeavesQty;
+import quickfix.field.LinesOfText;
 import quickfix.field.MassActionReportID;
 import quickfix.field.MassCancelRejectReason;
 import quickfix.field.MassCancelRequestType;
@@ -212,7 +215,7 @@ final class Reports
     private Message noOrder(final Request request, final Refusal refusal)
     {
         final Message report = request.is(MsgType.ORDER_SINGLE) ?
-            blank(ExecType.REJECTED, OrdStatus.REJECTED, execId(refusal.eventSeq)) :
+            blank(ExecType.REJECTED, OrdStatus.REJECTED, rejectionId(refusal.eventSeq)) :
             blank(ExecType.ORDER_STATUS, OrdStatus.REJECTED, STATUS_EXEC_ID);
         echo(request, report, ClOrdID.FIELD, Account.FIELD, Symbol.FIELD, Mapping.SIDE.tag, Mapping.ORD_TYPE.tag,
             OrderQty.FIELD, CashOrderQty.FIELD, Price.FIELD, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
@@ -314,6 +317,22 @@ final class Reports
     private static String execId(final long eventSeq)
     {
         return eventSeq == 0 ? "R-" + UUID.randomUUID() : Long.toString(eventSeq);
+    }
+
+    // A rejection may overtake earlier fills. As a number, it would be taken for the LastExecID, and skip them.
+    private static String rejectionId(final long eventSeq)
+    {
+        return eventSeq == 0 ? execId(0) : "R-" + eventSeq;
+    }
+
+    static Message news(final String headline, final String text)
+    {
+        final Message news = message(MsgType.NEWS);
+        final Group line = new Group(LinesOfText.FIELD, Text.FIELD);
+        line.setString(Text.FIELD, text);
+        news.setString(Headline.FIELD, headline);
+        news.addGroup(line);
+        return news;
     }
 
     private static Message explained(final Message message, final Refusal refusal)

@@ -7,9 +7,11 @@ import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.OrderId;
 import io.gavel.trading.OrderRequest;
+import io.gavel.venue.Listing;
 import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
@@ -38,6 +40,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
 
@@ -54,6 +58,7 @@ record Request(long id, Message message, boolean isInDoubt)
     static final String POST_ONLY = "6";
     static final String NO_ID = "NONE";
 
+    private static final int DECIMAL_LENGTH_MAX = 40;
     private static final Duration FRESH = Duration.ofMinutes(2);
 
     String type()
@@ -64,6 +69,41 @@ record Request(long id, Message message, boolean isInDoubt)
     boolean is(final String type)
     {
         return type.equals(type());
+    }
+
+    boolean isMass()
+    {
+        return is(MsgType.ORDER_MASS_CANCEL_REQUEST) || is(MsgType.ORDER_MASS_STATUS_REQUEST);
+    }
+
+    /** The venue's reason for refusing a request that could not be sent to it. */
+    RejectReason fault(final Function<String, Listing> instruments)
+    {
+        RejectReason reason = RejectReason.INVALID_SIDE;
+        try
+        {
+            Mapping.SIDE.read(message);
+            if (is(MsgType.ORDER_SINGLE) || is(MsgType.ORDER_CANCEL_REPLACE_REQUEST))
+            {
+                reason = RejectReason.INVALID_ORD_TYPE;
+                ordType();
+                reason = RejectReason.INVALID_TIME_IN_FORCE;
+                timeInForce();
+                reason = RejectReason.UNKNOWN_INSTRUMENT;
+                final Listing instrument = instruments.apply(String.valueOf(text(Symbol.FIELD)));
+                reason = RejectReason.INVALID_QUANTITY;
+                Optional.ofNullable(decimal(OrderQty.FIELD)).ifPresent(instrument::toLots);
+                reason = RejectReason.INVALID_PRICE;
+                Optional.ofNullable(decimal(Price.FIELD)).ifPresent(instrument::toTicks);
+                reason = RejectReason.INVALID_STOP_PRICE;
+                Optional.ofNullable(stopPrice()).ifPresent(instrument::toTicks);
+            }
+            return RejectReason.MALFORMED_COMMAND;
+        }
+        catch (final IllegalArgumentException | ArithmeticException e)
+        {
+            return reason;
+        }
     }
 
     boolean isPossResend()
@@ -189,7 +229,10 @@ record Request(long id, Message message, boolean isInDoubt)
 
     private BigDecimal decimal(final int tag)
     {
-        return message.getOptionalString(tag).map(BigDecimal::new).orElse(null);
+        final String text = text(tag);
+        // Dividing takes the square of the length.
+        expect(text == null || text.length() <= DECIMAL_LENGTH_MAX, "expected numbers of at most 40 characters");
+        return text == null ? null : new BigDecimal(text);
     }
 
     private static Instant time(final FieldMap fields, final int tag)

@@ -18,8 +18,10 @@ public final class SessionRegistry
 {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SUFFIX = ".json";
+    private static final long FILE_TIME_STEP_MS = 2_000;
 
     private final Path directory;
+    private long comparedWrittenMs;
 
     public SessionRegistry(final Path fixDirectory)
     {
@@ -88,9 +90,19 @@ public final class SessionRegistry
         }
     }
 
+    /** For the one link that has this registry, and asks of its own session. */
     boolean isCurrent(final SessionDefinition session)
     {
-        return find(session.compId).filter(now -> JSON.valueToTree(now).equals(JSON.valueToTree(session))).isPresent();
+        final long writtenMs = directory.resolve(session.compId + SUFFIX).toFile().lastModified();
+        if (writtenMs != 0 && writtenMs == comparedWrittenMs)
+        {
+            return true;
+        }
+        final boolean isSame =
+            find(session.compId).filter(now -> JSON.valueToTree(now).equals(JSON.valueToTree(session))).isPresent();
+        // A file that was written a moment ago may be written again with the same time.
+        comparedWrittenMs = isSame && System.currentTimeMillis() - writtenMs > FILE_TIME_STEP_MS ? writtenMs : 0;
+        return isSame;
     }
 
     private static boolean isName(final String compId)

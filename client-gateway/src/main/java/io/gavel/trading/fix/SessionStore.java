@@ -12,10 +12,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -45,6 +47,11 @@ final class SessionStore implements MessageStore, AutoCloseable
     private final Statements sql;
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
     private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
+    // What the next commit writes.
+    private final List<Object[]> newRequests = new ArrayList<>();
+    private final Set<Long> newOrderIds = new HashSet<>();
+    private long answeredFromId = 1;
+    private long answeredToId;
 
     /** The numbers that are kept; each is 0 at first. */
     enum Mark
@@ -114,13 +121,28 @@ final class SessionStore implements MessageStore, AutoCloseable
     {
         final long id = get(Mark.REQUEST_ID) + 1;
         set(Mark.REQUEST_ID, id);
-        sql.update("INSERT INTO requests VALUES (?, ?)", id, text);
+        newRequests.add(new Object[] {id, text});
         return id;
     }
 
     void removeRequest(final long id)
     {
-        sql.update("DELETE FROM requests WHERE id = ?", id);
+        // Most are answered in order, and go together.
+        if (id != answeredToId + 1)
+        {
+            deleteAnswered();
+            answeredFromId = id;
+        }
+        answeredToId = id;
+    }
+
+    private void deleteAnswered()
+    {
+        if (answeredFromId <= answeredToId)
+        {
+            sql.update("DELETE FROM requests WHERE id BETWEEN ? AND ?", answeredFromId, answeredToId);
+            answeredFromId = answeredToId + 1;
+        }
     }
 
     /** Those without an answer, oldest first. */
@@ -131,12 +153,13 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     void addOrder(final long orderId)
     {
-        sql.update("INSERT OR IGNORE INTO orders VALUES (?)", orderId);
+        newOrderIds.add(orderId);
     }
 
     boolean hasOrder(final long orderId)
     {
-        return sql.number("SELECT COUNT(*) FROM orders WHERE order_id = ?", orderId) != 0;
+        return newOrderIds.contains(orderId) ||
+            sql.number("SELECT COUNT(*) FROM orders WHERE order_id = ?", orderId) != 0;
     }
 
     void commit() throws SQLException
@@ -144,6 +167,14 @@ final class SessionStore implements MessageStore, AutoCloseable
         // Whatever changes a table also moves a mark.
         if (!changed.isEmpty())
         {
+            sql.updateEach("INSERT INTO requests VALUES (?, ?)", newRequests, row -> row);
+            newRequests.clear();
+            deleteAnswered();
+            if (!newOrderIds.isEmpty())
+            {
+                sql.update("INSERT OR IGNORE INTO orders SELECT value FROM json_each(?)", newOrderIds.toString());
+                newOrderIds.clear();
+            }
             changed.forEach(mark -> sql.update("REPLACE INTO marks VALUES (?, ?)", mark.name(), get(mark)));
             changed.clear();
             connection.commit();

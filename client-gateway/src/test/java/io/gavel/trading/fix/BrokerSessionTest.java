@@ -121,7 +121,8 @@ class BrokerSessionTest
                 "11=d|41=b|150=4|151=0", "35=9|11=e|102=0|39=4", "35=9|11=f|102=1|37=NONE", "35=9|11=g|102=1");
             broker.send("35=D|11=h|44=1|55=NO", "35=D|11=h|44=1.001", "35=D|11=h|44=1|54=5", "35=D|11=h|1=x|44=1",
                 "35=D|11=h|44=100|38=100000", "35=D|11=h", "35=F|11=h|41=no id").expect(
-                "103=1", "150=8", "150=8|54=5", "150=8", "103=3|20002=INSUFFICIENT_BALANCE", "150=8", "35=9");
+                "103=1", "20002=INVALID_PRICE", "54=5|20002=INVALID_SIDE", "20002=MALFORMED_COMMAND",
+                "103=3|20002=INSUFFICIENT_BALANCE", "150=8", "35=9");
             broker.send("35=Q|37=1|17=1|127=A|55=AAPL|54=1|38=1").expect("35=j|380=3");
             broker.send("35=D|11=i|44=99|111=2|18=6|59=6|126=" + now(3_600), "35=D|11=j|44=99|20007=101",
                 "35=D|11=k|40=4|44=102|99=101", "35=D|11=l|40=B|44=98", "35=D|11=m|54=2|44=99|20004=1").expect(
@@ -236,6 +237,53 @@ class BrokerSessionTest
             broker.expect("11=c|17=" + place("c").eventSeq());
             broker.send("35=F|11=d|41=c").expect("35=j|372=F");
         }
+    }
+
+    @Test
+    void shouldGiveNoRejectionAnExecIdThatCouldSkipAFill() throws Exception
+    {
+        try (Broker broker = logOn(FixVersion.FIX44))
+        {
+            assertTrue(broker.send("35=D|11=a|44=100|38=100000").expect("103=3").getString(ExecID.FIELD)
+                .matches("R-\\d+"));
+            broker.send("35=D|11=a|44=1." + "0".repeat(15_000)).expect("150=8|20002=INVALID_PRICE");
+        }
+    }
+
+    @Test
+    void shouldDoAllMassCancelsThatCameBeforeALogout() throws Exception
+    {
+        place("a");
+        try (Socket socket = connect())
+        {
+            exchange(socket, key);
+            socket.getOutputStream().write((wire("35=q|34=2|11=b|530=1|55=BTC/USD") + wire("35=q|34=3|11=c|530=7") +
+                wire("35=5|34=4")).getBytes(ISO_8859_1));
+            socket.getInputStream().readAllBytes();
+        }
+        assertEquals(List.of(), trader.sdk().openOrders(0).join());
+    }
+
+    @Test
+    void shouldLogOutWhoKeepsLargeMessagesBehindAGap() throws Exception
+    {
+        try (Socket socket = connect())
+        {
+            exchange(socket, key);
+            for (int seqNum = 3, bytes = 0; bytes <= Link.WAITING_BYTES_MAX; seqNum++)
+            {
+                final String order = wire("35=D|11=a|44=1|34=" + seqNum + "|58=" + "x".repeat(16_000));
+                socket.getOutputStream().write(order.getBytes(ISO_8859_1));
+                bytes += order.length();
+            }
+            assertTrue(new String(socket.getInputStream().readAllBytes(), ISO_8859_1).contains("behind a gap"));
+        }
+    }
+
+    @Test
+    void shouldRefuseALogonWithoutHeartbeats() throws Exception
+    {
+        assertTrue(answer(connect(), key + "|108=0").contains("expected HeartBtInt from 1"));
     }
 
     @Test

@@ -75,7 +75,7 @@ class MonitoringTest
             .forEach(process -> PORTS.put(process, base + PORTS.size()));
         venue = LocalVenue.start(new VenueContext().nodes(1).directoryIn(dir).startTimeout(BOUND)
             .gatewayProperty("gavel.gateway.metrics.port", PORTS.get("gateway").toString())
-            .withClientGateway("--metrics-port=" + PORTS.get("client-gateway")));
+            .withFix().withClientGateway("--metrics-port=" + PORTS.get("client-gateway")));
         PORTS.put("node", venue.members().nodes().get(0).statusPort());
         serve("drop-copy", "serve");
         serve("backup", "--any-node\n--dir=" + dir.resolve("backup"));
@@ -132,6 +132,7 @@ class MonitoringTest
             assertTrue(value("gateway", "gavel_stream_frames_total") > 0);
             assertTrue(value("client-gateway", "gavel_http_connections") > 0);
             assertEquals(1, value("client-gateway", "gavel_http_responses_total.*4xx"));
+            assertEquals(0, value("client-gateway", "gavel_fix_sessions"));
         });
         socket.abort();
     }
