@@ -3,12 +3,22 @@ package io.gavel.benchmarks.fix;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
+import quickfix.Acceptor;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
+import quickfix.CompositeLogFactory;
+import quickfix.ConfigError;
+import quickfix.DefaultMessageFactory;
 import quickfix.FieldNotFound;
+import quickfix.FileStoreFactory;
+import quickfix.FixVersions;
+import quickfix.LogFactory;
 import quickfix.Message;
 import quickfix.Session;
+import quickfix.SessionFactory;
 import quickfix.SessionID;
+import quickfix.SessionSettings;
+import quickfix.SocketAcceptor;
 import quickfix.field.AvgPx;
 import quickfix.field.ClOrdID;
 import quickfix.field.CumQty;
@@ -25,28 +35,54 @@ import quickfix.field.Symbol;
 import quickfix.field.TransactTime;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The gateway's transport, engine and message store with nothing behind them: each order is accepted at once. */
+/**
+ * An acceptor with nothing behind it, which accepts each order at once: QuickFIX/J as it comes, with its own sockets
+ * and a file store that is not synced, or the gateway's session layer, which syncs and sends in batches.
+ */
 public final class BareAcceptor extends ApplicationAdapter
 {
+    static final String STOCK = "stock";
+    static final String BARE = "bare";
+
+    private static final Logger ENGINE_LOG = Logger.getLogger("quickfix");
     private static final Logger SESSION_LOG = Logger.getLogger(FixAcceptor.class.getPackageName());
 
     private final AtomicLong orders = new AtomicLong();
 
-    /** Takes a directory and the CompIDs of the sessions, prints its port, and serves until its input ends. */
-    public static void main(final String[] args) throws IOException
+    /**
+     * Takes its kind, a directory and the CompIDs of the sessions, prints its port, and serves until its input ends.
+     */
+    public static void main(final String[] args) throws IOException, ConfigError
     {
         SESSION_LOG.setLevel(Level.WARNING);
-        try (FixAcceptor acceptor = launch(Path.of(args[0]), List.of(args).subList(1, args.length), new BareAcceptor()))
-        {
-            System.out.println(acceptor.port());
-            System.in.readAllBytes();
-        }
+        ENGINE_LOG.setLevel(Level.WARNING);
+        final List<String> compIds = List.of(args).subList(2, args.length);
+        System.out.println(STOCK.equals(args[0]) ?
+            launchStock(args[1], compIds) : launch(Path.of(args[1]), compIds, new BareAcceptor()).port());
+        System.in.readAllBytes();
+        System.exit(0);
+    }
+
+    private static int launchStock(final String directory, final List<String> compIds) throws ConfigError
+    {
+        final SessionSettings settings = new SessionSettings();
+        settings.setString(SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
+        settings.setString(Acceptor.SETTING_SOCKET_ACCEPT_ADDRESS, "127.0.0.1");
+        settings.setLong(Acceptor.SETTING_SOCKET_ACCEPT_PORT, 0);
+        settings.setString(FileStoreFactory.SETTING_FILE_STORE_PATH, directory);
+        compIds.forEach(compId -> settings.setBool(
+            new SessionID(FixVersions.BEGINSTRING_FIX44, "GAVEL", compId), Session.SETTING_NON_STOP_SESSION, true));
+        final SocketAcceptor acceptor = new SocketAcceptor(new BareAcceptor(), new FileStoreFactory(settings), settings,
+            new CompositeLogFactory(new LogFactory[0]), new DefaultMessageFactory());
+        acceptor.start();
+        return ((InetSocketAddress)acceptor.getEndpoints().iterator().next().getLocalAddress()).getPort();
     }
 
     static FixAcceptor launch(final Path directory, final List<String> compIds, final Application application)

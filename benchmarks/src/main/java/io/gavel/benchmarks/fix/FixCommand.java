@@ -53,7 +53,7 @@ public final class FixCommand extends Benchmark
         description = "Orders under way for throughput, over all sessions (default: ${DEFAULT-VALUE}).")
     private int window;
 
-    @Option(names = "--warm-up", defaultValue = "30", paramLabel = "SECONDS",
+    @Option(names = "--warm-up", defaultValue = "45", paramLabel = "SECONDS",
         description = "Load on each side before it is measured (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 
@@ -106,35 +106,34 @@ public final class FixCommand extends Benchmark
         try (LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(HEAP)
             .withClientGateway("--requests=0").withFix().clientGatewayHeap(HEAP).startTimeout(Duration.ofMinutes(3))))
         {
-            final List<String> command = HugePages.areThere() ?
-                ServerJvm.command(BareAcceptor.class, "-Xmx" + HEAP, HugePages.FLAG) :
-                ServerJvm.command(BareAcceptor.class, "-Xmx" + HEAP);
-            command.add(venue.clientGateway().data().resolveSibling("bare-acceptor").toString());
-            command.addAll(names("bare"));
-            final Process bare = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-            try (FixLoad bareLoad = new FixLoad(false); FixLoad gatewayLoad = new FixLoad(true))
+            final List<Process> processes = new ArrayList<>();
+            try (FixLoad stock = new FixLoad(false); FixLoad bare = new FixLoad(false);
+                FixLoad gateway = new FixLoad(true))
             {
-                return measure(List.of(bare(bare, bareLoad), gateway(venue, gatewayLoad)), progress);
+                return measure(List.of(peer(BareAcceptor.STOCK, venue, stock, processes),
+                    peer(BareAcceptor.BARE, venue, bare, processes), gateway(venue, gateway)), progress);
             }
             finally
             {
-                bare.destroyForcibly().waitFor();
+                processes.forEach(process -> process.destroyForcibly().onExit().join());
             }
         }
     }
 
     private Report measure(final List<Side> sides, final Progress progress) throws Exception
     {
-        for (final Side side : sides)
-        {
-            progress.onProgress(side.name + ", warming up", 0, 1);
-            side.load.run(sessions, window, Duration.ofSeconds(warmUpSeconds));
-        }
         final List<Row> rows = new ArrayList<>();
         for (final int count : List.of(1, sessions))
         {
             sides.forEach(side -> rows.add(new Row(side, count, count)));
             sides.forEach(side -> rows.add(new Row(side, count, window)));
+        }
+        // With every load: a JVM throws compiled code away when a load takes a path that is new to it.
+        for (final Row row : rows)
+        {
+            progress.onProgress(row.name() + ", warming up", 0, 1);
+            final int percent = row.sessions == sessions && row.window == window ? 70 : 10;
+            row.side.load.run(row.sessions, row.window, Duration.ofMillis(10L * warmUpSeconds * percent));
         }
         return report(Rounds.inTurns(rows, Row::name, rounds, (row, step) ->
         {
@@ -150,13 +149,21 @@ public final class FixCommand extends Benchmark
         return IntStream.range(0, sessions).mapToObj(i -> prefix + i).toList();
     }
 
-    private Side bare(final Process process, final FixLoad load)
+    private Side peer(final String kind, final LocalVenue venue, final FixLoad load, final List<Process> started)
+        throws IOException
     {
+        final List<String> command = HugePages.areThere() ?
+            ServerJvm.command(BareAcceptor.class, "-Xmx" + HEAP, HugePages.FLAG) :
+            ServerJvm.command(BareAcceptor.class, "-Xmx" + HEAP);
+        command.addAll(List.of(kind, venue.clientGateway().data().resolveSibling(kind + "-acceptor").toString()));
+        command.addAll(names(kind));
+        final Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        started.add(process);
         final int port = Integer.parseInt(process.inputReader(UTF_8).lines().findFirst()
             .orElseThrow(() -> new CommandFailure("the bare acceptor's process ended before it listened")));
-        names("bare").forEach(
+        names(kind).forEach(
             name -> load.add(new FixInitiator.Logon(port, FixVersions.BEGINSTRING_FIX44, name, "none")));
-        return new Side("bare", process.toHandle(), load);
+        return new Side(kind, process.toHandle(), load);
     }
 
     private Side gateway(final LocalVenue venue, final FixLoad load) throws IOException, InterruptedException
@@ -202,9 +209,10 @@ public final class FixCommand extends Benchmark
         final JsonNode gateway = rows.get(rows.size() - 1);
         final double rate = gateway.get("ordersPerSecond").asDouble();
         final double ofBare = rate / rows.get(rows.size() - 2).get("ordersPerSecond").asDouble();
-        return new Report(document.put("ofBare", ofBare), String.format(Locale.ROOT,
+        final double ofStock = rate / rows.get(rows.size() - 3).get("ordersPerSecond").asDouble();
+        return new Report(document.put("ofBare", ofBare).put("ofStock", ofStock), String.format(Locale.ROOT,
             "\n%s\n\neach order was accepted once, and each trade reported to both sides\n" +
-            "fix: %.0f orders/s, %.2f of a bare acceptor, p99 %.0f ms",
-            table, rate, ofBare, gateway.at("/latencyMs/p99").asDouble()), null);
+            "%.2f of QuickFIX/J's stock acceptor\nfix: %.0f orders/s, %.2f of a bare acceptor, p99 %.0f ms",
+            table, ofStock, rate, ofBare, gateway.at("/latencyMs/p99").asDouble()), null);
     }
 }
