@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.venue.Listing;
 
@@ -330,11 +331,15 @@ public final class NewOrder
         if (takeProfitPrice != null || stopLossPrice != null || stopLossLimitPrice != null)
         {
             checkBracket();
-            order.limit(new BracketEncoder().wrap(order.buffer(), order.limit())
+            new BracketEncoder().wrap(order.buffer(), order.limit())
                 .takeProfitTicks(OrderChecks.ticksOrNone(takeProfitPrice, instrument))
                 .stopLossTicks(OrderChecks.ticksOrNone(stopLossPrice, instrument))
-                .stopLossLimitTicks(OrderChecks.ticksOrNone(stopLossLimitPrice, instrument)).limit());
-            new MessageHeaderEncoder().wrap(order.buffer(), 0).blockLength(order.encodedLength());
+                .stopLossLimitTicks(OrderChecks.ticksOrNone(stopLossLimitPrice, instrument));
+            Message.endFields(order, NewOrderSingleEncoder.BLOCK_LENGTH + BracketEncoder.BLOCK_LENGTH);
+        }
+        else if (isPlain())
+        {
+            Message.endFields(order, NewOrderSingleEncoder.stopPriceTicksEncodingOffset());
         }
         return order.clOrdId(clOrdId.isEmpty() ? clOrdIds.get() : clOrdId);
     }
@@ -482,5 +487,12 @@ public final class NewOrder
     private boolean isForAuction()
     {
         return timeInForce == TimeInForce.AT_THE_OPEN || timeInForce == TimeInForce.AT_THE_CLOSE;
+    }
+
+    private boolean isPlain()
+    {
+        return stopPrice == null && displayQuantity.signum() == 0 && minQuantity.signum() == 0 && amount == null &&
+            stopLimitPrice == null && trail == null && trailBps == 0 && expireTime == null &&
+            selfTradePrevention == SelfTradePrevention.NULL_VAL && postOnly == PostOnly.NULL_VAL;
     }
 }

@@ -1,11 +1,13 @@
 package io.gavel.client;
 
-import io.gavel.venue.Listing;
-import static io.gavel.client.transport.Message.message;
-
+import io.gavel.client.transport.Message;
 import io.gavel.schema.OrderCancelReplaceRequestEncoder;
+import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.time.Instant;
+
+import static io.gavel.client.transport.Message.message;
 
 /**
  * New terms for an open order: price and total quantity, both of which the venue needs; of a stop order that waits, the
@@ -166,12 +168,16 @@ public final class ReplaceOrder
         final long priceTicks = OrderChecks.ticksOrNone(price, instrument);
         final long orderQtyLots = OrderChecks.lots(quantity, instrument);
         OrderChecks.notional(priceTicks, orderQtyLots, instrument);
-        return message(new OrderCancelReplaceRequestEncoder())
+        final OrderCancelReplaceRequestEncoder replace = message(new OrderCancelReplaceRequestEncoder())
             .orderId(orderId).priceTicks(priceTicks)
             .orderQtyLots(orderQtyLots).stopPriceTicks(OrderChecks.ticksOrNone(stopPrice, instrument))
             .displayQtyLots(OrderChecks.lotsOrNone(displayQuantity, instrument))
-            .expireTimeNs(OrderChecks.expireTimeNs(expireTime))
-            .origClOrdId(origClOrdId).clOrdId(clOrdId);
+            .expireTimeNs(OrderChecks.expireTimeNs(expireTime));
+        if (stopPrice == null && displayQuantity.signum() == 0 && expireTime == null)
+        {
+            Message.endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
+        }
+        return replace.origClOrdId(origClOrdId).clOrdId(clOrdId);
     }
 
     void check()

@@ -1,11 +1,5 @@
 package io.gavel.client;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.CommandOutcomeEncoder;
 import io.gavel.schema.ExecType;
@@ -23,6 +17,10 @@ import io.gavel.schema.SetCancelOnDisconnectDecoder;
 import io.gavel.schema.SetDeadMansTimerDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,9 +28,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What an order says beyond price and quantity, as the venue gets it, and what the venue says of it. */
 class OrderInstructionsTest
@@ -59,9 +60,7 @@ class OrderInstructionsTest
         // The first order in a buffer that other commands were written to shows what an encoder leaves as it was.
         client.now(client.client().operator().because("filler".repeat(10)).hashState());
         assertEquals("clientSeq=2|accountId=3|priceTicks=21|quantityLots=10|instrumentId=2|side=BUY|" +
-            "ordType=LIMIT|timeInForce=DAY|stopPriceTicks=0|displayQtyLots=0|minQtyLots=0|expireTimeNs=0|" +
-            "selfTradePrevention=NULL_VAL|selfTradeScope=NULL_VAL|postOnly=NULL_VAL|amountMinor=0|trailTicks=0|" +
-            "stopLimitTicks=0|trailBps=0|clOrdId='9'", placed(limit()));
+            "ordType=LIMIT|timeInForce=DAY|clOrdId='9'", placed(limit()));
     }
 
     @Test
@@ -156,8 +155,7 @@ class OrderInstructionsTest
             "displayQtyLots=1|expireTimeNs=1893553445000000006|origClOrdId=''|clOrdId=''",
             venue.lastCommand(new OrderCancelReplaceRequestDecoder()));
         client.now(client.client().replaceOrder(ReplaceOrder.of(42).symbol("LOTS").quantity(500).price("2.00")));
-        assertEquals("clientSeq=2|orderId=42|priceTicks=40|orderQtyLots=5|stopPriceTicks=0|" +
-            "displayQtyLots=0|expireTimeNs=0|origClOrdId=''|clOrdId=''",
+        assertEquals("clientSeq=2|orderId=42|priceTicks=40|orderQtyLots=5|origClOrdId=''|clOrdId=''",
             venue.lastCommand(new OrderCancelReplaceRequestDecoder()));
     }
 

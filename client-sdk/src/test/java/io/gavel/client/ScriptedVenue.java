@@ -26,16 +26,18 @@ import io.gavel.schema.ResumeAckEncoder;
 import io.gavel.schema.ResumeDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
  * A venue that knows the schemas and nothing else: it answers every command with a report, and queries with the pages
@@ -137,16 +139,21 @@ public final class ScriptedVenue implements VenueSide
 
     static String fields(final byte[] message, final MessageDecoderFlyweight decoder)
     {
-        final UnsafeBuffer buffer = new UnsafeBuffer(message);
+        final UnsafeBuffer buffer = new UnsafeBuffer(Arrays.copyOf(message, message.length + decoder.sbeBlockLength()));
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
         if (header.templateId() != decoder.sbeTemplateId() || header.schemaId() != decoder.sbeSchemaId() ||
-            header.version() != decoder.sbeSchemaVersion() || header.blockLength() < decoder.sbeBlockLength())
+            header.version() != decoder.sbeSchemaVersion())
         {
             throw new AssertionError("expected a message of " + decoder.getClass().getSimpleName() + ", actual " +
                 header);
         }
-        decoder.wrap(buffer, HEADER, header.blockLength(), header.version());
-        final String text = decoder.toString();
+        // A decoder prints all fields, also those that a plain order leaves out.
+        final int missing = Math.max(0, decoder.sbeBlockLength() - header.blockLength());
+        final int end = HEADER + header.blockLength();
+        buffer.setMemory(end, missing, (byte)0xFF);
+        buffer.putBytes(end + missing, message, end, message.length - end);
+        decoder.wrap(buffer, HEADER, header.blockLength() + missing, header.version());
+        final String text = decoder.toString().replaceAll(0 == missing ? "^$" : "\\w+=(-1|NULL_VAL)\\|", "");
         return text.substring(text.indexOf("):") + 2);
     }
 

@@ -3,7 +3,7 @@ package io.gavel.engine;
 import org.agrona.DirectBuffer;
 
 /** Inputs go to an exchange as they come. */
-final class DirectInput implements RandomFlow.Input
+class DirectInput implements RandomFlow.Input
 {
     private final Exchange exchange;
 

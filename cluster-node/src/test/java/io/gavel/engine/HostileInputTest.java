@@ -1,8 +1,5 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.schema.AccountListQueryDecoder;
 import io.gavel.schema.AccountQueryDecoder;
 import io.gavel.schema.AddAccountDecoder;
@@ -47,9 +44,13 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TransferDecoder;
-import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+
+import java.util.Random;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Nothing that a session sends makes the state machine throw, or money come or go. */
 class HostileInputTest
@@ -58,6 +59,9 @@ class HostileInputTest
     private static final int[][] FRAMES = {
         { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.BLOCK_LENGTH, 1 },
         { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH, 1 },
+        { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.stopPriceTicksEncodingOffset(), 1 },
+        { 1, OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
+            OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset(), 2 },
         { 1, OrderCancelRequestDecoder.TEMPLATE_ID, OrderCancelRequestDecoder.BLOCK_LENGTH, 1 },
         { 1, OrderCancelReplaceRequestDecoder.TEMPLATE_ID, OrderCancelReplaceRequestDecoder.BLOCK_LENGTH, 2 },
         { 1, ResumeDecoder.TEMPLATE_ID, ResumeDecoder.BLOCK_LENGTH, 0 },

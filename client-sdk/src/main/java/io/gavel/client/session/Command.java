@@ -4,14 +4,15 @@ import io.gavel.client.AdminReport;
 import io.gavel.client.CommandKind;
 import io.gavel.client.CommandReport;
 import io.gavel.client.ExecutionReport;
-import io.gavel.venue.Listing;
 import io.gavel.client.Report;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.*;
-import java.nio.ByteOrder;
+import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
 
 /**
  * A sequenced command: the bytes that are sent, which are the same however often it is sent under the same clientSeq.
@@ -186,12 +187,13 @@ public abstract class Command
     {
         final NewOrderSingleDecoder order = new NewOrderSingleDecoder().wrapAndApplyHeader(message, 0, header);
         final boolean isDone = reason == RejectReason.NONE;
+        final long stopPriceTicks = header.blockLength() < order.sbeBlockLength() ? 0 : order.stopPriceTicks();
         return new ExecutionReport(eventSeq, 0, 0, clientSeq, -1, order.accountId(), newOrderId, clOrdId, "", 0,
             order.priceTicks(), order.quantityLots(), 0, 0, 0, isDone ? order.quantityLots() : 0, reason,
             isDone ? ExecType.NEW : ExecType.REJECTED, isDone ? OrdStatus.NEW : OrdStatus.REJECTED,
             WireEnum.SIDE.get(order.sideRaw()), WireEnum.ORD_TYPE.get(order.ordTypeRaw()),
             WireEnum.TIME_IN_FORCE.get(order.timeInForceRaw()), CancelReason.NONE, 0,
-            MessageAdapter.valueOrZero(order.stopPriceTicks()), Liquidity.NULL_VAL, instrument(order.instrumentId()));
+            stopPriceTicks, Liquidity.NULL_VAL, instrument(order.instrumentId()));
     }
 
     private ExecutionReport replaceOutcome(
@@ -203,10 +205,11 @@ public abstract class Command
         {
             return reportOfIds(clientSeq, eventSeq, orderId, origClOrdId, reason, ExecType.REPLACE_REJECTED);
         }
+        final long stopPriceTicks = header.blockLength() < replace.sbeBlockLength() ? 0 : replace.stopPriceTicks();
         return new ExecutionReport(eventSeq, 0, 0, clientSeq, -1, 0, replacedOrderId, clOrdId,
             clOrdId.equals(origClOrdId) ? "" : origClOrdId, 0, replace.priceTicks(), replace.orderQtyLots(), 0, 0,
             0, 0, reason, ExecType.REPLACED, OrdStatus.NULL_VAL, Side.NULL_VAL, OrdType.NULL_VAL, TimeInForce.NULL_VAL,
-            CancelReason.NONE, 0, MessageAdapter.valueOrZero(replace.stopPriceTicks()), Liquidity.NULL_VAL,
+            CancelReason.NONE, 0, stopPriceTicks, Liquidity.NULL_VAL,
             instrument(0));
     }
 

@@ -1,11 +1,12 @@
 package io.gavel.client.transport;
 
 import io.gavel.schema.MessageHeaderEncoder;
-import java.nio.ByteOrder;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.nio.ByteOrder;
 
 /** Messages to the venue, each in a buffer of its own. */
 public final class Message
@@ -31,6 +32,13 @@ public final class Message
             .version(encoder.sbeSchemaVersion());
         encoder.wrap(buffer, HEADER);
         return encoder;
+    }
+
+    /** Ends the fixed fields after so many bytes, which may be fewer or more than the schema's. */
+    public static void endFields(final MessageEncoderFlyweight encoder, final int blockLength)
+    {
+        encoder.limit(HEADER + blockLength);
+        new MessageHeaderEncoder().wrap(encoder.buffer(), 0).blockLength(blockLength);
     }
 
     /** What the encoder has written, header included. */

@@ -3,8 +3,10 @@ package io.gavel.cluster.warmup;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
-import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.util.SplittableRandom;
 
 /**
  * A venue that nobody knows of, with a few traders who place, replace and cancel orders around one price, so that some
@@ -195,9 +197,9 @@ final class ScratchVenue
         {
             clOrdIds[trader][slot] = ++lastClOrdId;
             replace.wrapAndApplyHeader(buffer, 0, header).clientSeq(++clientSeqs[trader]).orderId(0)
-                .priceTicks(priceTicks()).orderQtyLots(1 + random.nextInt(LOTS_MAX))
-                .stopPriceTicks(0).displayQtyLots(0).expireTimeNs(0)
-                .origClOrdId(Long.toString(open)).clOrdId(Long.toString(lastClOrdId));
+                .priceTicks(priceTicks()).orderQtyLots(1 + random.nextInt(LOTS_MAX));
+            endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
+            replace.origClOrdId(Long.toString(open)).clOrdId(Long.toString(lastClOrdId));
             execute(OPERATOR_SESSION + 1 + trader, replace.encodedLength());
         }
     }
@@ -225,19 +227,9 @@ final class ScratchVenue
             .instrumentId(instrumentId)
             .side(side)
             .ordType(OrdType.LIMIT)
-            .timeInForce(timeInForce)
-            .stopPriceTicks(0)
-            .displayQtyLots(0)
-            .minQtyLots(0)
-            .expireTimeNs(0)
-            .selfTradePrevention(SelfTradePrevention.NULL_VAL)
-            .selfTradeScope(SelfTradeScope.NULL_VAL)
-            .postOnly(PostOnly.NULL_VAL)
-            .amountMinor(0)
-            .trailTicks(0)
-            .stopLimitTicks(0)
-            .trailBps(0)
-            .clOrdId(Long.toString(clOrdId));
+            .timeInForce(timeInForce);
+        endFields(newOrder, NewOrderSingleEncoder.stopPriceTicksEncodingOffset());
+        newOrder.clOrdId(Long.toString(clOrdId));
         execute(OPERATOR_SESSION + 1 + trader, newOrder.encodedLength());
     }
 
@@ -251,5 +243,11 @@ final class ScratchVenue
         timeNs += COMMAND_NS;
         commands++;
         exchange.onMessage(sessionId, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength, timeNs);
+    }
+
+    // As the client library sends a plain order.
+    private void endFields(final MessageEncoderFlyweight order, final int blockLength)
+    {
+        order.limit(header.blockLength(blockLength).encodedLength() + blockLength);
     }
 }

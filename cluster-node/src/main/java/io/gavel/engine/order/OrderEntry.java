@@ -1,7 +1,5 @@
 package io.gavel.engine.order;
 
-import static io.gavel.schema.RejectReason.NONE;
-
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
@@ -19,6 +17,8 @@ import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.engine.session.Answer;
 import io.gavel.schema.*;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import static io.gavel.schema.RejectReason.NONE;
 
 /** The commands on orders: each is checked, which reads only, then committed and answered; what comes of it follows. */
 public final class OrderEntry
@@ -336,8 +336,7 @@ public final class OrderEntry
     {
         final Orders orders = venue.orders();
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
-        command.skipOrigClOrdId();
-        clOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
+        clOrdId.read(command.buffer(), command.limit() + 1 + command.origClOrdIdLength(), participant.hashSalt());
         final int slot = openOrders.find(participant.participantId(), command.orderId(), origClOrdId);
         final RejectReason reason = check(command, participant, connection.participantId(), slot);
         if (NONE != reason)

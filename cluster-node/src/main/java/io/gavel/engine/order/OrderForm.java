@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
 import io.gavel.schema.*;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The terms that a command asks for, decoded once, and whether they make sense by themselves. */
 final class OrderForm
@@ -29,29 +30,34 @@ final class OrderForm
     long stopLossTicks;
     long stopLossLimitTicks;
     long parentOrderId;
+    // Stands for the terms of an order that ends before them.
+    private final NewOrderSingleDecoder noTerms = new NewOrderSingleDecoder().wrap(
+        new NewOrderSingleEncoder().wrap(new UnsafeBuffer(new byte[NewOrderSingleDecoder.BLOCK_LENGTH]), 0)
+            .selfTradeScope(SelfTradeScope.NULL_VAL).buffer(), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
     private final BracketDecoder bracket = new BracketDecoder();
     private RejectReason reason;
 
     void decode(final NewOrderSingleDecoder command)
     {
+        final NewOrderSingleDecoder terms = command.encodedLength() < command.sbeBlockLength() ? noTerms : command;
         side = side(command.sideRaw());
         ordType = decode(Orders.TYPES, command.ordTypeRaw(), OrdType.NULL_VAL);
         timeInForce = decode(Orders.TIMES, command.timeInForceRaw(), TimeInForce.NULL_VAL);
-        prevention = decode(Orders.PREVENTIONS, command.selfTradePreventionRaw(), SelfTradePrevention.NULL_VAL);
-        postOnly = decode(Orders.POST_ONLY, command.postOnlyRaw(), PostOnly.NULL_VAL);
-        final short scopeRaw = command.selfTradeScopeRaw();
+        prevention = decode(Orders.PREVENTIONS, terms.selfTradePreventionRaw(), SelfTradePrevention.NULL_VAL);
+        postOnly = decode(Orders.POST_ONLY, terms.postOnlyRaw(), PostOnly.NULL_VAL);
+        final short scopeRaw = terms.selfTradeScopeRaw();
         scope = 1 == scopeRaw || NULL_RAW == scopeRaw ? SelfTradeScope.ACCOUNT :
             2 == scopeRaw ? SelfTradeScope.PARTICIPANT : SelfTradeScope.NULL_VAL;
         priceTicks = command.priceTicks();
         lots = command.quantityLots();
-        stopTicks = orZero(command.stopPriceTicks());
-        displayLots = orZero(command.displayQtyLots());
-        minLots = orZero(command.minQtyLots());
-        expireTimeNs = orZero(command.expireTimeNs());
-        amountMinor = orZero(command.amountMinor());
-        trailTicks = orZero(command.trailTicks());
-        trailBps = Integer.MIN_VALUE == command.trailBps() ? 0 : command.trailBps();
-        stopLimitTicks = orZero(command.stopLimitTicks());
+        stopTicks = orZero(terms.stopPriceTicks());
+        displayLots = orZero(terms.displayQtyLots());
+        minLots = orZero(terms.minQtyLots());
+        expireTimeNs = orZero(terms.expireTimeNs());
+        amountMinor = orZero(terms.amountMinor());
+        trailTicks = orZero(terms.trailTicks());
+        trailBps = Integer.MIN_VALUE == terms.trailBps() ? 0 : terms.trailBps();
+        stopLimitTicks = orZero(terms.stopLimitTicks());
         takeProfitTicks = 0;
         stopLossTicks = 0;
         stopLossLimitTicks = 0;
@@ -155,9 +161,10 @@ final class OrderForm
         final boolean isMarket = orders.isMarket(slot);
         final boolean isOneCancelsOther = orders.isOneCancelsOther(slot);
         final boolean isWaitingStop = Orders.PLACE_STOPS == orders.place(slot) || isOneCancelsOther;
-        final long newStopTicks = orZero(command.stopPriceTicks());
-        final long newDisplayLots = orZero(command.displayQtyLots());
-        final long newExpireTimeNs = orZero(command.expireTimeNs());
+        final boolean isPlain = command.encodedLength() < command.sbeBlockLength();
+        final long newStopTicks = isPlain ? 0 : orZero(command.stopPriceTicks());
+        final long newDisplayLots = isPlain ? 0 : orZero(command.displayQtyLots());
+        final long newExpireTimeNs = isPlain ? 0 : orZero(command.expireTimeNs());
         // An order without a limit keeps what it is held at, and takes no price.
         priceTicks = isMarket ? orders.priceTicks(slot) : command.priceTicks();
         lots = command.orderQtyLots();

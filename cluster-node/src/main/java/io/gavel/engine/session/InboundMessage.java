@@ -1,9 +1,10 @@
 package io.gavel.engine.session;
 
 import io.gavel.schema.*;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
+
+import java.nio.ByteOrder;
 
 /** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
 public final class InboundMessage
@@ -110,14 +111,22 @@ public final class InboundMessage
         // Nobody acts for the first operator: zeros are what lies behind a frame whose length is wrong.
         isForAnother = Kind.RESUME != kind && 0 != onBehalfOf;
         reason = VERSION != version ? RejectReason.UNSUPPORTED_VERSION :
-            (shape.blockLength == blockLength || hasBracket()) && (bodyLength == end || isForAnother) ?
+            (shape.blockLength == blockLength || isOtherForm()) && (bodyLength == end || isForAnother) ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
     }
 
-    private boolean hasBracket()
+    // An order may end before its rare terms, and a new one may have a bracket behind them.
+    private boolean isOtherForm()
     {
-        return Kind.ORDER == kind && NewOrderSingleDecoder.TEMPLATE_ID == templateId &&
-            NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH == blockLength;
+        return Kind.ORDER == kind && switch (templateId)
+        {
+            case NewOrderSingleDecoder.TEMPLATE_ID ->
+                NewOrderSingleDecoder.stopPriceTicksEncodingOffset() == blockLength ||
+                NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH == blockLength;
+            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
+                OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset() == blockLength;
+            default -> false;
+        };
     }
 
     // Where the body ends by what is in it, which may be beyond its length.

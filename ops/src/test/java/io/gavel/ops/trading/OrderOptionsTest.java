@@ -1,9 +1,5 @@
 package io.gavel.ops.trading;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.ScriptedVenue;
 import io.gavel.ops.Run;
@@ -22,11 +18,16 @@ import io.gavel.schema.SelfQueryDecoder;
 import io.gavel.schema.SelfReplyEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a trader types is what the venue gets. */
 class OrderOptionsTest
@@ -62,10 +63,8 @@ class OrderOptionsTest
     void shouldSendWhatTheOptionsSay() throws IOException
     {
         final String plain = "|selfTradePrevention=NULL_VAL|selfTradeScope=NULL_VAL|postOnly=NULL_VAL";
-        assertEquals("ordType=LIMIT|timeInForce=DAY|stopPriceTicks=0|displayQtyLots=0|minQtyLots=0|expireTimeNs=0" +
-            plain, sent("1.05"));
-        assertEquals("ordType=MARKET|timeInForce=AT_THE_CLOSE|stopPriceTicks=0|displayQtyLots=0|minQtyLots=0|" +
-            "expireTimeNs=0" + plain, sent("--type market --tif at-the-close"));
+        assertEquals("ordType=LIMIT|timeInForce=DAY", sent("1.05"));
+        assertEquals("ordType=MARKET|timeInForce=AT_THE_CLOSE", sent("--type market --tif at-the-close"));
         assertEquals("ordType=STOP|timeInForce=DAY|stopPriceTicks=30|displayQtyLots=0|minQtyLots=0|expireTimeNs=0" +
             plain, sent("--stop 1.50"));
         assertEquals("ordType=STOP_LIMIT|timeInForce=GTC|stopPriceTicks=30|displayQtyLots=0|minQtyLots=0|" +
