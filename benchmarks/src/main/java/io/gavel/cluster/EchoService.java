@@ -6,7 +6,6 @@ import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
-import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.OpenSessions;
@@ -22,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * With events, each message also makes one of {@link #EVENT_LENGTH} bytes, published and recorded as the exchange's
  * are.
  */
-final class EchoService implements ClusteredService
+final class EchoService implements NodeService
 {
     /** Of one message of the event stream, bytes. */
     static final int EVENT_LENGTH = 96;
@@ -91,6 +90,7 @@ final class EchoService implements ClusteredService
                 eventSeq++;
                 event.putLong(0, eventSeq);
                 events.publish(eventSeq, eventSeq, event, 0, EVENT_LENGTH);
+                figures.eventStream(eventSeq, events.position());
             }
             figures.commandExecuted();
             if (null != session)

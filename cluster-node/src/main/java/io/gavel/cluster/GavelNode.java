@@ -1,9 +1,9 @@
 package io.gavel.cluster;
 
+import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.gavel.cluster.config.DataDirectory;
@@ -46,7 +46,7 @@ public final class GavelNode implements AutoCloseable
     private final NodeContext context;
     private final NodeBuild build;
     private final NodeErrors errors;
-    private final Function<ServiceParts, ClusteredService> services;
+    private final Function<ServiceParts, NodeService> services;
     private DataDirectory directory;
     private DriverDirectory driverDirectory;
     private ClusteredMediaDriver driver;
@@ -58,7 +58,7 @@ public final class GavelNode implements AutoCloseable
     private GavelNode(
         final NodeContext context,
         final NodeBuild build,
-        final Function<ServiceParts, ClusteredService> services,
+        final Function<ServiceParts, NodeService> services,
         final long processMs,
         final PrintStream out)
     {
@@ -102,7 +102,7 @@ public final class GavelNode implements AutoCloseable
     static GavelNode launch(
         final NodeContext context,
         final NodeBuild build,
-        final Function<ServiceParts, ClusteredService> services,
+        final Function<ServiceParts, NodeService> services,
         final long processMs,
         final PrintStream out)
     {
@@ -147,14 +147,16 @@ public final class GavelNode implements AutoCloseable
         driverDirectory = DriverDirectory.of(context.aeronDir());
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
-        driver = recovery.launch(() -> ClusteredMediaDriver.launch(
-            contexts.driver(), contexts.archive(), contexts.consensusModule(authenticator)));
+        driver = recovery.launch(() -> contexts.launch(authenticator, figures.hops()));
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, errors);
+        figures.hops().start(contexts.clock()::timeNs,
+            driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, errors).serve();
         awaitWarmUp(warmUp, out);
-        container = ClusteredServiceContainer.launch(contexts.service(services.apply(new ServiceParts(
-            state, emptyStates, sessions, figures, errors, contexts.eventPeers()))));
+        final NodeService service =
+            services.apply(new ServiceParts(state, emptyStates, sessions, figures, errors, contexts.eventPeers()));
+        container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 
     // Where the node has much log to execute, that warms it up, and with the venue's own commands. Where it had much to
@@ -266,7 +268,9 @@ public final class GavelNode implements AutoCloseable
         final ConsensusModule consensusModule = null == driver ? null : driver.consensusModule();
         final Archive archive = null == driver ? null : driver.archive();
         final MediaDriver mediaDriver = null == driver ? null : driver.mediaDriver();
-        CloseHelper.closeAll(
-            status, statusServer, consensusModule, container, archive, mediaDriver, driverDirectory, directory);
+        // A service that died of an Error has not closed its client, whose thread reads the driver's memory.
+        final Aeron serviceClient = null == container ? null : container.context().aeron();
+        CloseHelper.closeAll(figures.hops(), status, statusServer, consensusModule, container, serviceClient, archive,
+            mediaDriver, driverDirectory, directory);
     }
 }

@@ -9,7 +9,6 @@ import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
-import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.events.EventPublisher;
@@ -31,7 +30,7 @@ import java.util.function.Supplier;
  * messages to sessions, timers to the cluster. Whatever goes wrong unplanned ends the node, as a command that was half
  * executed must never be skipped.
  */
-final class MatchingService implements ClusteredService
+final class MatchingService implements NodeService
 {
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -136,7 +135,7 @@ final class MatchingService implements ClusteredService
         {
             sessions.onClosed(VenueAuthenticator.participantId(session.encodedPrincipal()));
             exchange.onSessionClosed(session.id(), timestamp);
-            output.onSessionClosed(session.id());
+            output.egress().onSessionClosed(session.id());
             applied();
         }
         catch (final RuntimeException | Error e)
@@ -158,6 +157,7 @@ final class MatchingService implements ClusteredService
         {
             if (null != session)
             {
+                figures.hops().onCommand(timestamp, cluster.logPosition(), events);
                 commandTimes.begin(timestamp);
                 slowCommands.begin(exchange.eventSeq());
                 exchange.onMessage(session.id(), buffer, offset, length, timestamp);
@@ -211,6 +211,24 @@ final class MatchingService implements ClusteredService
         }
     }
 
+    @Override
+    public void afterWork()
+    {
+        try
+        {
+            // The start idles too.
+            if (isLogBegun)
+            {
+                figures.hops().onServiceCycle(events);
+                output.egress().flush();
+            }
+        }
+        catch (final RuntimeException | Error e)
+        {
+            throw stop(e);
+        }
+    }
+
     private void applied()
     {
         if (!isLogBegun)
@@ -228,6 +246,8 @@ final class MatchingService implements ClusteredService
     {
         try
         {
+            // The reports of the commands before do not wait for it.
+            afterWork();
             figures.snapshotTimes().begin(snapshotPublication::isClosed);
             // A snapshot never refers to events that a restart could not find.
             events.awaitRecorded();
@@ -247,6 +267,7 @@ final class MatchingService implements ClusteredService
     {
         try
         {
+            figures.hops().onRoleChange(Cluster.Role.LEADER == newRole);
             commandTimes.onRoleChange(Cluster.Role.LEADER == newRole);
             if (Cluster.Role.LEADER == newRole)
             {
@@ -282,7 +303,7 @@ final class MatchingService implements ClusteredService
             figures.trades(exchange.venue().matchId() - matchIdAtStart);
             slowCommands.poll();
             checkStart();
-            return 1;
+            return 0;
         }
         catch (final RuntimeException e)
         {

@@ -1,6 +1,5 @@
 package io.gavel.cluster;
 
-import io.aeron.cluster.service.ClusteredService;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.venue.Members;
@@ -56,7 +55,7 @@ public final class NodeMain
     }
 
     static int run(
-        final Path configuration, final Function<ServiceParts, ClusteredService> services, final PrintStream err)
+        final Path configuration, final Function<ServiceParts, NodeService> services, final PrintStream err)
     {
         final NodeContext context;
         try

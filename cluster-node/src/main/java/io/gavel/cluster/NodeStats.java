@@ -3,6 +3,7 @@ package io.gavel.cluster;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.metrics.CommandCounts;
 import io.gavel.cluster.metrics.CommandTimes;
+import io.gavel.cluster.metrics.Hops;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.venue.SteadyClock;
@@ -21,6 +22,7 @@ final class NodeStats
     {
     }
 
+    private final Hops hops = new Hops();
     private final FailedLogons failedLogons = new FailedLogons();
     private final AtomicLong sessionsEnded = new AtomicLong();
     private final AtomicLong egressDropped = new AtomicLong();
@@ -200,5 +202,10 @@ final class NodeStats
     StateHash stateHash()
     {
         return stateHash;
+    }
+
+    Hops hops()
+    {
+        return hops;
     }
 }

@@ -20,6 +20,7 @@ import org.agrona.concurrent.status.CountersReader;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.util.function.LongSupplier;
 
 /**
  * Reads a node's status from the driver's counters, the recording log and the service's figures. Has to be closed
@@ -179,6 +180,14 @@ final class NodeStatus implements AutoCloseable
         }
         final Cluster.Role role = Cluster.Role.get((int)counter(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID, 0));
         return role.name();
+    }
+
+    /** Reads how far the log is written, without a lock, for a thread that ends before the driver; or null. */
+    synchronized LongSupplier logRecording()
+    {
+        final int id = 0 == logPosition() || closed ? CountersReader.NULL_COUNTER_ID :
+            RecordingPos.findCounterIdByRecording(counters, logRecordingId, archiveId);
+        return CountersReader.NULL_COUNTER_ID == id ? null : () -> counters.getCounterValue(id);
     }
 
     private long logRecorded()

@@ -1,6 +1,5 @@
 package io.gavel.cluster;
 
-import io.aeron.Publication;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -12,27 +11,21 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.StateHashedDecoder;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/**
- * Carries out what the exchange decided. Events must get through; a message to a session is tried a bounded number of
- * times and then dropped, as its client gets it back by resuming, and no client may hold up the others.
- */
+/** Carries out what the exchange decided. Events must get through; messages to sessions may not. */
 final class ServiceOutput implements EngineOutput
 {
-    private static final int OFFERS_MAX = 20;
-
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StateHashedDecoder stateHashed = new StateHashedDecoder();
     private final EventStream.EventConsumer hashConsumer = this::onEvent;
-    // Sessions that did not take their last message: they get one try until they take one again.
-    private final LongHashSet slowSessions = new LongHashSet();
+    private final PackedEvents packed = new PackedEvents();
     // What a snapshot says while it is loaded, until it is sure that the node starts from it.
     private final List<ParticipantCredential> early = new ArrayList<>();
     private final CredentialDirectory directory;
@@ -40,6 +33,7 @@ final class ServiceOutput implements EngineOutput
     private final IntPredicate isReserved;
     private Cluster cluster;
     private EventPublisher events;
+    private Egress egress;
 
     ServiceOutput(final CredentialDirectory directory, final NodeStats figures, final IntPredicate isReserved)
     {
@@ -53,6 +47,7 @@ final class ServiceOutput implements EngineOutput
     {
         cluster = service;
         events = publisher;
+        egress = new Egress(service, figures);
         early.forEach(this::learn);
         early.clear();
     }
@@ -65,7 +60,7 @@ final class ServiceOutput implements EngineOutput
         final int offset,
         final int length)
     {
-        events.publish(firstEventSeq, lastEventSeq, buffer, offset, length);
+        events.publish(firstEventSeq, lastEventSeq, packed.buffer(), 0, packed.pack(buffer, offset, length));
         EventStream.forEachEvent(header, buffer, offset, length, hashConsumer);
     }
 
@@ -83,33 +78,7 @@ final class ServiceOutput implements EngineOutput
     @Override
     public void onSessionMessage(final long sessionId, final DirectBuffer buffer, final int offset, final int length)
     {
-        final ClientSession session = cluster.getClientSession(sessionId);
-        if (null == session)
-        {
-            return;
-        }
-        final boolean slow = !slowSessions.isEmpty() && slowSessions.contains(sessionId);
-        int triesLeft = slow ? 1 : OFFERS_MAX;
-        while (true)
-        {
-            final long result = session.offer(buffer, offset, length);
-            // A follower's offer is mocked, and always taken.
-            if (result > 0)
-            {
-                if (slow)
-                {
-                    slowSessions.remove(sessionId);
-                }
-                return;
-            }
-            if (--triesLeft <= 0 || Publication.BACK_PRESSURED != result && Publication.ADMIN_ACTION != result)
-            {
-                slowSessions.add(sessionId);
-                figures.egressDropped();
-                return;
-            }
-            cluster.idleStrategy().idle();
-        }
+        egress.send(sessionId, buffer, offset, length);
     }
 
     @Override
@@ -118,10 +87,9 @@ final class ServiceOutput implements EngineOutput
         figures.results().add(isAdmin, templateId, reason);
     }
 
-    /** A session is gone. */
-    void onSessionClosed(final long sessionId)
+    Egress egress()
     {
-        slowSessions.remove(sessionId);
+        return egress;
     }
 
     @Override

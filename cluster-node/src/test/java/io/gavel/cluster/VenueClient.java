@@ -22,6 +22,7 @@ import io.gavel.schema.NewOrderSingleEncoder;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReportBatchDecoder;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Role;
@@ -33,14 +34,16 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Members;
+import io.gavel.venue.PackedEvents;
 import io.gavel.venue.ScramSha256;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client that speaks the venue's protocol, one command at a time or a window of them, on the calling thread. */
 final class VenueClient implements AutoCloseable, EgressListener
@@ -271,9 +274,14 @@ final class VenueClient implements AutoCloseable, EgressListener
         final Header frame)
     {
         header.wrap(message, offset);
-        if (AdminReportDecoder.SCHEMA_ID == header.schemaId())
+        if (ReportBatchDecoder.TEMPLATE_ID == header.templateId())
         {
-            onReport(message, offset);
+            new PackedEvents().forEachEvent(message, offset + header.encodedLength(), length - header.encodedLength(),
+                (templateId, report, at, bytes, eventSeq) ->
+                {
+                    header.wrap(report, at);
+                    onReport(report, at);
+                });
         }
         else if (ResumeAckDecoder.TEMPLATE_ID == header.templateId())
         {

@@ -7,6 +7,16 @@
  messageHeader. An event is as long as its blockLength says, but for ExecutionReport, which has its two client order
  ids behind that. The batch ends with the byte 0xE7, so that no message ends in zeros (a recording's torn tail is told
  apart by that).
+
+ Nodes record a batch packed where that is shorter. A packed batch ends with 0xE8. Each of its
+ events begins with a uint16: its length in bytes, plus 0x8000 for an ExecutionReport. The event is padded with zeros to
+ pairs of 64-bit words. Each pair is one byte with two sizes from 0 to 8, the first in the low four bits, and then so
+ many low bytes of each word XOR its prediction. All is little endian.
+
+ Words 0 to 23 have predictions, one set for ExecutionReports and one for all other events. At the start of a batch
+ they are 0, but word 0 is 0x0001000200320091 for reports and 0x000100020002002D for others. Each word becomes its own
+ next prediction. After an event both sets take its eventSeq plus 1 as word 1, and its timeNs as word 2. After a report
+ the other set takes its words 7, 9 and 14 (order, price, open quantity) as words 3, 4 and 5.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"

@@ -6,6 +6,9 @@
 
  A gateway says for whom it sends a command or a query: the participantId, an int32 in little endian, follows the
  message. Nothing follows what somebody sends for himself.
+
+ The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
+ says so, and the fields from there on are not given.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
@@ -363,5 +366,8 @@
             <field name="date" id="11" type="int32" description="days since 1970-01-01"/>
             <field name="closingAuctionSecond" id="12" type="int32" description="of a half day; 0 for a holiday"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="ReportBatch" id="67" description="Reports of the session&apos;s connection, in order: a packed batch of events follows, see events.xml">
     </sbe:message>
 </sbe:messageSchema>

@@ -8,7 +8,9 @@ import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.QueryDesk;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.*;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
+import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 
 /**
@@ -26,6 +28,8 @@ public final class MessageAdapter
     private final ExecutionReportDecoder executionReport = new ExecutionReportDecoder();
     private final AdminReportDecoder adminReport = new AdminReportDecoder();
     private final CommandReportDecoder commandReport = new CommandReportDecoder();
+    private final PackedEvents batches = new PackedEvents();
+    private final EventStream.EventConsumer unpacked;
     private final VenueSession session;
     private final QueryDesk queries;
     private final InstrumentCache instruments;
@@ -33,6 +37,7 @@ public final class MessageAdapter
     public MessageAdapter(final VenueSession session, final QueryDesk queries, final InstrumentCache instruments)
     {
         this.session = session;
+        unpacked = (templateId, report, offset, length, eventSeq) -> session.onMessage(report, offset, length);
         this.queries = queries;
         this.instruments = instruments;
     }
@@ -82,6 +87,11 @@ public final class MessageAdapter
     {
         switch (header.templateId())
         {
+            case ReportBatchDecoder.TEMPLATE_ID ->
+            {
+                final int before = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+                batches.forEachEvent(buffer, offset + before, length - before, unpacked);
+            }
             case ResumeAckDecoder.TEMPLATE_ID ->
             {
                 resumeAck.wrapAndApplyHeader(buffer, offset, header);

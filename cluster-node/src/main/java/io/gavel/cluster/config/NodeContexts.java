@@ -1,9 +1,14 @@
 package io.gavel.cluster.config;
 
+import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.service.ClusteredService;
@@ -14,12 +19,20 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.VenueAuthenticator;
+import io.gavel.cluster.metrics.Hops;
 import io.gavel.engine.Limits;
+import io.gavel.venue.DriverSignals;
 import io.gavel.venue.Members;
+import io.gavel.venue.ReceiveBuffers;
+import io.gavel.venue.Sleeper;
 import io.gavel.venue.SteadyClock;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The contexts of the driver, the archive, the consensus module and the service container, from a node's settings. */
 public final class NodeContexts
@@ -40,6 +53,10 @@ public final class NodeContexts
     private final NodeErrors errors;
     private final Runnable onTermination;
     private final SteadyClock clock;
+    private final Aeron.Context serviceClient = new Aeron.Context().awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE);
+    private Supplier<IdleStrategy> archiveIdle;
+    private Supplier<IdleStrategy> consensusIdle;
+    private Supplier<IdleStrategy> serviceIdle;
 
     public NodeContexts(
         final NodeContext context,
@@ -56,12 +73,57 @@ public final class NodeContexts
         this.errors = errors;
         this.onTermination = onTermination;
         clock = new SteadyClock(errors::warn);
+        archiveIdle = context.threads().idleSupplier();
+        consensusIdle = archiveIdle;
+        serviceIdle = archiveIdle;
     }
 
     /** The clock of all parts, and of the log. */
     public SteadyClock clock()
     {
         return clock;
+    }
+
+    /** Launches driver, archive and consensus module. */
+    public ClusteredMediaDriver launch(final VenueAuthenticator authenticator, final Hops hops)
+    {
+        final MediaDriver.Context driver = ReceiveBuffers.widen(driver());
+        final Archive.Context archive = archive();
+        final ConsensusModule.Context consensus = consensusModule(authenticator);
+        if (context.threads().sleeps())
+        {
+            letSleep(new DriverSignals(driver), consensus);
+        }
+        final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
+        archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
+            .idleStrategySupplier(ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle);
+        consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
+        return ClusteredMediaDriver.launch(driver, archive, consensus);
+    }
+
+    /** Each thread wakes the next ones on a command's path. In an election all go by the clock. */
+    private void letSleep(final DriverSignals signals, final ConsensusModule.Context module)
+    {
+        final LongSupplier progress = () -> ElectionState.CLOSED.code() == module.electionStateCounter().get() ?
+            module.commitPositionCounter().get() + signals.commands() : clock.time();
+        // The consensus module also calls driver and archive, and waits without waking them.
+        final long sleepMaxNs = context.timeouts().leaderHeartbeatIntervalNs() / 4;
+        final Sleeper driver = signals.share().sleepMaxNs(sleepMaxNs);
+        final Sleeper archive = new Sleeper().alertedBy(signals::commands).sleepMaxNs(sleepMaxNs);
+        final Sleeper consensus = new Sleeper().alertedBy(progress).sleepMaxNs(sleepMaxNs);
+        final Sleeper service = new Sleeper().alertedBy(signals::commands);
+
+        driver.wakes(archive).wakes(consensus).wakes(service, signals::commands);
+        archive.wakes(consensus).wakes(driver);
+        consensus.wakes(service, progress).wakes(driver).wakes(archive);
+        service.wakes(driver).wakes(archive);
+
+        archiveIdle = () -> archive;
+        consensusIdle = () -> consensus;
+        serviceIdle = () -> service;
+        final Sleeper conductor = new Sleeper().alertedBy(signals::commands);
+        driver.wakes(conductor, signals::commands);
+        serviceClient.idleStrategy(conductor).awaitingIdleStrategy(service);
     }
 
     public MediaDriver.Context driver()
@@ -104,9 +166,6 @@ public final class NodeContexts
             .fileSyncLevel(context.sizes().durability().syncLevel())
             .catalogFileSyncLevel(context.sizes().durability().syncLevel())
             .threadingMode(context.threads().archive())
-            .idleStrategySupplier(context.threads().idleSupplier())
-            .recorderIdleStrategySupplier(context.threads().idleSupplier())
-            .replayerIdleStrategySupplier(context.threads().idleSupplier())
             .errorHandler(errors);
     }
 
@@ -136,14 +195,16 @@ public final class NodeContexts
             .startupCanvassTimeoutNs(context.timeouts().startupCanvassNs())
             .authenticatorSupplier(() -> authenticator)
             .authorisationServiceSupplier(() -> backupsOnly())
-            .idleStrategySupplier(context.threads().idleSupplier())
             .terminationHook(onTermination)
             .errorHandler(errors);
     }
 
-    public ClusteredServiceContainer.Context service(final ClusteredService service)
+    public ClusteredServiceContainer.Context service(final ClusteredService service, final Runnable afterWork)
     {
         return new ClusteredServiceContainer.Context()
+            .aeron(Aeron.connect(serviceClient.aeronDirectoryName(aeronDir).clientName(SERVICE_NAME).epochClock(clock)
+                .errorHandler(errors).subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)))
+            .ownsAeronClient(true)
             .aeronDirectoryName(aeronDir)
             .clusterDir(directory.cluster())
             .clusteredService(service)
@@ -151,7 +212,7 @@ public final class NodeContexts
             .serviceName(SERVICE_NAME)
             .appVersion(build.appVersion())
             .snapshotChannel(snapshotChannel())
-            .idleStrategySupplier(context.threads().idleSupplier())
+            .idleStrategySupplier(AfterWork.of(serviceIdle, afterWork))
             .terminationHook(onTermination)
             .errorHandler(errors);
     }

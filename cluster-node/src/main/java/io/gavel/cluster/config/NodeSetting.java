@@ -67,7 +67,7 @@ public enum NodeSetting
     ARCHIVE_THREADING("gavel.archive.threading", "SHARED or DEDICATED", "SHARED", "DEDICATED"),
 
     /** What the threads do where there is nothing to do. */
-    IDLE("gavel.idle", "backoff, yield, spin or noop", "backoff", "spin"),
+    IDLE("gavel.idle", "sleep, backoff, yield, spin or noop", "sleep", "spin"),
 
     /** The longest park of the backoff idle strategy. */
     IDLE_PARK_MAX("gavel.idle.park.max", "a duration from 1us to 100ms", "500us", "100us"),

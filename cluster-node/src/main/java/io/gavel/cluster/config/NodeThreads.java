@@ -22,7 +22,7 @@ public record NodeThreads(ThreadingMode driver, ArchiveThreadingMode archive, Id
     /** What a thread does that finds nothing to do. */
     public enum Idle
     {
-        BACKOFF, YIELD, SPIN, NOOP
+        SLEEP, BACKOFF, YIELD, SPIN, NOOP
     }
 
     static NodeThreads conclude(final NodeContext context)
@@ -52,7 +52,13 @@ public record NodeThreads(ThreadingMode driver, ArchiveThreadingMode archive, Id
         final int ofDriver = ThreadingMode.DEDICATED == driver ? 3 : ThreadingMode.SHARED_NETWORK == driver ? 2 : 1;
         final int ofArchive = ArchiveThreadingMode.DEDICATED == archive ? 3 : 1;
         final int ofConsensusAndService = 2;
-        return Idle.BACKOFF == idle ? 0 : ofDriver + ofArchive + ofConsensusAndService;
+        return Idle.SLEEP == idle || Idle.BACKOFF == idle ? 0 : ofDriver + ofArchive + ofConsensusAndService;
+    }
+
+    /** Whether the threads wake each other. Dedicated ones back off instead. */
+    boolean sleeps()
+    {
+        return Idle.SLEEP == idle && ThreadingMode.SHARED == driver && ArchiveThreadingMode.SHARED == archive;
     }
 
     /** Makes idle strategies; each agent needs its own. */
@@ -60,7 +66,8 @@ public record NodeThreads(ThreadingMode driver, ArchiveThreadingMode archive, Id
     {
         return switch (idle)
         {
-            case BACKOFF -> () -> new BackoffIdleStrategy(1, 1, Math.min(PARK_FIRST_NS, parkMaxNs), parkMaxNs);
+            case SLEEP, BACKOFF ->
+                () -> new BackoffIdleStrategy(1, 1, Math.min(PARK_FIRST_NS, parkMaxNs), parkMaxNs);
             case YIELD -> YieldingIdleStrategy::new;
             case SPIN -> BusySpinIdleStrategy::new;
             case NOOP -> NoOpIdleStrategy::new;

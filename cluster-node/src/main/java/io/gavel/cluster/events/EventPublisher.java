@@ -7,10 +7,11 @@ import io.aeron.Publication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.gavel.venue.EventStream;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * Publishes this node's event stream, recorded by its archive without a hole or a duplicate over restarts. The stream's
@@ -34,6 +35,7 @@ public final class EventPublisher implements AutoCloseable
     private final EventTail recorded;
     private long eventSeq;
     private long position;
+    private long waitedNs;
 
     private EventPublisher(
         final Aeron aeron,
@@ -145,7 +147,7 @@ public final class EventPublisher implements AutoCloseable
             {
                 throw new EventStreamException("events " + firstEventSeq + " to " + lastEventSeq + " end at position " +
                     after + ", the recording ends with event " + recorded.eventSeq() + " at " + recorded.position() +
-                    ": it is not of this log");
+                    ": it is not of this log, or of a build with another format");
             }
         }
         else
@@ -161,7 +163,9 @@ public final class EventPublisher implements AutoCloseable
         long result = publication.offer(buffer, offset, length);
         if (result < 0)
         {
+            waitedNs -= System.nanoTime();
             result = offerUntilTaken(buffer, offset, length, result);
+            waitedNs += System.nanoTime();
         }
         if (result != expected)
         {
@@ -230,6 +234,12 @@ public final class EventPublisher implements AutoCloseable
             checkRecording();
             idle.idle();
         }
+    }
+
+    /** For room in the stream, since the start. */
+    public long waitedNs()
+    {
+        return waitedNs;
     }
 
     /** How far the recording is. */

@@ -5,11 +5,13 @@ import io.gavel.cluster.events.EventPositions;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.SemanticVersion;
 import org.agrona.collections.LongHashSet;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Executes the log again, without a cluster: makes the calls of the engine that a node's service makes, in the same
@@ -21,6 +23,7 @@ public final class Replay implements LogConsumer, SnapshotConsumer
 
     private final Exchange exchange;
     private final EventBatchConsumer events;
+    private final PackedEvents packed = new PackedEvents();
     // As the cluster keeps them: what a session sends that is not open is not handed to the service.
     private final LongHashSet sessions = new LongHashSet();
     private long eventSeq;
@@ -188,9 +191,9 @@ public final class Replay implements LogConsumer, SnapshotConsumer
             final int offset,
             final int length)
         {
-            eventPosition = EventPositions.after(eventPosition, length);
+            eventPosition = EventPositions.after(eventPosition, packed.pack(buffer, offset, length));
             eventSeq = lastEventSeq;
-            events.onBatch(firstEventSeq, lastEventSeq, eventPosition, buffer, offset, length);
+            events.onBatch(firstEventSeq, lastEventSeq, eventPosition, packed.buffer(), 0, packed.length());
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.gavel.cluster.warmup;
 
 import io.gavel.engine.EngineOutput;
+import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 
 /** Nobody listens; what would have been heard is counted. */
 class Unheard implements EngineOutput
 {
+    private final PackedEvents packed = new PackedEvents();
     private long events;
     private long messages;
 
@@ -13,6 +15,7 @@ class Unheard implements EngineOutput
     public final void onEventBatch(
         final long first, final long last, final DirectBuffer buffer, final int offset, final int length)
     {
+        packed.pack(buffer, offset, length);
         events += last - first + 1;
     }
 

@@ -1,18 +1,19 @@
 package io.gavel.cluster.config;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.venue.ScramSha256;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Every mistake in a configuration gets one sentence with the key, the value and what to change. */
 class NodeContextTest
@@ -98,7 +99,7 @@ class NodeContextTest
         "gavel.sessions.max=99999999999999999999 | gavel.sessions.max=99999999999999999999 is no number",
         "gavel.durability=raid | gavel.durability=raid is not known: expected page-cache or sync",
         "gavel.driver.threading=INVOKER | gavel.driver.threading=INVOKER needs a program that drives it",
-        "gavel.idle=sleepy | gavel.idle=sleepy is not known: expected backoff, yield, spin or noop",
+        "gavel.idle=sleepy | gavel.idle=sleepy is not known: expected sleep, backoff, yield, spin or noop",
         "gavel.sparse.files=yes | gavel.sparse.files=yes is neither: expected true or false",
         "gavel.data.dir= | gavel.data.dir is not set: give it a directory",
         "gavel.data.space.min=1000000g | free some, or give another directory"

@@ -1,0 +1,36 @@
+package io.gavel.cluster.config;
+
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.function.Supplier;
+
+/** Runs a task after each duty cycle in which an agent has worked. Aeron has no other hook outside its callbacks. */
+record AfterWork(IdleStrategy strategy, Runnable task) implements IdleStrategy
+{
+    static Supplier<IdleStrategy> of(final Supplier<IdleStrategy> strategies, final Runnable task)
+    {
+        return () -> new AfterWork(strategies.get(), task);
+    }
+
+    @Override
+    public void idle(final int workCount)
+    {
+        if (workCount > 0)
+        {
+            task.run();
+        }
+        strategy.idle(workCount);
+    }
+
+    @Override
+    public void idle()
+    {
+        strategy.idle();
+    }
+
+    @Override
+    public void reset()
+    {
+        strategy.reset();
+    }
+}
