@@ -61,13 +61,18 @@ final class ChildProcess
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (final String argument : ManagementFactory.getRuntimeMXBean().getInputArguments())
         {
-            if (argument.startsWith("--"))
+            if (argument.startsWith("--") || argument.startsWith("-XX:TieredStopAtLevel"))
             {
                 command.add(argument);
             }
         }
         command.add("-Xmx" + placement.heapOr(heap));
         command.add("-XX:+UseSerialGC");
+        if (VenueChild.NODE.equals(kind))
+        {
+            // As the launcher gives them: what a node allocates lives long, and is not to be copied in one pause.
+            command.addAll(List.of("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1"));
+        }
         if (HugePages.areThere())
         {
             command.add(HugePages.FLAG);
