@@ -8,6 +8,7 @@ import io.gavel.benchmarks.engine.GrowthCommand;
 import io.gavel.benchmarks.failover.FailoverCommand;
 import io.gavel.benchmarks.fanout.FanoutCommand;
 import io.gavel.benchmarks.fix.FixCommand;
+import io.gavel.benchmarks.idle.IdleCommand;
 import io.gavel.benchmarks.observed.ObservedCommand;
 import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.rest.RestCommand;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Command;
 @Command(name = "bench", description = "Measure the exchange, with its answers checked.",
     subcommands = {AlertsCommand.class, ClusterCommand.class, DurabilityCommand.class, EngineCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
-        ObservedCommand.class, RecoveryCommand.class, RestCommand.class, WarmUpCommand.class})
+        IdleCommand.class, ObservedCommand.class,
+        RecoveryCommand.class, RestCommand.class, WarmUpCommand.class})
 public final class BenchCommand extends CommandGroup
 {
 }

@@ -44,7 +44,7 @@ public final class TraderVenue implements AutoCloseable
     {
         this.step = step;
         final long startNs = System.nanoTime();
-        venue = LocalVenue.start(context.withGateway(false).startTimeout(START_BOUND));
+        venue = LocalVenue.start(context.startTimeout(START_BOUND));
         startMs = (System.nanoTime() - startNs) / 1_000_000;
         try
         {

@@ -23,6 +23,7 @@ import io.gavel.ops.console.ConsoleCommand;
 import io.gavel.ops.demo.DemoCommand;
 import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
+import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
@@ -95,6 +96,7 @@ import java.nio.charset.StandardCharsets;
         ConsoleCommand.class,
         StatusCommand.class,
         TopCommand.class,
+        ExplainCommand.class,
         DoctorCommand.class,
         HashCommand.class,
         SnapshotCommand.class,

@@ -3,13 +3,14 @@ package io.gavel.benchmarks.cluster;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.ops.cli.Progress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures the exchange on three nodes beside an echo on the same cluster. */
 @Command(name = "cluster",
@@ -30,7 +31,7 @@ public final class ClusterCommand extends Benchmark
         description = "Seconds of a step that is measured (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--warm-up", defaultValue = "16", paramLabel = "SECONDS",
+    @Option(names = "--warm-up", defaultValue = "24", paramLabel = "SECONDS",
         description = "Seconds of closed loop at most before the first step; they end where the throughput has not " +
         "risen for ten seconds (default: ${DEFAULT-VALUE}).")
     private int warmUp;
@@ -56,6 +57,10 @@ public final class ClusterCommand extends Benchmark
         description = "Have every node leave a flight recording there, to see where the time goes.")
     private Path recordings;
 
+    @Option(names = "--explain", description = "Show where the exchange's slowest answers waited, at 43000 a second " +
+        "or at --rate. Only the exchange pays for the recording.")
+    private boolean isExplained;
+
     @Option(names = "--window", defaultValue = "4096", paramLabel = "COUNT",
         description = "Messages under way in the closed loop, over all connections (default: ${DEFAULT-VALUE}).")
     private int window;
@@ -73,6 +78,11 @@ public final class ClusterCommand extends Benchmark
         output().checkRange("--rounds", rounds, 1, ROUNDS_MAX);
         output().checkRange("--connections", connections, 1, CONNECTIONS_MAX);
         output().checkRange("--window", window, 1, connections * OrderLane.UNDER_WAY_MAX);
+        if (isExplained)
+        {
+            output().checkRange("--rate times --seconds, with --explain",
+                (long)(null == rate ? RATES.get(1) : rate) * seconds, 1, AnswerTimes.COUNT_MAX);
+        }
         directory = writable("--dir", directory);
         recordings = null == recordings ? null : writable("--recordings", recordings);
     }
@@ -82,7 +92,8 @@ public final class ClusterCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         final LoadShape shape = new LoadShape(null == rate ? RATES : List.of(rate), seconds, warmUp, rounds,
-            connections, isDriven, window, nodeProperties, recordings, directory, Files.getFileStore(directory).type());
+            connections, isDriven, window, nodeProperties, recordings, isExplained, directory,
+            Files.getFileStore(directory).type());
         final Map<Side, Rounds<RoundStats>> figures = Rounds.inTurns(List.of(Side.values()), Side::text, rounds,
             (side, step) -> new SideRound(side, shape, step, progress).measure());
         return new ClusterResult(

@@ -2,10 +2,17 @@ package io.gavel.benchmarks.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
+import io.gavel.ops.explain.Explanation;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All sides beside each other.
@@ -15,7 +22,6 @@ import java.util.Locale;
 record ClusterResult(LoadShape shape, List<SideStats> sides)
 {
     private static final int PEAK = 215_000;
-    private static final int AVERAGE = 43_000;
 
     private SideStats of(final Side side)
     {
@@ -28,10 +34,9 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         return shape.rates().contains(PEAK) ? PEAK : shape.rates().get(shape.rates().size() - 1);
     }
 
-    /** The rate whose latency is compared: the average, or what was asked for. */
-    private int average()
+    private List<Explanation> explanations()
     {
-        return shape.rates().contains(AVERAGE) ? AVERAGE : shape.rates().get(0);
+        return of(Side.GAVEL).rounds().all().stream().map(RoundStats::explanation).filter(Objects::nonNull).toList();
     }
 
     double throughputRatio(final Side peer)
@@ -41,7 +46,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
 
     private double p99Ratio()
     {
-        return of(Side.GAVEL).at(average()).microsAt(99) / of(Side.ECHO).at(average()).microsAt(99);
+        return of(Side.GAVEL).at(shape.average()).microsAt(99) / of(Side.ECHO).at(shape.average()).microsAt(99);
     }
 
     Benchmark.Report report()
@@ -53,6 +58,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
     {
         final ObjectNode document = Output.object();
         document.set("load", shape.json());
+        explanations().forEach(each -> document.withArrayProperty("explanations").add(each.document()));
         sides.forEach(figures -> document.set(figures.side().text(), figures.json()));
         return document.put("throughputToEcho", rounded(throughputRatio(Side.ECHO)))
             .put("throughputToEchoWithEvents", rounded(throughputRatio(Side.ECHO_EVENTS)))
@@ -87,10 +93,31 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
             shape.fileSystem() + ") and their client on this machine; " + shape.rounds() + " rounds of " +
             shape.seconds() + " s a step after " + shape.warmUpSeconds() + " s of warm-up at most; messages of " +
             EchoLoad.MESSAGE_LENGTH + " bytes for the echo; closed loop with " + shape.window() +
-            " under way, gavel's over " + shape.connections() + " connections\n\n" + table + "\n\n" + interruptions() +
+            " under way, gavel's over " + shape.connections() + " connections\n\n" + table + "\n\n" +
+            costs() + interruptions() +
+            explanations().stream().map(each -> "A round at " + shape.average() + "/s. " + each.text() + "\n\n")
+                .collect(Collectors.joining()) +
             "Every answer was as it had to be, money and shares are all there, and the nodes have one state hash.\n" +
             String.format(Locale.ROOT, "throughput %.2f of the echo with events%n", throughputRatio(Side.ECHO_EVENTS)) +
             lastLine();
+    }
+
+    private String costs()
+    {
+        final List<String> headings = new ArrayList<>(List.of("SIDE", ">LOG BYTES", ">EVENT BYTES"));
+        Stream.of(ProcessorUse.Part.values()).forEach(part -> headings.add(">" + part));
+        final Table table = new Table(headings.toArray(String[]::new));
+        for (final SideStats figures : sides)
+        {
+            final List<Object> cells = new ArrayList<>(List.of(figures.side().text(),
+                Math.round(figures.each(RoundStats.Cost::logBytes)),
+                Math.round(figures.each(RoundStats.Cost::eventBytes))));
+            Stream.of(ProcessorUse.Part.values()).map(figures::microsOf)
+                .forEach(micros -> cells.add(0 == micros ? null : String.format(Locale.ROOT, "%.2f", micros)));
+            table.row(cells.toArray());
+        }
+        return "A message of the closed loop: bytes on each node, and microseconds of the processors of all:\n" +
+            table + "\n\n";
     }
 
     private static void row(
@@ -125,7 +152,8 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         final SideStats gavel = of(Side.GAVEL);
         return String.format(Locale.ROOT,
             "throughput %.2f of echo; %d/s sustained: %s, lost %d; p99 at %d/s %.2f of echo",
-            throughputRatio(Side.ECHO), peak(), gavel.isSustained(peak()) ? "yes" : "no", gavel.lost(), average(),
+            throughputRatio(Side.ECHO), peak(), gavel.isSustained(peak()) ? "yes" : "no", gavel.lost(),
+            shape.average(),
             p99Ratio());
     }
 }

@@ -1,27 +1,21 @@
 package io.gavel.benchmarks.cluster;
 
-import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
-import io.aeron.security.CredentialsSupplier;
+import io.gavel.client.transport.LocalDriver;
+import io.gavel.client.transport.Logon;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleEncoder;
-import io.gavel.venue.DriverDirectory;
-import io.gavel.venue.ScramSha256;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.util.Base64;
-import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.TimeUnit;
 
 /**
  * The echo's client: one session of Aeron Cluster's own client, with a media driver that has the settings of the SDK's,
@@ -30,18 +24,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class EchoLoad implements Load, EgressListener
 {
     /** That of a new order with an id of seven characters. */
-    static final int MESSAGE_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + NewOrderSingleEncoder.BLOCK_LENGTH + 8;
+    static final int MESSAGE_LENGTH =
+        MessageHeaderEncoder.ENCODED_LENGTH + NewOrderSingleEncoder.stopPriceTicksEncodingOffset() + 8;
 
-    private static final int TERM_LENGTH = 1024 * 1024;
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int POLLS_MAX = 16;
-    private static final int NONCE_LENGTH = 18;
     private static final String NAME = "operator";
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
-    private final DriverDirectory directory;
-    private final MediaDriver driver;
-    private final Aeron aeron;
+    private final LocalDriver driver;
     private final AeronCluster cluster;
     private Histogram latencies;
     private String fault;
@@ -55,57 +46,18 @@ final class EchoLoad implements Load, EgressListener
     /** Connects. */
     EchoLoad(final LocalVenue venue)
     {
-        directory = DriverDirectory.create();
-        driver = MediaDriver.launch(new MediaDriver.Context()
-            .aeronDirectoryName(directory.path())
-            .threadingMode(ThreadingMode.INVOKER)
-            .termBufferSparseFile(true)
-            .publicationTermBufferLength(TERM_LENGTH)
-            .ipcTermBufferLength(TERM_LENGTH)
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true));
-        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
-            .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker()));
+        driver = new LocalDriver(null, LocalDriver.LOOPBACK_MTU_LENGTH, error -> fault = error.toString());
         cluster = AeronCluster.connect(new AeronCluster.Context()
-            .aeron(aeron)
+            .aeron(driver.aeron())
             .ownsAeronClient(false)
-            .agentInvoker(driver.sharedAgentInvoker())
+            .agentInvoker(driver.invoker())
             .idleStrategy(NoOpIdleStrategy.INSTANCE)
             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(30))
             .ingressChannel("aeron:udp")
             .ingressEndpoints(venue.members().ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=127.0.0.1:0")
             .egressListener(this)
-            .credentialsSupplier(new Logon(venue.operatorPassword())));
-    }
-
-    private record Logon(char[] password, String clientFirst) implements CredentialsSupplier
-    {
-        Logon(final char[] password)
-        {
-            this(password, ScramSha256.clientFirst(NAME, Base64.getEncoder().encodeToString(nonce())));
-        }
-
-        private static byte[] nonce()
-        {
-            final byte[] nonce = new byte[NONCE_LENGTH];
-            new SecureRandom().nextBytes(nonce);
-            return nonce;
-        }
-
-        @Override
-        public byte[] encodedCredentials()
-        {
-            return clientFirst.getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public byte[] onChallenge(final byte[] encodedChallenge)
-        {
-            return ScramSha256.clientFinal(
-                password, clientFirst, new String(encodedChallenge, StandardCharsets.UTF_8))
-                .getBytes(StandardCharsets.UTF_8);
-        }
+            .credentialsSupplier(new Logon(NAME, venue.operatorPassword())));
     }
 
     @Override
@@ -126,8 +78,7 @@ final class EchoLoad implements Load, EgressListener
     {
         latencies = latencyNs;
         final long before = answered;
-        driver.sharedAgentInvoker().invoke();
-        aeron.conductorAgentInvoker().invoke();
+        driver.poll();
         for (int i = 0; i < POLLS_MAX && cluster.pollEgress() > 0; i++)
         {
             Thread.onSpinWait();
@@ -201,6 +152,6 @@ final class EchoLoad implements Load, EgressListener
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(cluster, aeron, driver, directory);
+        CloseHelper.quietCloseAll(cluster, driver);
     }
 }

@@ -1,9 +1,10 @@
 package io.gavel.benchmarks.cluster;
 
 import io.gavel.ops.cli.Progress;
+import org.HdrHistogram.Histogram;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 
 /**
  * Drives a load: open loop by a schedule that no answer can hold up, or closed loop with a window. Both sides are
@@ -14,7 +15,7 @@ final class LoadLoop
     /** Messages sent before answers are looked at again. */
     private static final int BURST = 128;
 
-    private static final long IDLE_MAX_NS = 50_000;
+    private static final long PAUSE_NS = 50_000;
     private static final long STALL_NS = TimeUnit.SECONDS.toNanos(15);
     private static final int DIGITS = 3;
 
@@ -61,11 +62,12 @@ final class LoadLoop
                 sent++;
                 burst++;
             }
-            final int work = burst + poll();
+            poll();
             nowNs = System.nanoTime();
-            if (work == 0)
+            // At a high rate something is always due: a client that never paused would take a core from the nodes.
+            if (burst < BURST)
             {
-                idle(startNs + (long)(sent * intervalNs) - nowNs);
+                LockSupport.parkNanos(PAUSE_NS);
                 nowNs = System.nanoTime();
                 progress.onProgress(step, Math.min(nowNs - startNs, lengthNs), lengthNs);
                 checkStall(nowNs);
@@ -98,7 +100,7 @@ final class LoadLoop
             nowNs = System.nanoTime();
             if (work == 0)
             {
-                idle(IDLE_MAX_NS);
+                LockSupport.parkNanos(PAUSE_NS);
                 nowNs = System.nanoTime();
                 progress.onProgress(step, Math.min(nowNs - startNs, lengthNs), lengthNs);
                 checkStall(nowNs);
@@ -125,7 +127,7 @@ final class LoadLoop
         {
             if (poll() == 0)
             {
-                idle(IDLE_MAX_NS);
+                LockSupport.parkNanos(PAUSE_NS);
                 checkStall(System.nanoTime());
             }
         }
@@ -136,18 +138,6 @@ final class LoadLoop
         if (load.unanswered() > 0 && nowNs - lastAnswerNs > STALL_NS)
         {
             lost += load.giveUp();
-        }
-    }
-
-    private static void idle(final long untilDueNs)
-    {
-        if (untilDueNs > 0)
-        {
-            LockSupport.parkNanos(Math.min(untilDueNs, IDLE_MAX_NS));
-        }
-        else
-        {
-            Thread.onSpinWait();
         }
     }
 }

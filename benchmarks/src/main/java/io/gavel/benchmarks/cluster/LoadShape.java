@@ -2,6 +2,7 @@ package io.gavel.benchmarks.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,16 @@ record LoadShape(
     int window,
     Map<String, String> nodeProperties,
     Path recordings,
+    boolean isExplained,
     Path directory,
     String fileSystem)
 {
+    /** The rate whose latency is compared: a day's average, or what was asked for. */
+    int average()
+    {
+        return rates.get(rates.size() / 2);
+    }
+
     ObjectNode json()
     {
         final ObjectNode document = Output.object();

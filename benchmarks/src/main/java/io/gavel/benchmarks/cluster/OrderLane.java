@@ -18,11 +18,12 @@ import io.gavel.ops.venue.Shares;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.HdrHistogram.Histogram;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.HdrHistogram.Histogram;
 
 /** One connection to the venue with its flow: sends through the SDK, and holds every answer against the flow. */
 final class OrderLane implements AutoCloseable
@@ -52,6 +53,7 @@ final class OrderLane implements AutoCloseable
     private final AtomicLong disconnects = new AtomicLong();
     private final LaneMembers members;
     private final boolean isDriven;
+    private final AnswerTimes times;
     private final GavelClient client;
     private volatile String tradeFault;
     // Invariant: answered <= sent <= answered + UNDER_WAY_MAX.
@@ -64,8 +66,9 @@ final class OrderLane implements AutoCloseable
      *
      * @param isDriven whether the calling thread drives the connection; else it has a thread of its own.
      */
-    OrderLane(final LocalVenue venue, final LaneMembers members, final boolean isDriven)
+    OrderLane(final LocalVenue venue, final LaneMembers members, final boolean isDriven, final AnswerTimes times)
     {
+        this.times = times;
         this.members = members;
         this.isDriven = isDriven;
         for (int i = 0; i < pending.length; i++)
@@ -132,7 +135,7 @@ final class OrderLane implements AutoCloseable
     private void submit(final long dueNs)
     {
         final PendingAnswer answer = pending[(int)sent & UNDER_WAY_MAX - 1];
-        answer.begin(flow, dueNs);
+        answer.begin(flow, dueNs, times.nowNs());
         sent++;
         final String clOrdId = Long.toString(flow.clOrdId());
         final CommandFuture<ExecutionReport> future = switch (flow.kind())
@@ -183,6 +186,7 @@ final class OrderLane implements AutoCloseable
             {
                 latencyNs.recordValue(Math.min(answer.latencyNs(), Load.LATENCY_NS_MAX));
             }
+            answer.end(times);
             answered++;
             count++;
         }

@@ -8,11 +8,12 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.venue.Members;
+import org.HdrHistogram.Histogram;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.HdrHistogram.Histogram;
 
 /** The exchange's client: some connections, which take turns. */
 final class OrderLoad implements Load
@@ -30,7 +31,7 @@ final class OrderLoad implements Load
      *
      * @throws CommandFailure where the venue refuses something.
      */
-    OrderLoad(final LocalVenue venue, final LoadShape shape) throws InterruptedException
+    OrderLoad(final LocalVenue venue, final LoadShape shape, final AnswerTimes times) throws InterruptedException
     {
         this.venue = venue;
         operator = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
@@ -43,7 +44,7 @@ final class OrderLoad implements Load
             {
                 members.add(LaneMembers.open(desk, i));
             }
-            members.forEach(each -> lanes.add(new OrderLane(venue, each, shape.isDriven())));
+            members.forEach(each -> lanes.add(new OrderLane(venue, each, shape.isDriven(), times)));
             fill();
             lanes.forEach(OrderLane::onFilled);
         }

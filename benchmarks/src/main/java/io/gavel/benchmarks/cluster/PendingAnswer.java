@@ -2,6 +2,7 @@ package io.gavel.benchmarks.cluster;
 
 import io.gavel.client.ExecutionReport;
 import io.gavel.schema.ExecType;
+
 import java.util.function.BiConsumer;
 
 /**
@@ -12,6 +13,7 @@ final class PendingAnswer implements BiConsumer<ExecutionReport, Throwable>
 {
     private MixedFlow.Kind kind;
     private long dueNs;
+    private long sentNs;
     private long clOrdId;
     private int order;
     private int lots;
@@ -25,8 +27,9 @@ final class PendingAnswer implements BiConsumer<ExecutionReport, Throwable>
      *
      * @param dueAt when it should have been sent.
      */
-    void begin(final MixedFlow flow, final long dueAt)
+    void begin(final MixedFlow flow, final long dueAt, final long sentAt)
     {
+        sentNs = sentAt;
         kind = flow.kind();
         dueNs = dueAt;
         clOrdId = flow.clOrdId();
@@ -48,6 +51,13 @@ final class PendingAnswer implements BiConsumer<ExecutionReport, Throwable>
     boolean isAnswered()
     {
         return answeredNs != 0;
+    }
+
+    /** Also lets go of the report, which each collection would else copy. */
+    void end(final AnswerTimes times)
+    {
+        times.add(report.eventSeq(), dueNs, sentNs, answeredNs);
+        report = null;
     }
 
     long latencyNs()

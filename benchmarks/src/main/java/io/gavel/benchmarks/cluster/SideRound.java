@@ -1,18 +1,25 @@
 package io.gavel.benchmarks.cluster;
 
+import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.cluster.EchoNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
+import io.gavel.ops.explain.FlightRecordings;
+import io.gavel.ops.explain.Timeline;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A cluster of three nodes with one side in it, started for one round and checked at its end. */
@@ -31,6 +38,8 @@ final class SideRound
     private final LoadShape shape;
     private final String step;
     private final Progress progress;
+    private final AnswerTimes times;
+    private RoundStats.Cost cost;
 
     /**
      * A round.
@@ -43,6 +52,7 @@ final class SideRound
         this.shape = shape;
         this.step = step;
         this.progress = progress;
+        times = new AnswerTimes(shape.isExplained() ? shape.average() * shape.seconds() : 0);
     }
 
     /**
@@ -58,29 +68,44 @@ final class SideRound
             final long term = newestTerm(venue);
             if (side == Side.GAVEL)
             {
-                try (OrderLoad load = new OrderLoad(venue, shape))
+                final FlightRecordings recordings =
+                    shape.isExplained() ? new FlightRecordings(pids(venue), Duration.ofDays(1)) : null;
+                try (OrderLoad load = new OrderLoad(venue, shape, times))
                 {
                     final List<StepStats> open = new ArrayList<>();
-                    final StepStats closed = run(load, open);
+                    final StepStats closed = run(venue, load, open);
                     final long elections = newestTerm(venue) - term;
                     final long disconnects = load.disconnects();
                     load.check();
-                    return new RoundStats(open, closed, elections, disconnects);
+                    return new RoundStats(open, closed, cost, elections, disconnects,
+                        null == recordings ? null : times.explain(new Timeline(recordings.stop())));
                 }
             }
             try (EchoLoad load = new EchoLoad(venue))
             {
                 final List<StepStats> open = new ArrayList<>();
-                final StepStats closed = run(load, open);
+                final StepStats closed = run(venue, load, open);
                 final long elections = newestTerm(venue) - term;
                 checkEchoes(venue, load);
-                return new RoundStats(open, closed, elections, 0);
+                return new RoundStats(open, closed, cost, elections, 0, null);
             }
         }
         catch (final CommandFailure | IllegalStateException e)
         {
             throw new CommandFailure(step + ": " + e.getMessage(), e);
         }
+    }
+
+    // By the file for a recording of each.
+    private static Map<Path, Long> pids(final LocalVenue venue)
+    {
+        final Map<Path, Long> pids = new TreeMap<>();
+        pids.put(venue.directory().resolve("client.jfr"), ProcessHandle.current().pid());
+        for (int i = 0; i < NODES; i++)
+        {
+            pids.put(venue.directory().resolve("node" + i + ".jfr"), venue.nodePid(i));
+        }
+        return pids;
     }
 
     private LocalVenue start() throws IOException, InterruptedException
@@ -104,18 +129,30 @@ final class SideRound
         return LocalVenue.start(context);
     }
 
-    private StepStats run(final Load load, final List<StepStats> open)
+    private StepStats run(final LocalVenue venue, final Load load, final List<StepStats> open)
+        throws InterruptedException
     {
         warmUp(load);
+        final RoundStats.Cost before = cost(venue);
         final StepStats closed =
             new LoadLoop(load, step + ", closed loop", progress).closed(shape.window(), shape.seconds());
+        cost = cost(venue).since(before);
         // The highest rate first: what the JVMs have not compiled yet, they compile then.
         for (int i = shape.rates().size() - 1; i >= 0; i--)
         {
             final int rate = shape.rates().get(i);
+            times.noting(rate == shape.average());
             open.add(0, new LoadLoop(load, step + ", " + rate + "/s", progress).open(rate, shape.seconds()));
         }
         return closed;
+    }
+
+    private static RoundStats.Cost cost(final LocalVenue venue) throws InterruptedException
+    {
+        final NodeStatus leader = NodeStatus.of(venue.members().nodes().get(venue.awaitLeader(BOUND)))
+            .orElseThrow(() -> new CommandFailure("the leader gives no status"));
+        return new RoundStats.Cost(ProcessorUse.of(pids(venue).values()), leader.commitPosition(),
+            leader.document().path("eventPosition").asLong());
     }
 
     // Until the JVMs have compiled what there is to compile, and so get no faster any more.
@@ -126,6 +163,11 @@ final class SideRound
         for (int seconds = 0; seconds < shape.warmUpSeconds() && slicesSinceBest < STEADY_SLICES;
             seconds += SLICE_SECONDS)
         {
+            if (seconds % (4 * SLICE_SECONDS) == SLICE_SECONDS)
+            {
+                // Small batches take other paths than large ones.
+                new LoadLoop(load, step + ", warm-up", progress).open(shape.average(), SLICE_SECONDS);
+            }
             final double achieved = new LoadLoop(load, step + ", warm-up", progress)
                 .closed(shape.window(), SLICE_SECONDS).achieved();
             slicesSinceBest = achieved > best * RISE ? 0 : slicesSinceBest + 1;

@@ -2,10 +2,14 @@ package io.gavel.benchmarks.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.ops.cli.Output;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * All rounds of one side.
@@ -46,6 +50,17 @@ record SideStats(Side side, Rounds<RoundStats> rounds)
         return open().stream().filter(step -> step.rate() == rate).findFirst().orElseThrow();
     }
 
+    /** Of the closed loop, for each message. */
+    double each(final ToDoubleFunction<RoundStats.Cost> figure)
+    {
+        return (double)rounds.sum(round -> figure.applyAsDouble(round.cost())) / closed().answers();
+    }
+
+    double microsOf(final ProcessorUse.Part part)
+    {
+        return each(cost -> cost.processors().busyNs().getOrDefault(part, 0L)) / 1e3;
+    }
+
     long lost()
     {
         return closed().lost() + open().stream().mapToLong(StepStats::lost).sum();
@@ -67,6 +82,9 @@ record SideStats(Side side, Rounds<RoundStats> rounds)
         final ArrayNode open = document.putArray("open");
         open().forEach(step -> open.add(step.json()));
         document.set("closed", closed().json());
+        final ObjectNode processorUs = document.put("logBytes", each(RoundStats.Cost::logBytes))
+            .put("eventBytes", each(RoundStats.Cost::eventBytes)).putObject("processorUs");
+        Stream.of(ProcessorUse.Part.values()).forEach(part -> processorUs.put(part.name(), microsOf(part)));
         final ArrayNode throughputs = document.putArray("throughputs");
         rounds.all().forEach(round -> throughputs.add(Math.round(round.closed().achieved())));
         return document.put("lost", lost()).put("elections", elections()).put("disconnects", disconnects());

@@ -13,6 +13,10 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.VenueContext;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,9 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.HdrHistogram.Histogram;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures what it costs to force everything to the disk before it is answered. */
 @Command(name = "durability", description = "Orders per second and latency with gavel.durability page-cache and sync.")
@@ -139,7 +140,8 @@ public final class DurabilityCommand extends Benchmark
         progress.onProgress(step + ": starting three nodes", 0, 0);
         final AtomicLong disconnects = new AtomicLong();
         try (TraderVenue venue = new TraderVenue(
-            new VenueContext().directoryIn(directory).nodeProperty(DurabilitySetting.KEY, setting.text()), step))
+            new VenueContext().withGateway(false).directoryIn(directory)
+                .nodeProperty(DurabilitySetting.KEY, setting.text()), step))
         {
             final long term = venue.newestTerm();
             final OrderLoop loop = new OrderLoop(venue.accountId(), window, false);

@@ -63,7 +63,7 @@ public final class ObservedCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         progress.onProgress("starting three nodes and a console", 0, 0);
-        try (TraderVenue venue = new TraderVenue(new VenueContext(), "observed");
+        try (TraderVenue venue = new TraderVenue(new VenueContext().withGateway(false), "observed");
             Observers observers = new Observers(venue.processes()))
         {
             observers.logOn();

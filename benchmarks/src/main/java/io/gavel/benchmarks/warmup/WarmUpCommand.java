@@ -11,15 +11,16 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.VenueContext;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures the first commands after a start, with and without what makes them fast. */
 @Command(name = "warmup", description = "The first commands after a start, with and without the nodes' warm-up.")
@@ -125,7 +126,7 @@ public final class WarmUpCommand extends Benchmark
         {
             context.nodeProperty(StartSetting.KEY, StartSetting.NONE);
         }
-        try (TraderVenue venue = new TraderVenue(context, step))
+        try (TraderVenue venue = new TraderVenue(context.withGateway(false), step))
         {
             final OrderLoop loop = new OrderLoop(venue.accountId(), window, true);
             try (GavelClient client =

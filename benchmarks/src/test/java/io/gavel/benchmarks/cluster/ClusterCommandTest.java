@@ -1,23 +1,24 @@
 package io.gavel.benchmarks.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.benchmarks.BenchCommands;
 import io.gavel.ops.cli.Output;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("long")
 class ClusterCommandTest
@@ -33,10 +34,12 @@ class ClusterCommandTest
     void shouldMeasureTheExchangeBesideTheEchoWithEveryAnswerRight() throws IOException
     {
         assertEquals(0, run("cluster", "--rate", "200", "--seconds", "1", "--warm-up", "0", "--rounds", "1",
-            "--connections", "2", "--window", "16", "--dir", directory.toString(), "--json"), err::toString);
+            "--connections", "2", "--window", "16", "--dir", directory.toString(), "--explain", "--json"),
+            err::toString);
         final JsonNode document = Output.JSON.readTree(out.toString());
         assertTrue(document.path("answersRight").asBoolean() && document.path("statesEqual").asBoolean());
         assertEquals(0, document.path("lost").asLong(-1), document::toString);
+        assertTrue(document.at("/explanations/0/all/hopsMs").has("INGRESS"), document::toString);
         for (final Side side : Side.values())
         {
             final JsonNode figures = document.path(side.text());

@@ -35,6 +35,8 @@ public final class Examples
         snapshot
         snapshots
         snapshots --data /var/lib/gavel/node0
+        explain --for 30s --keep recordings
+        explain recordings/node0.jfr recordings/node1.jfr
         verify /var/lib/gavel/node0
         audit /var/lib/gavel/node0 /var/lib/gavel/node1
         describe /var/lib/gavel/node0 --section accounts
@@ -141,6 +143,8 @@ public final class Examples
         bench rest
         bench rest --traders 100 --warm-up 20
         bench warmup
+        bench idle --rounds 1
+        bench cluster --rate 43000 --explain
         """;
 
     private Examples()

@@ -1,0 +1,2 @@
+/** What a venue costs while nobody trades, and how soon it wakes. */
+package io.gavel.benchmarks.idle;
