@@ -63,6 +63,8 @@
     <!-- What Aeron, Agrona and Chronicle Map need of the JDK; the launcher ./gavel gives the same. -->
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/java.io=ALL-UNNAMED --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens jdk.compiler/com.sun.tools.javac=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-exports java.base/sun.nio.ch=ALL-UNNAMED --add-exports jdk.unsupported/sun.misc=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</jvm.opens>
     <jvm.newer></jvm.newer>
+    <!-- Modules whose tests mostly start servers go without the optimising compiler, which would take a core. -->
+    <jvm.compiler></jvm.compiler>
     <!-- JUnit tags: slow starts nodes, processes or a browser; long takes a minute of that, and is run on request. -->
     <tests.excluded>long</tests.excluded>
     <lint.newer></lint.newer>
@@ -433,7 +435,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC ${jvm.opens} ${jvm.newer} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <argLine>-Xmx1g -XX:+UseSerialGC ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Djava.io.tmpdir=${project.build.directory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
           </configuration>

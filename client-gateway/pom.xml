@@ -10,6 +10,10 @@
   <artifactId>client-gateway</artifactId>
   <description>Orders and accounts over REST, for clients in any language.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>

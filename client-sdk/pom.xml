@@ -10,6 +10,10 @@
   <artifactId>client-sdk</artifactId>
   <description>The library that a broker's system embeds.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>

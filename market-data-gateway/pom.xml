@@ -10,6 +10,10 @@
   <artifactId>market-data-gateway</artifactId>
   <description>Books, trades, candles and quotes from the event stream, over REST and WebSocket.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>

@@ -10,6 +10,10 @@
   <artifactId>ops</artifactId>
   <description>The gavel command line.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
