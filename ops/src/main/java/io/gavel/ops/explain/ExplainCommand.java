@@ -57,6 +57,10 @@ public final class ExplainCommand implements Callable<Integer>
         {
             throw output.wrongArgument("--for: expected 10m at most");
         }
+        if (null != keep && Files.isRegularFile(keep))
+        {
+            throw output.wrongArgument("--keep " + keep + " is a file: expected a directory");
+        }
         if (!files.isEmpty())
         {
             return print(files, 0, Long.MAX_VALUE);

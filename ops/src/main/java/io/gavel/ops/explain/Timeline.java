@@ -62,7 +62,8 @@ public final class Timeline
                     read(file.readEvent());
                 }
             }
-            catch (final IOException e)
+            // The JDK reads past the end of a file that is cut short.
+            catch (final IOException | IndexOutOfBoundsException e)
             {
                 throw new CommandFailure(path + " can't be read as a flight recording: " + e.getMessage(), e);
             }

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +97,9 @@ class ExplainTest
         assertEquals(0, timeline.during(new Answer(1, 1, 0, beforeNs, Map.of()), Timeline.Cause.GC));
         assertEquals(1, explain(file.toString()));
         assertTrue(err.toString().contains("no command was recorded"), err::toString);
+
+        assertEquals(1, explain(Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 30_000)).toString()));
+        assertTrue(err.toString().contains("can't be read as a flight recording"), err::toString);
     }
 
     @Test
@@ -104,6 +108,7 @@ class ExplainTest
         assertEquals(1, explain(Files.writeString(directory.resolve("text"), "garbage".repeat(99)).toString()));
         assertTrue(err.toString().contains("can't be read as a flight recording"), err::toString);
         assertEquals(2, explain("--for=1h"));
+        assertEquals(2, explain("--keep=" + directory.resolve("text")));
     }
 
     private int explain(final String... arguments)
