@@ -10,6 +10,7 @@ import quickfix.Message;
 import java.util.EnumSet;
 import java.util.List;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class MappingTest
@@ -49,5 +50,12 @@ class MappingTest
             mapping.write(message, value, version);
             return isReadBack ? mapping.read(message) != value : !message.isSetField(mapping.tag);
         }).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldWriteNewsThatEachVersionAccepts(final FixVersion version)
+    {
+        assertDoesNotThrow(() -> version.dictionary().validate(Reports.news("headline", "text"), true));
     }
 }

@@ -141,6 +141,20 @@ class MarketDataTest
     }
 
     @Test
+    void shouldBoundTheSubscriptionsToOneSymbol() throws Exception
+    {
+        try (CheckedClient client = logOn(FixVersion.FIX44))
+        {
+            for (int i = 0; i < 16; i++)
+            {
+                client.ask("35=V|262=s" + i + "|263=1|264=0" + BOOK, "35=W|262=s" + i);
+            }
+            client.ask("35=V|262=more|263=1|264=0" + BOOK, "35=Y|262=more|281=2");
+            client.ask("35=V|262=other|263=1|264=0" + BOOK.replace("AAPL", "BTC/USD"), "35=W|262=other");
+        }
+    }
+
+    @Test
     void shouldSendNothingAfterASnapshotOrTheEndOfASubscription() throws Exception
     {
         try (CheckedClient client = logOn(FixVersion.FIX44))
