@@ -489,6 +489,7 @@ public final class NewOrder
         return timeInForce == TimeInForce.AT_THE_OPEN || timeInForce == TimeInForce.AT_THE_CLOSE;
     }
 
+    // Every term from stopPriceTicks on belongs here: one that is missing would not be sent.
     private boolean isPlain()
     {
         return stopPrice == null && displayQuantity.signum() == 0 && minQuantity.signum() == 0 && amount == null &&

@@ -126,7 +126,7 @@ public final class NodeContexts
         serviceClient.idleStrategy(conductor).awaitingIdleStrategy(service);
     }
 
-    public MediaDriver.Context driver()
+    private MediaDriver.Context driver()
     {
         return new MediaDriver.Context()
             .aeronDirectoryName(aeronDir)
@@ -150,7 +150,7 @@ public final class NodeContexts
             .errorHandler(errors);
     }
 
-    public Archive.Context archive()
+    private Archive.Context archive()
     {
         final Members.Node node = context.node();
         return new Archive.Context()
@@ -169,7 +169,7 @@ public final class NodeContexts
             .errorHandler(errors);
     }
 
-    public ConsensusModule.Context consensusModule(final VenueAuthenticator authenticator)
+    private ConsensusModule.Context consensusModule(final VenueAuthenticator authenticator)
     {
         final Members.Node node = context.node();
         return new ConsensusModule.Context()
@@ -199,6 +199,7 @@ public final class NodeContexts
             .errorHandler(errors);
     }
 
+    /** Once, after {@link #launch}: connects the client that the service's container will own. */
     public ClusteredServiceContainer.Context service(final ClusteredService service, final Runnable afterWork)
     {
         return new ClusteredServiceContainer.Context()

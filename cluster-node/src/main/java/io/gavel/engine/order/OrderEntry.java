@@ -336,6 +336,7 @@ public final class OrderEntry
     {
         final Orders orders = venue.orders();
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
+        // The limit stays behind the fixed fields: the form tells a plain replace by it.
         clOrdId.read(command.buffer(), command.limit() + 1 + command.origClOrdIdLength(), participant.hashSalt());
         final int slot = openOrders.find(participant.participantId(), command.orderId(), origClOrdId);
         final RejectReason reason = check(command, participant, connection.participantId(), slot);
