@@ -6,6 +6,7 @@ import io.gavel.ops.backup.BackupCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
 import io.gavel.ops.backup.RestoreCommand;
+import io.gavel.ops.carry.UpgradeCommand;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CompletionCommand;
 import io.gavel.ops.cli.ContextCommand;
@@ -108,6 +109,7 @@ import java.nio.charset.StandardCharsets;
         LogCommand.class,
         BackupCommand.class,
         ActivateCommand.class,
+        UpgradeCommand.class,
         RestoreCommand.class,
         RebuildNodeCommand.class,
         PurgeCommand.class,

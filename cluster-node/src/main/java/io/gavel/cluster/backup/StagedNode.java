@@ -23,7 +23,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /** The files of a node in the making, locked, and an archive of their own that is reached by nobody else. */
-final class StagedNode implements AutoCloseable
+public final class StagedNode implements AutoCloseable
 {
     private static final String LOOPBACK = "aeron:udp?endpoint=127.0.0.1:0";
     private static final long PARK_FIRST_NS = 10_000;
@@ -41,10 +41,16 @@ final class StagedNode implements AutoCloseable
      */
     StagedNode(final Path dir)
     {
+        this(dir, Archive.Configuration.segmentFileLength());
+    }
+
+    /** Takes a directory whose new recordings get files of so many bytes. */
+    public StagedNode(final Path dir, final int segmentLength)
+    {
         directory = DataDirectory.lock(dir.toFile());
         try
         {
-            launch();
+            launch(segmentLength);
         }
         catch (final RuntimeException | Error e)
         {
@@ -53,7 +59,7 @@ final class StagedNode implements AutoCloseable
         }
     }
 
-    private void launch()
+    private void launch(final int segmentLength)
     {
         driverDirectory = DriverDirectory.create();
         final String aeronDir = driverDirectory.path();
@@ -71,6 +77,7 @@ final class StagedNode implements AutoCloseable
             new Archive.Context()
                 .aeronDirectoryName(aeronDir)
                 .archiveDir(directory.archive())
+                .segmentFileLength(segmentLength)
                 .controlChannelEnabled(false)
                 .archiveClientContext(new AeronArchive.Context().controlResponseChannel(LOOPBACK))
                 .replicationChannel(LOOPBACK)
@@ -116,12 +123,12 @@ final class StagedNode implements AutoCloseable
         return new BackoffIdleStrategy(1, 1, PARK_FIRST_NS, PARK_MAX_NS);
     }
 
-    AeronArchive archive()
+    public AeronArchive archive()
     {
         return archive;
     }
 
-    File cluster()
+    public File cluster()
     {
         return directory.cluster();
     }

@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /** Reads the messages of a recording, put together from their frames. */
-final class MessageReader implements AutoCloseable
+public final class MessageReader implements AutoCloseable
 {
     private final ExpandableArrayBuffer assembled = new ExpandableArrayBuffer(8 * 1024);
     private final Recording recording;
@@ -26,7 +26,7 @@ final class MessageReader implements AutoCloseable
      * @param to     position to stop at; {@link Long#MAX_VALUE} for the recording's end.
      * @param faults takes what is wrong, and may throw.
      */
-    MessageReader(
+    public MessageReader(
         final NodeFiles files,
         final Recording recording,
         final long from,
@@ -39,7 +39,7 @@ final class MessageReader implements AutoCloseable
     }
 
     /** Goes on to the next message: false at the end. */
-    boolean next()
+    public boolean next()
     {
         isOpen = false;
         isAfterCut = false;
@@ -94,17 +94,17 @@ final class MessageReader implements AutoCloseable
         return frames.isEnd();
     }
 
-    DirectBuffer buffer()
+    public DirectBuffer buffer()
     {
         return buffer;
     }
 
-    int offset()
+    public int offset()
     {
         return offset;
     }
 
-    int length()
+    public int length()
     {
         return length;
     }

@@ -18,7 +18,7 @@ public record Group(int groupId, TradingCalendar calendar, TradingPhase phase, i
     public static final long NO_CHANGE = Long.MAX_VALUE;
 
     /** Whether the day's trading is over, or has not begun. */
-    static boolean isClosed(final TradingPhase phase)
+    public static boolean isClosed(final TradingPhase phase)
     {
         return TradingPhase.POST_CLOSE == phase || TradingPhase.CLOSED == phase;
     }

@@ -44,6 +44,7 @@ public final class Examples
         log /var/lib/gavel/node0 --from 2026-11-27T14:00:00-05:00 --limit 100
         backup --dir /var/backups/gavel
         activate 2 --why "release 7"
+        upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2
         rebuild-node --config node1.properties
         purge --backup /var/backups/gavel --dry-run
