@@ -113,10 +113,10 @@ public final class StoppedVenue
 
     private static void awaitCopy(final TestCluster cluster, final Backup backup)
     {
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() ->
-            backup.status().logPosition() >= cluster.statusLong(0, "commitPosition") &&
-            backup.status().eventPosition() >= cluster.statusLong(0, "eventPosition") &&
-            !backup.status().snapshotPositions().isEmpty());
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(backup::status, status ->
+            status.logPosition() >= cluster.statusLong(0, "commitPosition") &&
+            status.eventPosition() >= cluster.statusLong(0, "eventPosition") &&
+            !status.snapshotPositions().isEmpty());
     }
 
     /**

@@ -219,10 +219,16 @@ public final class Backup implements AutoCloseable
     }
 
     /** How far it is. */
-    public BackupStatus status()
+    public synchronized BackupStatus status()
     {
-        final ClusterBackup.State state =
-            ClusterBackup.State.get(driver.clusterBackup().context().stateCounter());
+        final ClusterBackup.Context counters = driver.clusterBackup().context();
+        final ClusterBackup.State state = ClusterBackup.State.get(counters.stateCounter());
+        if (ClusterBackup.State.BACKING_UP == state)
+        {
+            // Aeron tells its listener only of what arrives after it has found the recording. On a quiet venue the
+            // whole log may be there by then, and only the counter shows it.
+            progress.logPosition(counters.liveLogPositionCounter().get());
+        }
         return new BackupStatus(state.name(), progress.followedNode(), progress.logPosition(), events.position(),
             events.node(), progress.snapshotPositions(), progress.lastFailure());
     }

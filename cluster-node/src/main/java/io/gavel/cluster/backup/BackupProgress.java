@@ -6,12 +6,13 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** What the copying of the log and the snapshots tells; written by its thread, read by any. */
+/** What the copying of the log and the snapshots tells. Any thread may use it. */
 final class BackupProgress implements ClusterBackupEventsListener
 {
+    private final AtomicLong logPosition = new AtomicLong();
     private volatile int followedNode = -1;
-    private volatile long logPosition;
     private volatile List<Long> snapshotPositions = List.of();
     private volatile String lastFailure = "";
 
@@ -48,7 +49,7 @@ final class BackupProgress implements ClusterBackupEventsListener
     @Override
     public void onLiveLogProgress(final long recordingId, final long recordingPosCounterId, final long logPosition)
     {
-        this.logPosition = logPosition;
+        logPosition(logPosition);
     }
 
     /**
@@ -72,7 +73,7 @@ final class BackupProgress implements ClusterBackupEventsListener
 
     void logPosition(final long position)
     {
-        logPosition = position;
+        logPosition.accumulateAndGet(position, Math::max);
     }
 
     void fail(final String what)
@@ -87,7 +88,7 @@ final class BackupProgress implements ClusterBackupEventsListener
 
     long logPosition()
     {
-        return logPosition;
+        return logPosition.get();
     }
 
     List<Long> snapshotPositions()

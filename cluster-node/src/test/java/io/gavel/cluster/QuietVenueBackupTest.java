@@ -1,0 +1,83 @@
+package io.gavel.cluster;
+
+import io.gavel.cluster.backup.Backup;
+import io.gavel.cluster.backup.BackupContext;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A backup shows that it has caught up, although no later command moves the log. */
+@Tag("slow")
+@Timeout(240)
+class QuietVenueBackupTest
+{
+    // A short log often arrives whole before Aeron's backup first looks at it, but not always.
+    private static final int ROUNDS = 8;
+
+    private final TestCluster cluster = TestCluster.launch(1);
+
+    @TempDir
+    private Path dir;
+
+    @AfterEach
+    void close()
+    {
+        cluster.close();
+    }
+
+    @Test
+    void shouldCatchUpWhenItBeginsAndWhenItResumes()
+    {
+        for (int round = 0; round < ROUNDS; round++)
+        {
+            addInstrument("S" + round);
+            try (Backup backup = launch(dir.resolve("backup" + round / 2)))
+            {
+                awaitCaughtUp(backup);
+            }
+        }
+    }
+
+    @Test
+    void shouldCatchUpWithANodeThatRestartsUnderIt()
+    {
+        addInstrument("BEFORE");
+        try (Backup backup = launch(dir))
+        {
+            awaitCaughtUp(backup);
+            cluster.stop(0);
+            cluster.start(0);
+            cluster.awaitLeader();
+            addInstrument("AFTER");
+            awaitCaughtUp(backup);
+        }
+    }
+
+    private void addInstrument(final String symbol)
+    {
+        try (VenueClient operator = new VenueClient(cluster.members(), "operator", TestCluster.OPERATOR_PASSWORD))
+        {
+            operator.addInstrument(symbol);
+        }
+    }
+
+    private Backup launch(final Path target)
+    {
+        return Backup.launch(new BackupContext()
+            .members(cluster.members())
+            .dir(target.toFile())
+            .operatorPassword(cluster.operatorPassword()));
+    }
+
+    private void awaitCaughtUp(final Backup backup)
+    {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(backup::status, status ->
+            status.logPosition() == cluster.statusLong(0, "commitPosition") &&
+            status.eventPosition() == cluster.statusLong(0, "eventPosition"));
+    }
+}
