@@ -195,8 +195,7 @@ class LauncherTest
         assertTrue(ended.out.contains("-Dgavel.home=" + root.toRealPath()), ended.out.toString());
     }
 
-    @Test
-    void shouldSayInOneLineThatThereIsNoMaven() throws Exception
+    private String pathWithoutMaven() throws IOException
     {
         final Path only = Files.createDirectories(temporary.resolve("only"));
         for (final String tool : List.of("dirname", "readlink", "sed", "find", "mkdir", "rm", "mv", "flock", "bash"))
@@ -208,7 +207,30 @@ class LauncherTest
                 script(only.resolve(tool), "#!/bin/bash\nexec " + real + " \"$@\"\n");
             }
         }
-        final Ended ended = run(root.resolve("gavel"), only.toString(), "status");
+        return only.toString();
+    }
+
+    @Test
+    void shouldBuildWithTheWrapperOnTheChosenJdkWhereThereIsNoMaven() throws Exception
+    {
+        script(root.resolve("mvnw"), "#!/bin/bash\necho \"wrapper on $JAVA_HOME\"\n");
+        final Ended ended = run(root.resolve("gavel"), pathWithoutMaven(), "status");
+        assertEquals(0, ended.status, ended.err.toString());
+        assertTrue(ended.err.contains("wrapper on " + jdk), ended.err.toString());
+    }
+
+    @Test
+    void shouldTestWithTheInstalledMavenOnTheChosenJdk() throws Exception
+    {
+        script(root.resolve("mvnw"), "#!/bin/bash\nexit 1\n");
+        script(tools.resolve("mvn"), "#!/bin/bash\necho \"mvn on $JAVA_HOME\"\n");
+        assertEquals("mvn on " + jdk, run(root.resolve("gavel"), path(), "test").out.get(0));
+    }
+
+    @Test
+    void shouldSayInOneLineThatThereIsNoMavenAndNoWrapper() throws Exception
+    {
+        final Ended ended = run(root.resolve("gavel"), pathWithoutMaven(), "status");
         assertEquals(1, ended.status);
         assertEquals(1, ended.err.size(), ended.err.toString());
         assertTrue(ended.err.get(0).startsWith("gavel: Maven is needed"), ended.err.toString());
