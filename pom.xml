@@ -438,6 +438,11 @@
             <argLine>-Xmx1g -XX:+UseSerialGC ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Djava.io.tmpdir=${project.build.directory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <!-- The default is the file system's order, which differs from clone to clone. -->
+            <runOrder>alphabetical</runOrder>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>

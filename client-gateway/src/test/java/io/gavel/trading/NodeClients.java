@@ -1,5 +1,6 @@
 package io.gavel.trading;
 
+import io.gavel.suite.Prerequisites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 /**
  * Runs the scripts of {@code client-gateway/src/test/node}, which use other venues' clients as npm has them. Packages
@@ -57,7 +57,7 @@ public final class NodeClients
     }
 
     /**
-     * Installs the packages, once for each version of the lock file. Skips the test, and prints why, where Node.js 20
+     * Installs the packages, once for each version of the lock file. Ends the test, and says why, where Node.js 20
      * or npm is missing. Running a script does this too; call it earlier to spare starting a venue in vain.
      *
      * @return the directory in which a script finds the packages.
@@ -66,7 +66,7 @@ public final class NodeClients
     {
         if (!isInstalled)
         {
-            assumeNode();
+            requireNode();
             Files.createDirectories(HOME);
             try (FileChannel amongJvms = FileChannel.open(
                 HOME.resolve("install.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -99,7 +99,7 @@ public final class NodeClients
         return !Files.exists(copy) || -1 != Files.mismatch(original, copy);
     }
 
-    private static void assumeNode()
+    private static void requireNode()
     {
         String found;
         try
@@ -115,9 +115,7 @@ public final class NodeClients
         {
             found = ex.getMessage();
         }
-        final String reason = "Skipped: the clients from npm need Node.js 20 or newer and npm (found: " + found + ")";
-        System.err.println(reason);
-        abort(reason);
+        Prerequisites.require(false, "the clients from npm need Node.js 20 or newer and npm (found: " + found + ")");
     }
 
     private static ProcessBuilder node(final String script, final Map<String, String> environment) throws IOException

@@ -19,7 +19,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -111,7 +110,7 @@ class HostileClientsTest
             client.hashState();
             assertFalse(other.cluster().isClosed());
             other.sendRaw(bytes, bytes.capacity());
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() ->
+            Awaitility.await().until(() ->
             {
                 other.cluster().pollEgress();
                 return other.cluster().isClosed();
@@ -131,7 +130,7 @@ class HostileClientsTest
         {
             final UnsafeBuffer bytes = new UnsafeBuffer(new byte[3 * 1024 * 1024]);
             Awaitility.await().until(() -> large.cluster().offer(bytes, 0, bytes.capacity()) > 0);
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(
+            Awaitility.await().until(
                 () -> cluster.statusLong(0, "errors") > errors);
             client.hashState();
         }
@@ -232,7 +231,7 @@ class HostileClientsTest
         try (VenueClient client = operator())
         {
             assertEquals(RejectReason.NONE, client.takeSnapshot());
-            Awaitility.await().atMost(Duration.ofSeconds(10)).until(
+            Awaitility.await().until(
                 () -> cluster.statusLong(0, "snapshotCount") == before + 1);
         }
     }
@@ -260,7 +259,7 @@ class HostileClientsTest
                 socket.getOutputStream().write(
                     "GET /status HTTP/1.1\r\nHost: half".getBytes(StandardCharsets.US_ASCII));
             }
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(
+            Awaitility.await().until(
                 () -> "LEADER".equals(cluster.statusText(0, "role")));
         }
         finally

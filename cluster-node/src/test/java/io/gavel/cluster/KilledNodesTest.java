@@ -121,13 +121,13 @@ class KilledNodesTest
             cluster.kill(leader);
         }
         final long killedNs = System.nanoTime();
-        Awaitility.await("another leader").atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(10))
+        Awaitility.await("another leader").pollInterval(Duration.ofMillis(10))
             .until(() -> cluster.status().leader(), (id) -> id >= 0 && id != leader);
         measured("kill of the leader to the next leader", killedNs);
         trade(cluster, ORDERS);
         final long restartNs = System.nanoTime();
         cluster.start(leader);
-        Awaitility.await("the killed node").atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(10))
+        Awaitility.await("the killed node").pollInterval(Duration.ofMillis(10))
             .until(() -> "FOLLOWER".equals(cluster.status().text(leader, "role")));
         measured("start of the killed node to follower", restartNs);
         assertEqualNodes(cluster);
@@ -166,7 +166,7 @@ class KilledNodesTest
             for (int i = 0; i < before.length; i++)
             {
                 final int node = i;
-                Awaitility.await("snapshot of node " + i).atMost(Duration.ofSeconds(20)).until(() ->
+                Awaitility.await("snapshot of node " + i).until(() ->
                     cluster.status().number(node, "snapshotCount") == before[node] + 1);
                 assertTrue(cluster.status().number(i, "snapshotLogPosition") > 0);
             }
@@ -205,7 +205,7 @@ class KilledNodesTest
             for (int i = 0; i < events.length; i++)
             {
                 final int node = i;
-                Awaitility.await("recording of node " + i).atMost(Duration.ofSeconds(10)).until(() ->
+                Awaitility.await("recording of node " + i).until(() ->
                     cluster.status().number(node, "eventRecordedPosition") ==
                     cluster.status().number(node, "eventPosition"));
                 events[i] = RecordedEvents.read(cluster.members().nodes().get(i).archiveEndpoint());

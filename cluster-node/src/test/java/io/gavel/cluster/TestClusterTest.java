@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.security.AuthenticationException;
 import io.gavel.schema.RejectReason;
-import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ class TestClusterTest
                 cluster.members(), "operator", TestCluster.OPERATOR_PASSWORD, (a, b, c, d, e, f) -> {}))
             {
                 assertTrue(client.cluster().clusterSessionId() > 0);
-                Awaitility.await().atMost(Duration.ofSeconds(10)).untilAsserted(() ->
+                Awaitility.await().untilAsserted(() ->
                 {
                     for (int i = 0; i < 3; i++)
                     {
@@ -42,7 +41,7 @@ class TestClusterTest
             cluster.stop(leader);
             cluster.awaitLeader();
             cluster.start(leader);
-            Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(
+            Awaitility.await().untilAsserted(
                 () -> assertEquals("FOLLOWER", cluster.statusText(leader, "role")));
             for (int i = 0; i < 3; i++)
             {
@@ -59,7 +58,7 @@ class TestClusterTest
         {
             final int gone = cluster.leader();
             cluster.stop(gone);
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() ->
+            Awaitility.await().until(() ->
             {
                 operator.keepAlive();
                 return gone != operator.cluster().leaderMemberId();
@@ -70,7 +69,7 @@ class TestClusterTest
                 final int node = i;
                 if (node != gone)
                 {
-                    Awaitility.await().atMost(Duration.ofSeconds(20)).until(
+                    Awaitility.await().until(
                         () -> 1 == cluster.statusLong(node, "snapshotCount"));
                 }
             }

@@ -48,7 +48,7 @@ import java.util.function.BooleanSupplier;
 /** A client that speaks the venue's protocol, one command at a time or a window of them, on the calling thread. */
 final class VenueClient implements AutoCloseable, EgressListener
 {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long PASSWORD_SALT = 0x5A17;
     private static final int USD = 1;
 

@@ -12,14 +12,12 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.gavel.cluster.TestCluster;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.awaitility.Awaitility;
@@ -66,19 +64,7 @@ public final class EventNode implements AutoCloseable
      */
     public static Members freeMembers(final int count) throws IOException
     {
-        final List<Integer> bases = new ArrayList<>();
-        while (bases.size() < count)
-        {
-            try (DatagramSocket socket = new DatagramSocket(0))
-            {
-                final int base = socket.getLocalPort() - 4;
-                if (base >= 1024 && bases.stream().allMatch((other) -> Math.abs(other - base) >= 10))
-                {
-                    bases.add(base);
-                }
-            }
-        }
-        return Members.parse(bases.stream().map((base) -> "127.0.0.1:" + base).collect(Collectors.joining(",")));
+        return TestCluster.freeMembers(count);
     }
 
     /**

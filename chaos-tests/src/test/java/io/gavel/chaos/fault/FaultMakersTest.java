@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.suite.Prerequisites;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -31,6 +32,7 @@ class FaultMakersTest
 
     private static void assumeAvailable(final Optional<String> unavailable)
     {
+        unavailable.ifPresent(reason -> System.out.println("skipped: " + reason));
         assumeTrue(unavailable.isEmpty(), () -> "skipped: " + unavailable.orElse(""));
     }
 
@@ -99,7 +101,7 @@ class FaultMakersTest
     @Test
     void shouldSetTheWallClockOfOneProcess() throws Exception
     {
-        assumeAvailable(WallClock.unavailable());
+        Prerequisites.require(WallClock.unavailable().isEmpty(), WallClock.unavailable().orElse(""));
         try (WallClock clock = new WallClock())
         {
             final VenueContext context = new VenueContext();

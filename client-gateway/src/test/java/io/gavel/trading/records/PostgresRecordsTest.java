@@ -1,7 +1,6 @@
 package io.gavel.trading.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.PostgresDatabase;
@@ -27,11 +26,6 @@ class PostgresRecordsTest extends RecordsTest
     @BeforeAll
     static void startServer() throws IOException
     {
-        if (!PostgresServer.isInstalled())
-        {
-            System.out.println(PostgresRecordsTest.class.getSimpleName() + " skipped: " + PostgresServer.MISSING);
-        }
-        assumeTrue(PostgresServer.isInstalled(), PostgresServer.MISSING);
         server = new PostgresServer();
     }
 

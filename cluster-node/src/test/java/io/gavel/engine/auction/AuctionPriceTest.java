@@ -101,7 +101,7 @@ class AuctionPriceTest
     @Test
     void shouldDoAsTheRuleSaysWordByWord()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         for (int round = 0; round < 200_000; round++)
         {

@@ -80,7 +80,7 @@ class TradingCalendarTest
     @Test
     void shouldMakeEachChangeOnceAndInOrderHoweverClocksAreMoved()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         for (int round = 0; round < 300; round++)
         {

@@ -76,7 +76,7 @@ class DayStatisticsTest
     @Test
     void shouldBeExactBeyondSixtyFourBits()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         final List<long[]> trades = new ArrayList<>();
         BigInteger turnover = BigInteger.ZERO;

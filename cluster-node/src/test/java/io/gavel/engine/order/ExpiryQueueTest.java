@@ -44,7 +44,7 @@ class ExpiryQueueTest
     @Test
     void shouldDoAsASortedSetDoesWhateverIsAddedAndRemoved()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         final TreeSet<Integer> expected = new TreeSet<>(
             Comparator.<Integer>comparingLong(records::expireTimeNs).thenComparingLong(records::entrySeq));

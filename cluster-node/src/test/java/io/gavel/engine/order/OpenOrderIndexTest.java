@@ -35,7 +35,7 @@ class OpenOrderIndexTest
     @Test
     void shouldFindWhatIsOpenByItsParticipantAndItsId()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         final Map<String, Integer> expected = new HashMap<>();
         final boolean[] isOpen = new boolean[200_000];

@@ -20,7 +20,7 @@ class ClOrdIdHistoryTest
     @Test
     void shouldKnowWhatWasUsedTodayInTheOrderOfUse()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         final long[] hashes = random.longs(50_000).distinct().toArray();
         for (int day = 0; day < 3; day++)

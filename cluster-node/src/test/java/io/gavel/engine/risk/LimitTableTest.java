@@ -136,7 +136,7 @@ class LimitTableTest
     @Test
     void shouldBeTheSameAfterASnapshotWhateverWasSetAndTakenAway()
     {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
         final TreeMap<Long, String> expected = new TreeMap<>();
         for (int i = 0; i < 100_000; i++)

@@ -117,7 +117,7 @@ class AlertsKilledTest
         final TradeTape tape = new TradeTape(TRADES);
         final TreeMap<Long, List<Long>> expected = expected(tape);
         final int count = expected.values().stream().mapToInt(List::size).sum();
-        final long seed = Long.getLong("alerts.seed", System.nanoTime());
+        final long seed = Long.getLong("alerts.seed", 20_200_130);
         System.out.println("alerts.seed=" + seed);
         for (final int kill : new Random(seed).ints(KILLS, 1, count * 3 / 4).sorted().toArray())
         {

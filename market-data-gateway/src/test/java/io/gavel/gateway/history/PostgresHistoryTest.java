@@ -2,7 +2,6 @@ package io.gavel.gateway.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.ReplayedBatches;
@@ -33,11 +32,6 @@ class PostgresHistoryTest extends HistoryTest
     @BeforeAll
     static void startServer() throws IOException
     {
-        if (!PostgresServer.isInstalled())
-        {
-            System.out.println(PostgresHistoryTest.class.getSimpleName() + " skipped: " + PostgresServer.MISSING);
-        }
-        assumeTrue(PostgresServer.isInstalled(), PostgresServer.MISSING);
         server = new PostgresServer();
     }
 

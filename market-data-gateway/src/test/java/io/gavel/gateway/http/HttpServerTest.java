@@ -102,7 +102,10 @@ class HttpServerTest
         {
             try (Socket first = new Socket("127.0.0.1", server.port()))
             {
-                assertTrue(first.isConnected());
+                // Two threads count connections. Only an answer shows that this one was counted first.
+                first.getOutputStream().write(
+                    "GET /v1/openapi.json HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertEquals('H', first.getInputStream().read());
                 assertRefused(429, "TOO_MANY_CONNECTIONS", get(server, "/v1/openapi.json").join());
             }
             HttpResponse<String> response;

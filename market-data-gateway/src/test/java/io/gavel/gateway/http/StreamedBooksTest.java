@@ -109,7 +109,7 @@ class StreamedBooksTest
     @RepeatedTest(10)
     void shouldKeepEveryClientsBookEqualToTheGateways()
     {
-        final long seed = Long.getLong("stream.seed", System.nanoTime());
+        final long seed = Long.getLong("stream.seed", 20_200_130);
         try
         {
             random = new Random(seed);

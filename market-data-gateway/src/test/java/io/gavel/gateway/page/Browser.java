@@ -1,5 +1,6 @@
 package io.gavel.gateway.page;
 
+import io.gavel.suite.Prerequisites;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,6 +47,7 @@ final class Browser
      */
     static ChromeDriver start(final Path profile, final int width, final int height)
     {
+        Prerequisites.require(isInstalled(), MISSING);
         final LoggingPreferences logging = new LoggingPreferences();
         logging.enable(LogType.BROWSER, Level.ALL);
         final ChromeOptions options = new ChromeOptions();

@@ -24,7 +24,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** One browser for the tests of a class, and ways to look at its page. */
 public abstract class BrowserFixture
@@ -37,11 +36,6 @@ public abstract class BrowserFixture
     @BeforeAll
     protected static void startBrowser()
     {
-        if (!Browser.isInstalled())
-        {
-            System.out.println(BrowserFixture.class.getSimpleName() + " skipped: " + Browser.MISSING);
-        }
-        assumeTrue(Browser.isInstalled(), Browser.MISSING);
         browser = Browser.start(profile, 1440, 900);
     }
 

@@ -2,11 +2,11 @@ package io.gavel.gateway.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gavel.gateway.ServedMarkets;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.schema.Side;
+import io.gavel.suite.Prerequisites;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,6 @@ class DocumentedClientsTest
     @Test
     void shouldKeepTheBookInJavaScriptAlsoWhenTheConnectionIsLost() throws IOException
     {
-        assumeTrue(Browser.isInstalled(), Browser.MISSING);
         final ChromeDriver browser = Browser.start(directory.resolve("profile"), 800, 600);
         try
         {
@@ -91,7 +90,7 @@ class DocumentedClientsTest
         final Path script = Files.writeString(directory.resolve("book.js"), code("js") +
             "setInterval(() => console.log(JSON.stringify([best('bids', -1), best('asks', 1)])), 100);" +
             "process.stdin.once('data', () => socket.close());");
-        assumeTrue(hasNode(), "no node that has WebSockets");
+        Prerequisites.require(hasNode(), "no node that has WebSockets: install Node.js 20.19 or newer");
         final Process client = new ProcessBuilder("node", WEB_SOCKET, script.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (BufferedReader printed = client.inputReader(StandardCharsets.UTF_8))

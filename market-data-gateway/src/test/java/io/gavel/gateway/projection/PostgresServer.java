@@ -1,9 +1,9 @@
 package io.gavel.gateway.projection;
 
+import io.gavel.cluster.TestCluster;
+import io.gavel.suite.Prerequisites;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -33,14 +33,20 @@ public final class PostgresServer implements AutoCloseable
     // The server refuses root: this is Linux's user nobody.
     private static final String[] AS_NOBODY = {"setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"};
 
-    private final Path directory = Files.createTempDirectory("postgres");
-    private final Path data = directory.resolve("data");
+    private final Path directory;
+    private final Path data;
     private final int port;
     private Process process;
     private int schemas;
 
+    /** Starts a server. Where none is installed, it ends the test as {@link Prerequisites} does. */
     public PostgresServer() throws IOException
     {
+        Prerequisites.require(isInstalled(), MISSING);
+        // The tests' temporary directory is in the checkout, which root may keep closed to the user nobody.
+        directory = Files.createTempDirectory(
+            Path.of(isRoot() ? "/tmp" : System.getProperty("java.io.tmpdir")), "postgres");
+        data = directory.resolve("data");
         Files.writeString(directory.resolve("password"), PASSWORD);
         if (isRoot())
         {
@@ -48,10 +54,7 @@ public final class PostgresServer implements AutoCloseable
         }
         run(command("initdb", "-D", data.toString(), "-U", "gavel", "-A", "scram-sha-256", "-E", "UTF8", "--no-locale",
             "--no-sync", "--pwfile=" + directory.resolve("password")));
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-        {
-            port = socket.getLocalPort();
-        }
+        port = TestCluster.freeMembers(1).nodes().get(0).basePort();
         start();
     }
 
@@ -116,13 +119,14 @@ public final class PostgresServer implements AutoCloseable
     /** Starts it, again on the same port. */
     public void start() throws IOException
     {
+        final int loggedBefore = Files.readString(log().toPath()).length();
         process = begin(command("postgres", "-D", data.toString(), "-p", Integer.toString(port), "-k", "",
             "-c", "listen_addresses=127.0.0.1", "-c", "fsync=off", "-c", "shared_buffers=16MB"));
         // Where the test's process is ended, so is the server.
         final Process started = process;
         Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
-        Awaitility.await().atMost(PATIENCE_SECONDS, TimeUnit.SECONDS).until(() ->
-            !started.isAlive() || Files.readString(log().toPath()).endsWith("ready to accept connections\n"));
+        Awaitility.await().atMost(PATIENCE_SECONDS, TimeUnit.SECONDS).until(() -> !started.isAlive() ||
+            Files.readString(log().toPath()).indexOf("ready to accept connections", loggedBefore) >= 0);
         if (!started.isAlive())
         {
             throw new IOException("postgres: " + Files.readString(log().toPath()));

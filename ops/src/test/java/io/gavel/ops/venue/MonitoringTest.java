@@ -10,6 +10,7 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.suite.Prerequisites;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
@@ -49,7 +49,6 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** One process of each kind, as Prometheus and a supervisor see it. */
 @Tag("slow")
@@ -159,7 +158,7 @@ class MonitoringTest
     @Test
     void shouldPassPromtool() throws Exception
     {
-        assumeInstalled("promtool");
+        Prerequisites.requireProgram("promtool", "prometheus");
         promtool("", "check", "config", "prometheus.yml");
         promtool("", "test", "rules", "alerts-test.yml");
         for (final int port : PORTS.values())
@@ -171,7 +170,7 @@ class MonitoringTest
     @Test
     void shouldGivePrometheusAnAnswerToEachQueryOfTheDashboard() throws Exception
     {
-        assumeInstalled("prometheus");
+        Prerequisites.requireProgram("prometheus", "prometheus");
         final int port = FreePorts.blocks(1);
         Files.copy(FILES.resolve("alerts.yml"), dir.resolve("alerts.yml"));
         final Path config = Files.writeString(dir.resolve("prometheus.yml"),
@@ -260,13 +259,6 @@ class MonitoringTest
             .redirectInput(Files.writeString(dir.resolve("input"), input).toFile()).start();
         final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), said);
-    }
-
-    private static void assumeInstalled(final String program)
-    {
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(directory -> Files.isExecutable(Path.of(directory, program))),
-            program + " is not installed: apt-get install prometheus");
     }
 
     private static JsonNode query(final int port, final String expression) throws Exception
