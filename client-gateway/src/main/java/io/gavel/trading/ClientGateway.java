@@ -2,6 +2,7 @@ package io.gavel.trading;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
+import io.gavel.format.UnknownFormatException;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.trading.alpaca.AlpacaDialect;
@@ -9,6 +10,7 @@ import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.records.Records;
 import io.gavel.trading.v1.TradingRoutes;
 import org.agrona.CloseHelper;
 
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 
 /** A running client gateway: one trading service, and its dialects on one port. */
 public final class ClientGateway implements Monitored, AutoCloseable
@@ -56,17 +59,31 @@ public final class ClientGateway implements Monitored, AutoCloseable
      *
      * @throws IOException    where the directory or the port can't be had.
      * @throws GavelException where the venue does not let the gateway in, or does not answer.
+     * @throws UnknownFormatException where a store has a format version that this build does not read.
      */
     public static ClientGateway launch(final Settings settings) throws IOException
     {
         final Path directory = settings.directory;
+        // Before the logon, which writes to the journal and takes the connection over.
+        if (settings.recordsUrl == null)
+        {
+            Records.inspect(directory);
+        }
+        else
+        {
+            Records.inspect(settings.recordsUrl);
+        }
+        if (settings.fix != null)
+        {
+            settings.fix.directory = Objects.requireNonNullElse(settings.fix.directory, directory.resolve("fix"));
+            FixAcceptor.inspect(settings.fix.directory);
+        }
         final TradingService service = new TradingService(settings);
         FixAcceptor fix = null;
         try
         {
             if (settings.fix != null)
             {
-                settings.fix.directory = Objects.requireNonNullElse(settings.fix.directory, directory.resolve("fix"));
                 fix = FixAcceptor.launch(settings.fix, service, settings.marketData);
             }
             return new ClientGateway(directory, service, fix, new WebServer(settings, service.keys()::find, requests ->
@@ -93,6 +110,12 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public int fixPort()
     {
         return fix == null ? 0 : fix.port();
+    }
+
+    /** Completes once a newer build has locked this one out of shared records. The process should end then. */
+    public CompletionStage<UnknownFormatException> refusal()
+    {
+        return service.refusal();
     }
 
     public TradingService service()

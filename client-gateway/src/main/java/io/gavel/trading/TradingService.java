@@ -17,6 +17,7 @@ import io.gavel.client.Report;
 import io.gavel.client.TradingHours;
 import io.gavel.client.TradingStates;
 import io.gavel.client.UnknownSymbolException;
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedDriver;
@@ -48,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -413,6 +415,11 @@ public final class TradingService implements AutoCloseable
     {
         return read(reader -> true).exceptionally(failure -> false)
             .completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+    }
+
+    CompletionStage<UnknownFormatException> refusal()
+    {
+        return records.refusal();
     }
 
     void register(final Meters meters)

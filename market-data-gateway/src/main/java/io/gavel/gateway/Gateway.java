@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.book.CheckpointFile;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -72,6 +74,7 @@ public final class Gateway implements Monitored, AutoCloseable
      * Starts a gateway; it serves at once, and follows the venue as soon as that is there.
      *
      * @throws GatewayConfigurationException where a port, a directory or a file cannot be had.
+     * @throws UnknownFormatException        where a store has a format version that this build does not read.
      */
     public static Gateway launch(final GatewayContext context)
     {
@@ -90,6 +93,7 @@ public final class Gateway implements Monitored, AutoCloseable
 
     private void start()
     {
+        inspectDataDir();
         lock = lockDataDir();
         driver = launchDriver();
         history = openHistory();
@@ -114,6 +118,25 @@ public final class Gateway implements Monitored, AutoCloseable
         AgentRunner.startOnThread(runner);
         monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
         writePort();
+    }
+
+    /** One refused file leaves all others as they are, too. */
+    private void inspectDataDir()
+    {
+        CheckpointFile.inspect(context.dataDir());
+        if (context.historyUrl().isEmpty())
+        {
+            History.inspect(context.dataDir());
+        }
+        try
+        {
+            AlertDesk.inspect(context.dataDir());
+        }
+        catch (final IOException e)
+        {
+            throw new GatewayConfigurationException(
+                "cannot read alerts.version in " + context.dataDir() + ": " + GatewayContext.reason(e), e);
+        }
     }
 
     private MonitorServer openMonitor()
@@ -272,6 +295,12 @@ public final class Gateway implements Monitored, AutoCloseable
     public String url()
     {
         return (null == context.http().tls() ? "http://" : "https://") + context.httpHost() + ":" + server.port() + "/";
+    }
+
+    /** Completes once a newer build has locked this one out of a shared history. The process should end then. */
+    public CompletionStage<UnknownFormatException> refusal()
+    {
+        return history.refusal();
     }
 
     /** What the feed has been through: counters that any thread may read. */

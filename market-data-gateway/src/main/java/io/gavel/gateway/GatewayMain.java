@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.monitoring.LogFormat;
 
 import java.nio.file.InvalidPathException;
@@ -12,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
  */
 public final class GatewayMain
 {
-    /** Exit status where the configuration is wrong. */
+    /** Exit status where the configuration is wrong, or a store has an unknown format version. */
     public static final int STATUS_CONFIGURATION = 2;
 
     private GatewayMain()
@@ -38,10 +39,9 @@ public final class GatewayMain
             }
             gateway = Gateway.launch(GatewayContext.load(args.length == 0 ? null : path(args[0])).conclude());
         }
-        catch (final GatewayConfigurationException e)
+        catch (final GatewayConfigurationException | UnknownFormatException e)
         {
-            System.err.println("gateway: " + e.getMessage());
-            System.exit(STATUS_CONFIGURATION);
+            exit(e);
             return;
         }
         final CountDownLatch ended = new CountDownLatch(1);
@@ -51,7 +51,15 @@ public final class GatewayMain
             ended.countDown();
         }, "gateway-shutdown"));
         System.out.println("gateway listening on " + gateway.url());
+        // Not on the history's thread, which the shutdown waits for.
+        gateway.refusal().thenAcceptAsync(GatewayMain::exit);
         ended.await();
+    }
+
+    private static void exit(final RuntimeException reason)
+    {
+        System.err.println("gateway: " + reason.getMessage());
+        System.exit(STATUS_CONFIGURATION);
     }
 
     private static Path path(final String text)

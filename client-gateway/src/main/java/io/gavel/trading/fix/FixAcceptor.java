@@ -118,6 +118,13 @@ public final class FixAcceptor implements AutoCloseable
             (link, logon) -> new BrokerSession(link, logons.check(link, logon), service, commands, upstream));
     }
 
+    /** Refuses definitions and stores whose format version is unknown. Writes nothing. */
+    public static void inspect(final Path fixDirectory) throws IOException
+    {
+        new SessionRegistry(fixDirectory).inspect();
+        SessionStore.inspect(fixDirectory);
+    }
+
     /**
      * The same session layer before another application, for conformance tests and comparisons. It asks for no
      * credentials. The application hears of logons, logouts and incoming messages, and sends from those calls only.

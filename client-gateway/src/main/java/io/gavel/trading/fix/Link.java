@@ -1,5 +1,6 @@
 package io.gavel.trading.fix;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.keys.Networks;
 import io.netty.channel.Channel;
@@ -159,7 +160,7 @@ final class Link extends ApplicationAdapter
             }
         }
         catch (final IOException | SQLException | InvalidMessage | FieldNotFound | FieldException |
-            IllegalArgumentException | InterruptedException e)
+            IllegalArgumentException | UnknownFormatException | InterruptedException e)
         {
             log.log(Level.WARNING, "disconnected: " + e.getMessage());
         }

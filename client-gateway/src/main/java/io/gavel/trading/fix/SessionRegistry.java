@@ -2,6 +2,8 @@ package io.gavel.trading.fix;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.gavel.format.UnknownFormatException;
+import io.gavel.format.VersionFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,19 +15,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The definitions of sessions, a file for each. For any thread and process; fails by {@link UncheckedIOException}. */
+/**
+ * The definitions of sessions, a file for each. For any thread and process; fails by {@link UncheckedIOException}, or
+ * by {@link UnknownFormatException}.
+ */
 public final class SessionRegistry
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int VERSION = 1;
     private static final String SUFFIX = ".json";
     private static final long FILE_TIME_STEP_MS = 2_000;
 
     private final Path directory;
+    private final VersionFile versionFile;
     private long comparedWrittenMs;
 
     public SessionRegistry(final Path fixDirectory)
     {
         directory = fixDirectory.resolve("sessions");
+        versionFile = new VersionFile("FIX session definitions", directory.resolve("sessions.version"), VERSION);
+    }
+
+    void inspect() throws IOException
+    {
+        versionFile.check();
     }
 
     /** Checks a definition, and adds or replaces it. A gateway logs a session out whose definition has changed. */
@@ -34,8 +47,10 @@ public final class SessionRegistry
         session.check();
         try
         {
+            Files.createDirectories(directory);
+            versionFile.mark();
             // A temporary file is readable by its owner alone.
-            final Path draft = Files.createTempFile(Files.createDirectories(directory), null, null);
+            final Path draft = Files.createTempFile(directory, null, null);
             Files.write(draft, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session),
                 StandardOpenOption.SYNC);
             Files.move(draft, directory.resolve(session.compId + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
@@ -51,6 +66,7 @@ public final class SessionRegistry
     {
         try
         {
+            inspect();
             return isName(compId) && Files.deleteIfExists(directory.resolve(compId + SUFFIX));
         }
         catch (final IOException e)
@@ -63,6 +79,7 @@ public final class SessionRegistry
     {
         try
         {
+            inspect();
             return !isName(compId) ? Optional.empty() : Optional.of(
                 JSON.readValue(Files.readAllBytes(directory.resolve(compId + SUFFIX)), SessionDefinition.class));
         }
@@ -81,6 +98,7 @@ public final class SessionRegistry
     {
         try (Stream<Path> files = Files.exists(directory) ? Files.list(directory) : Stream.empty())
         {
+            inspect();
             return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(SUFFIX)).sorted()
                 .flatMap(name -> find(name.substring(0, name.length() - SUFFIX.length())).stream()).toList();
         }

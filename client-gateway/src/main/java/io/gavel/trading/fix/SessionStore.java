@@ -1,11 +1,15 @@
 package io.gavel.trading.fix;
 
+import io.gavel.gateway.projection.Migration;
+import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.trading.records.Statements;
 import quickfix.MessageStore;
 import quickfix.MessageUtils;
 import quickfix.field.MsgType;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,6 +34,7 @@ import java.util.Set;
 final class SessionStore implements MessageStore, AutoCloseable
 {
     private static final int SQLITE_BUSY = 5;
+    private static final String DIRECTORY = "stores";
     private static final List<String> SET_UP = List.of(
         // A broker may be back before its last connection has let go.
         "PRAGMA busy_timeout = 1000",
@@ -37,11 +42,13 @@ final class SessionStore implements MessageStore, AutoCloseable
         "PRAGMA journal_mode = WAL",
         "PRAGMA synchronous = FULL",
         "BEGIN EXCLUSIVE",
+        "COMMIT");
+    // A new Mark needs a breaking step, as older builds fail on its name.
+    private static final List<Migration> STEPS = List.of(Migration.additive(
         "CREATE TABLE IF NOT EXISTS marks (name TEXT PRIMARY KEY, value INTEGER)",
         "CREATE TABLE IF NOT EXISTS messages (seq_num INTEGER PRIMARY KEY, text TEXT)",
         "CREATE TABLE IF NOT EXISTS requests (id INTEGER PRIMARY KEY, text TEXT)",
-        "CREATE TABLE IF NOT EXISTS orders (order_id INTEGER PRIMARY KEY)",
-        "COMMIT");
+        "CREATE TABLE IF NOT EXISTS orders (order_id INTEGER PRIMARY KEY)"));
 
     private final Connection connection;
     private final Statements sql;
@@ -75,8 +82,10 @@ final class SessionStore implements MessageStore, AutoCloseable
     SessionStore(final Path fixDirectory, final SessionDefinition session) throws IOException, SQLException
     {
         // A CompID that is given to another participant must not bring the messages of the first along.
-        final Path file = Files.createDirectories(fixDirectory.resolve("stores").resolve(session.compId))
+        final Path file = Files.createDirectories(fixDirectory.resolve(DIRECTORY).resolve(session.compId))
             .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId + ".db");
+        final Schema schema = schema(file);
+        schema.inspect();
         final Properties properties = new Properties();
         properties.setProperty("jdbc.get_generated_keys", "false");
         connection = DriverManager.getConnection("jdbc:sqlite:" + file, properties);
@@ -88,6 +97,7 @@ final class SessionStore implements MessageStore, AutoCloseable
                 statement.execute(step);
             }
             connection.setAutoCommit(false);
+            schema.migrate(connection);
             refresh();
         }
         catch (final SQLException | RuntimeException e)
@@ -98,6 +108,30 @@ final class SessionStore implements MessageStore, AutoCloseable
                 throw new SQLException("the session is logged on already, here or at another gateway", e);
             }
             throw e;
+        }
+    }
+
+    private static Schema schema(final Path file)
+    {
+        return new Schema(new SqliteDatabase(file), "FIX store", "marks", "marks", STEPS);
+    }
+
+    /** Refuses a store of an unknown format version. One that another gateway holds is checked at its next logon. */
+    static void inspect(final Path fixDirectory) throws IOException
+    {
+        final Path stores = fixDirectory.resolve(DIRECTORY);
+        if (Files.isDirectory(stores))
+        {
+            try (DirectoryStream<Path> sessions = Files.newDirectoryStream(stores, Files::isDirectory))
+            {
+                for (final Path session : sessions)
+                {
+                    try (DirectoryStream<Path> files = Files.newDirectoryStream(session, "*.db"))
+                    {
+                        files.forEach(file -> schema(file).inspect());
+                    }
+                }
+            }
         }
     }
 
@@ -148,7 +182,8 @@ final class SessionStore implements MessageStore, AutoCloseable
     /** Those without an answer, oldest first. */
     List<Map.Entry<Long, String>> requests()
     {
-        return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)), "SELECT * FROM requests ORDER BY id");
+        return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)),
+            "SELECT id, text FROM requests ORDER BY id");
     }
 
     void addOrder(final long orderId)
@@ -167,15 +202,17 @@ final class SessionStore implements MessageStore, AutoCloseable
         // Whatever changes a table also moves a mark.
         if (!changed.isEmpty())
         {
-            sql.updateEach("INSERT INTO requests VALUES (?, ?)", newRequests, row -> row);
+            sql.updateEach("INSERT INTO requests (id, text) VALUES (?, ?)", newRequests, row -> row);
             newRequests.clear();
             deleteAnswered();
             if (!newOrderIds.isEmpty())
             {
-                sql.update("INSERT OR IGNORE INTO orders SELECT value FROM json_each(?)", newOrderIds.toString());
+                sql.update("INSERT OR IGNORE INTO orders (order_id) SELECT value FROM json_each(?)",
+                    newOrderIds.toString());
                 newOrderIds.clear();
             }
-            changed.forEach(mark -> sql.update("REPLACE INTO marks VALUES (?, ?)", mark.name(), get(mark)));
+            changed.forEach(mark ->
+                sql.update("REPLACE INTO marks (name, value) VALUES (?, ?)", mark.name(), get(mark)));
             changed.clear();
             connection.commit();
         }
@@ -189,7 +226,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         if (!MessageUtils.isAdminMessage(type) && !MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH.equals(type) &&
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
-            sql.update("REPLACE INTO messages VALUES (?, ?)", seqNum, message);
+            sql.update("REPLACE INTO messages (seq_num, text) VALUES (?, ?)", seqNum, message);
         }
         return true;
     }
@@ -256,7 +293,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     @Override
     public void refresh()
     {
-        sql.list(row -> Map.entry(Mark.valueOf(row.getString(1)), row.getLong(2)), "SELECT * FROM marks")
+        sql.list(row -> Map.entry(Mark.valueOf(row.getString(1)), row.getLong(2)), "SELECT name, value FROM marks")
             .forEach(mark -> marks.putIfAbsent(mark.getKey(), mark.getValue()));
     }
 

@@ -92,7 +92,7 @@ public final class Key
             // Signatures have 32 or 64 bytes: 44 or 88 characters in Base64.
             final byte[] bytes = signature.length() % 64 == 0 ?
                 HexFormat.of().parseHex(signature) : Base64.getDecoder().decode(signature);
-            if (key.kind() == KeyKind.HMAC_SHA256)
+            if (key.kind() != KeyKind.ED25519)
             {
                 return secret != null && MessageDigest.isEqual(MasterKey.hmac(secret, text), bytes);
             }
@@ -127,7 +127,7 @@ public final class Key
         {
             try
             {
-                secret = key.kind() == KeyKind.HMAC_SHA256 ? MasterKey.bytes(masterKey.open(key)) : null;
+                secret = key.kind() == KeyKind.ED25519 ? null : MasterKey.bytes(masterKey.open(key));
                 allowed = key.addresses().isEmpty() ? address -> true : new Networks(addresses());
             }
             catch (final IllegalArgumentException e)

@@ -1,6 +1,7 @@
 package io.gavel.trading.keys;
 
 import io.gavel.client.ApiKey;
+import io.gavel.schema.KeyKind;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -24,6 +25,9 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>This is key encapsulation by X25519 (RFC 7748). Whoever makes a key takes a key pair for this one time. The
  * secret is derived from what that pair agrees on with the sealing key. The venue keeps the pair's public half and a
  * check sum: no log, snapshot or backup gives the secret away.
+ *
+ * <p>These two fill the credential, so the key's kind names the format: {@code HMAC_SHA256} is version 1. Another way
+ * of sealing needs a new kind.
  */
 public final class MasterKey
 {
@@ -70,10 +74,16 @@ public final class MasterKey
     /**
      * The secret of a key.
      *
-     * @throws IllegalArgumentException where it was sealed for another master key, key id or participant.
+     * @throws IllegalArgumentException where it was sealed for another master key, key id or participant, or in an
+     *     unknown format.
      */
     String open(final ApiKey key)
     {
+        if (key.kind() != KeyKind.HMAC_SHA256)
+        {
+            throw new IllegalArgumentException("its kind names an unknown format of sealed secrets, and this build " +
+                "knows version 1 (HMAC_SHA256). Run the build that made the key, or a newer one");
+        }
         final byte[] publicKey = Arrays.copyOf(key.credential(), LENGTH);
         final Sealed sealed = derive(agree(privateKey, publicKey), publicKey, key.keyId(), key.participantId());
         if (!MessageDigest.isEqual(sealed.credential, key.credential()))

@@ -80,7 +80,8 @@ final class Holdings
         if (NOBODY == participantId(accountId))
         {
             owners.put(accountId, new Owner(participantId, isComplete));
-            sql.update("INSERT INTO accounts VALUES (?, ?, ?)", accountId, participantId, isComplete ? 1 : 0);
+            sql.update("INSERT INTO accounts (id, participant_id, is_complete) VALUES (?, ?, ?)",
+                accountId, participantId, isComplete ? 1 : 0);
         }
     }
 
@@ -178,11 +179,12 @@ final class Holdings
 
     void flush()
     {
-        sql.updateEach("INSERT INTO balances VALUES (?, ?, ?) ON CONFLICT (account_id, asset_id) " +
-            "DO UPDATE SET minor = excluded.minor",
+        sql.updateEach("INSERT INTO balances (account_id, asset_id, minor) VALUES (?, ?, ?) " +
+            "ON CONFLICT (account_id, asset_id) DO UPDATE SET minor = excluded.minor",
             changedBalances, key -> new Object[]{key.accountId(), key.id(), balances.get(key)});
-        sql.updateEach("INSERT INTO positions VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, " +
-            "instrument_id) DO UPDATE SET lots = excluded.lots, average_ticks = excluded.average_ticks",
+        sql.updateEach("INSERT INTO positions (participant_id, account_id, instrument_id, lots, average_ticks) " +
+            "VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, instrument_id) " +
+            "DO UPDATE SET lots = excluded.lots, average_ticks = excluded.average_ticks",
             changedPositions, key -> new Object[]{participantId(key.accountId()), key.accountId(), key.id(),
                 positions.get(key).lots(), positions.get(key).averageTicks().toString()});
         changedBalances.clear();

@@ -6,6 +6,7 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -37,6 +38,7 @@ public final class Records extends Projection<RecordsReader>
     private static final int QUESTIONS_OF_ONE_MAX = 256;
 
     private final Database database;
+    private final Schema schema;
     private final int retentionDays;
     private final Catalog catalog;
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
@@ -47,9 +49,22 @@ public final class Records extends Projection<RecordsReader>
     {
         super("records", database, Tables.REACHED, COMMIT_INTERVAL_NS, streams);
         this.database = database;
+        schema = Tables.schema(database);
         this.retentionDays = retentionDays;
         catalog = new Catalog(instruments, assets);
         start();
+    }
+
+    /** Refuses the file of a directory where its format version is unknown. Writes nothing. */
+    public static void inspect(final Path directory)
+    {
+        Tables.schema(new SqliteDatabase(directory.resolve(FILE_NAME))).inspect();
+    }
+
+    /** The same for a PostgreSQL database, as far as it answers. */
+    public static void inspect(final String url)
+    {
+        Tables.schema(new PostgresDatabase(url)).inspect();
     }
 
     /**
@@ -65,17 +80,18 @@ public final class Records extends Projection<RecordsReader>
         final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
         final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
     {
+        inspect(directory);
         final Database database = new SqliteDatabase(directory.resolve(FILE_NAME));
         try (Connection connection = database.connect())
         {
-            Tables.claim(database, connection);
+            Tables.schema(database).migrate(connection);
         }
         catch (final SQLException e)
         {
             throw new IOException(database + " cannot be opened as records (" + e.getMessage() +
                 "): move it away, and it is written anew from the venue's events", e);
         }
-        return launch(database, retentionDays, instruments, assets, streams);
+        return new Records(database, retentionDays, instruments, assets, streams);
     }
 
     /**
@@ -92,6 +108,7 @@ public final class Records extends Projection<RecordsReader>
     static Records launch(final Database database, final int retentionDays, final IntFunction<Listing> instruments,
         final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
+        Tables.schema(database).tryMigrate();
         return new Records(database, retentionDays, instruments, assets, streams);
     }
 
@@ -166,7 +183,13 @@ public final class Records extends Projection<RecordsReader>
     @Override
     protected boolean claim(final Connection connection) throws SQLException
     {
-        return Tables.claim(database, connection);
+        return schema.claim(connection);
+    }
+
+    @Override
+    protected void checkFormat(final Connection connection) throws SQLException
+    {
+        schema.check(connection);
     }
 
     @Override

@@ -37,6 +37,9 @@ import org.agrona.DirectBuffer;
 /** Turns events into the rows of {@link Tables}, and writes those of a commit as one batch. For one thread. */
 final class RecordsWriter implements ProjectionWriter
 {
+    private static final String INSERT_UPDATE = "INSERT INTO updates (id, participant_id, account_id, time_ns, " +
+        "order_id, instrument_id, side, match_id, parent_id, is_open, cl_ord_id, body) " +
+        "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final int FORGOTTEN_MIN = 1_000;
     private static final int CACHED_ORDERS_MAX = 50_000;
 
@@ -311,7 +314,7 @@ final class RecordsWriter implements ProjectionWriter
     {
         skipTo(reached.eventSeq());
         // An order that begins and ends in one transaction is never written as open.
-        sql.updateEach("INSERT INTO updates VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", rows, row -> new Object[]{
+        sql.updateEach(INSERT_UPDATE, rows, row -> new Object[]{
             row.id, row.participantId, row.accountId, row.timeNs, row.orderId, row.instrumentId, row.side, row.matchId,
             row.parentId, !row.isFirst ? null : endedFirstIds.remove(row.id) ? 0 : 1, row.clOrdId, row.body});
         sql.updateEach("UPDATE updates SET is_open = 0 WHERE id = ?", endedFirstIds, id -> new Object[]{id});

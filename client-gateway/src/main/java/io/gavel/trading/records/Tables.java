@@ -1,10 +1,13 @@
 package io.gavel.trading.records;
 
 import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
+import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 
 /**
  * The layout of the records. All that happens to participants is in one table, {@code updates}, in the order of the
@@ -49,14 +52,19 @@ final class Tables
         return id / 2;
     }
 
-    /** Makes the tables where they are missing, and takes the right to write; false where another process has it. */
-    static boolean claim(final Database database, final Connection connection) throws SQLException
+    /** The tables. A change to them, or to the bodies of their rows, is a new step at the end. */
+    static Schema schema(final Database database)
+    {
+        return new Schema(database, "records", "updates", REACHED.table(), List.of(firstTables(database)));
+    }
+
+    private static Migration firstTables(final Database database)
     {
         final String table = "CREATE TABLE IF NOT EXISTS ";
         final String index = "CREATE INDEX IF NOT EXISTS ";
         final String id = " (id " + database.keyType() + " PRIMARY KEY, ";
         final String byTime = " ON updates (participant_id, time_ns, id";
-        return database.claim(connection, "updates", REACHED.definition(),
+        return Migration.additive(REACHED.definition(),
             // time_ns never falls as id rises. A client's id is bytes, as PostgreSQL's text cannot hold all of them.
             table + "updates" + id + "participant_id INTEGER NOT NULL, account_id BIGINT NOT NULL, " +
                 "time_ns BIGINT NOT NULL, order_id BIGINT NOT NULL, instrument_id INTEGER NOT NULL, " +

@@ -2,7 +2,9 @@ package io.gavel.trading.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.PostgresServer;
 import java.io.IOException;
@@ -40,6 +42,28 @@ class PostgresRecordsTest extends RecordsTest
     {
         url = server.newSchema();
         return new PostgresDatabase(url);
+    }
+
+    @Test
+    void shouldOpenAReleasedDatabase() throws IOException, SQLException
+    {
+        FrozenRecordsTest.assertOpensWhole(new PostgresDatabase(FrozenStores.load("113992e2/records.sql", server)));
+    }
+
+    @Test
+    void shouldStopWritingAtABreakingStepOfANewerBuild() throws Exception
+    {
+        try (Records records = launch(database))
+        {
+            orders.place(0, 0, 1, "before", 1);
+            happen();
+            final long reachedSeq = read(records, reader -> reader.extent().reachedSeq());
+            FrozenStores.migrateFurther(Tables.schema(database), Migration.breaking("UPDATE updates SET side = -side"));
+            orders.place(0, 0, 1, "after", 1);
+            happen();
+            records.refusal().toCompletableFuture().get(120, TimeUnit.SECONDS);
+            assertEquals(reachedSeq, records.eventSeq());
+        }
     }
 
     /** Sessions are cut off while they have orders that are not committed; whoever is first goes on. */

@@ -3,6 +3,7 @@ package io.gavel.trading.records;
 import io.gavel.client.Account;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
+import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
@@ -122,6 +123,12 @@ class RecordsTest
         final Random random = new Random(seed);
         for (int i = 0; i < 80; i++)
         {
+            if (40 == i)
+            {
+                // A newer build has run in between.
+                FrozenStores.migrateFurther(Tables.schema(database), FrozenStores.widening(
+                    "updates", "updates_reached", "updates_state", "accounts", "balances", "positions"));
+            }
             for (int step = random.nextInt(6); step >= 0; step--)
             {
                 orders.step(random);
@@ -146,7 +153,7 @@ class RecordsTest
     {
         try (Connection connection = database.connect())
         {
-            assertTrue(Tables.claim(database, connection));
+            assertTrue(Tables.schema(database).claim(connection));
             final RecordsWriter writer = new RecordsWriter(
                 database, connection, new Catalog(id -> SHARE, id -> SHARE.quote()), 0);
             final ReplayedBatches stream =

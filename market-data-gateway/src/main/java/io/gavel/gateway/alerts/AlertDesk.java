@@ -109,6 +109,12 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         AgentRunner.startOnThread(runner);
     }
 
+    /** Refuses the alerts of a directory where their format version is unknown. Writes nothing. */
+    public static void inspect(final Path directory) throws IOException
+    {
+        AlertStore.versionFile(directory).check();
+    }
+
     /** The thread's work. */
     private final class Loop implements Agent
     {

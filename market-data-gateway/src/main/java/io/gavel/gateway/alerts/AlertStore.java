@@ -1,5 +1,6 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.format.VersionFile;
 import io.gavel.gateway.alerts.Condition.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ final class AlertStore implements AutoCloseable
     /** The newest triggers that are kept. */
     static final int TRIGGERS_MAX = 1 << 18;
 
+    private static final int VERSION = 1;
     private static final String ALERTS_FILE = "alerts.dat";
     private static final String TRIGGERS_FILE = "triggers.dat";
     private static final String POSITION_FILE = "alerts.position";
@@ -62,6 +64,7 @@ final class AlertStore implements AutoCloseable
     {
         this.directory = directory;
         this.alertsMax = alertsMax;
+        versionFile(directory).mark();
         positionChannel = FileChannel.open(directory.resolve(POSITION_FILE), StandardOpenOption.CREATE,
             StandardOpenOption.READ, StandardOpenOption.WRITE);
         try
@@ -81,6 +84,11 @@ final class AlertStore implements AutoCloseable
             close();
             throw e;
         }
+    }
+
+    static VersionFile versionFile(final Path directory)
+    {
+        return new VersionFile("alerts", directory.resolve("alerts.version"), VERSION);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.gavel.gateway.book;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -37,7 +38,10 @@ public final class CheckpointFile
     public static final String FILE_NAME = "gateway.checkpoint";
 
     private static final Logger LOGGER = System.getLogger(CheckpointFile.class.getName());
-    private static final long FORMAT = 0x474156454C_434B04L;
+    private static final int VERSION = 4;
+    // The file begins with "GAVELCK" and a byte for the version.
+    private static final long MAGIC = 0x474156454C_434BL;
+    private static final long FORMAT = MAGIC << Byte.SIZE | VERSION;
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SLICE_NS = TimeUnit.MICROSECONDS.toNanos(200);
     private static final int PARTS_WAITING_MAX = 256;
@@ -74,10 +78,39 @@ public final class CheckpointFile
         });
     }
 
+    /** Refuses the file of a directory where its format version is unknown. Writes nothing. */
+    public static void inspect(final Path directory)
+    {
+        final Path file = directory.resolve(FILE_NAME);
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file)))
+        {
+            checkFormat(file, in.readLong());
+        }
+        catch (final IOException e)
+        {
+            // restore() reports a damaged file, and needs none.
+            LOGGER.log(Level.DEBUG, "cannot inspect " + file, e);
+        }
+    }
+
+    private static void checkFormat(final Path file, final long format) throws IOException
+    {
+        if (MAGIC != format >>> Byte.SIZE)
+        {
+            throw new IOException("expected format " + Long.toHexString(FORMAT) + ", actual " +
+                Long.toHexString(format));
+        }
+        if (FORMAT != format)
+        {
+            throw new UnknownFormatException("gateway checkpoint", file, format & 0xFF, VERSION);
+        }
+    }
+
     /**
      * Reads the markets, which are empty.
      *
-     * @return where to go on; the beginning where there is no file that can be used.
+     * @return where to go on; the beginning where there is no file, or a damaged one.
+     * @throws UnknownFormatException where the file has another format version.
      */
     public Checkpoint restore()
     {
@@ -95,6 +128,10 @@ public final class CheckpointFile
             savedSeq = checkpoint.eventSeq();
             return checkpoint;
         }
+        catch (final UnknownFormatException e)
+        {
+            throw e;
+        }
         catch (final IOException | RuntimeException e)
         {
             LOGGER.log(Level.WARNING, file + " cannot be used (" + e.getMessage() +
@@ -110,12 +147,7 @@ public final class CheckpointFile
             new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16), new CRC32C());
         try (DataInputStream in = new DataInputStream(checked))
         {
-            final long format = in.readLong();
-            if (FORMAT != format)
-            {
-                throw new IOException("expected format " + Long.toHexString(FORMAT) + ", actual " +
-                    Long.toHexString(format));
-            }
+            checkFormat(file, in.readLong());
             final List<ByteBuf> read = new ArrayList<>();
             for (int length = in.readInt(); length > 0; length = in.readInt())
             {

@@ -6,6 +6,7 @@ import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ public final class History extends Projection<HistoryReader>
     private static final long COMMIT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final HistoryStore store;
+    private final Schema schema;
     private final int retentionDays;
     private final boolean isOlderThanTheVenue;
 
@@ -33,9 +35,16 @@ public final class History extends Projection<HistoryReader>
     {
         super("history", store, HistoryStore.REACHED, COMMIT_INTERVAL_NS, streams);
         this.store = store;
+        schema = store.schema();
         this.retentionDays = retentionDays;
         this.isOlderThanTheVenue = isOlderThanTheVenue;
         start();
+    }
+
+    /** Refuses the file of a directory where its format version is unknown. Writes nothing. */
+    public static void inspect(final Path directory)
+    {
+        new SqliteStore(directory.resolve(FILE_NAME)).schema().inspect();
     }
 
     /**
@@ -49,6 +58,7 @@ public final class History extends Projection<HistoryReader>
         final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
     {
         final HistoryStore store = new SqliteStore(directory.resolve(FILE_NAME));
+        store.schema().inspect();
         final boolean isOlder;
         try (Connection connection = store.connect())
         {
@@ -73,6 +83,7 @@ public final class History extends Projection<HistoryReader>
     public static void begin(final Path directory, final Map<Integer, List<Trade>> trades) throws IOException
     {
         final HistoryStore store = new SqliteStore(directory.resolve(FILE_NAME));
+        store.schema().inspect();
         try (Connection connection = store.connect())
         {
             store.claim(connection);
@@ -106,13 +117,20 @@ public final class History extends Projection<HistoryReader>
     static History launch(final HistoryStore store, final int retentionDays,
         final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
+        store.schema().tryMigrate();
         return new History(store, retentionDays, false, streams);
     }
 
     @Override
     protected boolean claim(final Connection connection) throws SQLException
     {
-        return store.claim(connection);
+        return schema.claim(connection);
+    }
+
+    @Override
+    protected void checkFormat(final Connection connection) throws SQLException
+    {
+        schema.check(connection);
     }
 
     @Override

@@ -340,8 +340,8 @@ public final class HistoryReader
     /** What the feed's thread keeps of an instrument, as the history has it. */
     InstrumentCandles newest(final int instrumentId)
     {
-        try (PreparedStatement query = Sql.bind(
-            connection.prepareStatement("SELECT * FROM trading_day WHERE instrument_id = ?"), instrumentId);
+        try (PreparedStatement query = Sql.bind(connection.prepareStatement(
+            "SELECT " + HistoryWriter.DAY_COLUMNS + " FROM trading_day WHERE instrument_id = ?"), instrumentId);
             ResultSet day = query.executeQuery())
         {
             final List<Trade> last = trades(instrumentId, 0, Long.MAX_VALUE, Long.MAX_VALUE, 1);

@@ -1,9 +1,12 @@
 package io.gavel.gateway.history;
 
 import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
+import io.gavel.gateway.projection.Schema;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 
 /** The database that a history is in: what one does otherwise than another. All else is the same SQL. */
 interface HistoryStore extends Database
@@ -27,12 +30,24 @@ interface HistoryStore extends Database
     /** The place in the event stream that all others reach. */
     Progress REACHED = new Progress("reached");
 
+    /** The first step of the schema. */
+    Migration firstTables();
+
+    /** The tables. A change to them is a new step at the end. */
+    default Schema schema()
+    {
+        return new Schema(this, "history", "trade", REACHED.table(), List.of(firstTables()));
+    }
+
     /**
-     * Makes the tables where they are missing, and takes the right to write, which ends with the connection.
+     * Migrates the tables, and takes the right to write, which ends with the connection.
      *
      * @return false where another process has it.
      */
-    boolean claim(Connection connection) throws SQLException;
+    default boolean claim(final Connection connection) throws SQLException
+    {
+        return schema().claim(connection);
+    }
 
     /** Makes room for the trades of a date in UTC, days since 1970. */
     void beginDate(Connection connection, long date) throws SQLException;

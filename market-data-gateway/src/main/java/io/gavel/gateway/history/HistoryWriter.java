@@ -27,6 +27,11 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     static final int MINUTE = CandleInterval.MINUTE.seconds();
     static final int DAY = CandleInterval.DAY.seconds();
 
+    /** As {@link #day(ResultSet)} reads them. */
+    static final String DAY_COLUMNS = "instrument_id, date, told, over, first_match_id";
+
+    private static final String INSERT_CANDLE = "INSERT INTO candle (instrument_id, seconds, time, date, " +
+        "first_match_id, open, high, low, close, volume, notional_high, notional_low, trades) ";
     private static final int FORGOTTEN_MIN = 1_000;
 
     private final Connection connection;
@@ -64,8 +69,9 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         this.store = store;
         this.connection = connection;
         this.retentionDays = retentionDays;
-        insertTrade = connection.prepareStatement("INSERT INTO trade VALUES (?, ?, ?, ?, ?, ?, 0, 0, ?)");
-        addCandle = connection.prepareStatement("INSERT INTO candle VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
+        insertTrade = connection.prepareStatement("INSERT INTO trade (instrument_id, match_id, time_ns, " +
+            "price_ticks, lots, aggressor, busted, corrected, date) VALUES (?, ?, ?, ?, ?, ?, 0, 0, ?)");
+        addCandle = connection.prepareStatement(INSERT_CANDLE + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
             "ON CONFLICT (instrument_id, seconds, time, date) DO UPDATE SET " +
             "open = CASE WHEN candle.trades = 0 THEN excluded.open ELSE candle.open END, " +
             "high = CASE WHEN candle.trades = 0 OR excluded.high > candle.high THEN excluded.high " +
@@ -75,14 +81,14 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             "notional_high = candle.notional_high + excluded.notional_high, " +
             "notional_low = candle.notional_low + excluded.notional_low, trades = candle.trades + excluded.trades");
         insertEmptyDay = connection.prepareStatement(
-            "INSERT INTO candle VALUES (?, ?, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING");
+            INSERT_CANDLE + "VALUES (?, ?, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING");
         readDays();
     }
 
     private void readDays() throws SQLException
     {
         try (Statement statement = connection.createStatement();
-            ResultSet rows = statement.executeQuery("SELECT * FROM trading_day"))
+            ResultSet rows = statement.executeQuery("SELECT " + DAY_COLUMNS + " FROM trading_day"))
         {
             while (rows.next())
             {
@@ -313,7 +319,8 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
 
     private void writeDays() throws SQLException
     {
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO trading_day VALUES (?, ?, ?, ?, ?) " +
+        try (PreparedStatement insert = connection.prepareStatement(
+            "INSERT INTO trading_day (" + DAY_COLUMNS + ") VALUES (?, ?, ?, ?, ?) " +
             "ON CONFLICT (instrument_id) DO UPDATE SET date = excluded.date, told = excluded.told, " +
             "over = excluded.over, first_match_id = excluded.first_match_id"))
         {

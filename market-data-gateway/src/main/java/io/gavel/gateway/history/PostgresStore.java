@@ -1,5 +1,6 @@
 package io.gavel.gateway.history;
 
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.Sql;
 import java.sql.Connection;
@@ -22,9 +23,9 @@ final class PostgresStore extends PostgresDatabase implements HistoryStore
     }
 
     @Override
-    public boolean claim(final Connection connection) throws SQLException
+    public Migration firstTables()
     {
-        return claim(connection, "trade",
+        return Migration.additive(
             TRADE + "(instrument_id, match_id, time_ns)) PARTITION BY RANGE (time_ns)",
             "CREATE INDEX IF NOT EXISTS trade_time ON trade USING brin (time_ns)",
             CANDLE + " PARTITION BY RANGE (seconds, time)",

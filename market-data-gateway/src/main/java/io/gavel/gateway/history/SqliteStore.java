@@ -1,5 +1,6 @@
 package io.gavel.gateway.history;
 
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import java.nio.file.Path;
@@ -21,9 +22,9 @@ final class SqliteStore extends SqliteDatabase implements HistoryStore
     }
 
     @Override
-    public boolean claim(final Connection connection) throws SQLException
+    public Migration firstTables()
     {
-        return claim(connection, "trade", REACHED.definition(), TRADE + "(instrument_id, match_id)) WITHOUT ROWID",
+        return Migration.additive(REACHED.definition(), TRADE + "(instrument_id, match_id)) WITHOUT ROWID",
             CANDLE + " WITHOUT ROWID", TRADING_DAY);
     }
 

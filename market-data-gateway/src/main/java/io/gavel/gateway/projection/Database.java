@@ -9,14 +9,39 @@ public interface Database
     /** A connection for one thread. Its transactions read as of one commit. */
     Connection connect() throws SQLException;
 
+    /** A connection for reading, which neither makes nor changes the database when it opens or closes. */
+    Connection connectToInspect() throws SQLException;
+
+    boolean hasTable(Connection connection, String table) throws SQLException;
+
+    /** Applies a change in a new transaction, and commits it. It waits for, and sees, those of other processes. */
+    void changeTables(Connection connection, Migration.Change change) throws SQLException;
+
+    /** Within {@link #changeTables}: sees to it that no running build before a format version writes any more. */
+    void lockOutOlderWriters(Connection connection, Schema schema, int version) throws SQLException;
+
+    /** Whether other processes may change it while this one has it open. */
+    boolean isShared();
+
     /**
-     * Makes tables where they are missing, and takes the right to write to them, which ends with the connection.
+     * Takes the right to write, which ends with the connection.
      *
-     * @param table  the one of them by which writers know each other.
-     * @param tables statements that change nothing where the tables are there.
+     * @param table by which writers know each other.
      * @return false where another process has it.
      */
-    boolean claim(Connection connection, String table, String... tables) throws SQLException;
+    boolean claim(Connection connection, String table) throws SQLException;
+
+    /**
+     * Makes tables where they are missing, and takes the right to write.
+     *
+     * @deprecated tables made so have no version: use {@link Schema#claim}.
+     */
+    @Deprecated
+    default boolean claim(final Connection connection, final String table, final String... tables) throws SQLException
+    {
+        changeTables(connection, Migration.additive(tables).change());
+        return claim(connection, table);
+    }
 
     /** The type of a column of 64 bits that is its table's key. */
     String keyType();

@@ -3,7 +3,6 @@ package io.gavel.gateway.projection;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Properties;
 
 /**
@@ -13,9 +12,12 @@ import java.util.Properties;
 public class PostgresDatabase implements Database
 {
     private static final long TABLES_LOCK = 0x676176656CL;
+    private static final int STEP_TIMEOUT_MS = 3_600_000;
+    // Other gateways queue behind a step that waits for a table. It gives way before the server looks for a deadlock.
+    private static final int STEP_LOCK_TIMEOUT_MS = 500;
+    private static final String CHECKS_VERSION = "gavel.checks_format_version";
 
     private final String url;
-    private Connection prepared;
 
     /**
      * Opens nothing yet.
@@ -41,29 +43,79 @@ public class PostgresDatabase implements Database
         settings.setProperty("options", "-c statement_timeout=25s -c tcp_keepalives_idle=10 " +
             "-c tcp_keepalives_interval=5 -c tcp_keepalives_count=3 -c client_min_messages=warning");
         final Connection connection = DriverManager.getConnection(url, settings);
+        execute(connection, "SET " + CHECKS_VERSION + " = on");
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         connection.setAutoCommit(false);
         return connection;
     }
 
     @Override
-    public final boolean claim(final Connection connection, final String table, final String... tables)
+    public final Connection connectToInspect() throws SQLException
+    {
+        return connect();
+    }
+
+    @Override
+    public final boolean hasTable(final Connection connection, final String table) throws SQLException
+    {
+        return !Sql.numbers(connection,
+            "SELECT 1 FROM pg_tables WHERE schemaname = current_schema() AND tablename = '" + table + "'").isEmpty();
+    }
+
+    @Override
+    public final void changeTables(final Connection connection, final Migration.Change change) throws SQLException
+    {
+        connection.rollback();
+        // With a snapshot from before the lock, it would miss what the last holder committed.
+        execute(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED",
+            "SELECT pg_advisory_xact_lock(" + TABLES_LOCK + ")",
+            "SET LOCAL lock_timeout = " + STEP_LOCK_TIMEOUT_MS, "SET LOCAL statement_timeout = " + STEP_TIMEOUT_MS);
+        final int timeoutMs = connection.getNetworkTimeout();
+        connection.setNetworkTimeout(Runnable::run, STEP_TIMEOUT_MS);
+        change.apply(connection);
+        connection.commit();
+        connection.setNetworkTimeout(Runnable::run, timeoutMs);
+    }
+
+    /**
+     * Ends the writer's session, so that it checks the version before it writes again. Release 113992e2 checks no
+     * version: a trigger fails its transactions.
+     */
+    @Override
+    public final void lockOutOlderWriters(final Connection connection, final Schema schema, final int version)
         throws SQLException
     {
-        if (connection != prepared)
-        {
-            // Two processes that make the same table at the same time would disturb each other.
-            execute(connection, "SELECT pg_advisory_lock(" + TABLES_LOCK + ")");
-            // A new transaction sees the rows of the one that had the lock before.
-            connection.commit();
-            execute(connection, tables);
-            connection.commit();
-            execute(connection, "SELECT pg_advisory_unlock(" + TABLES_LOCK + ")");
-            prepared = connection;
-        }
-        // Every schema of a database has a lock of its own.
-        final boolean isWriter = 1 == Sql.numbers(connection, "SELECT CAST(pg_try_advisory_lock(CAST(CAST('" + table +
-            "' AS regclass) AS bigint)) AS int)").get(0);
+        execute(connection, """
+            SELECT pg_terminate_backend(pid) FROM pg_locks
+            WHERE locktype = 'advisory' AND classid = 0 AND objid = %1$s AND objsubid = 1 AND pid <> pg_backend_pid()
+                AND database = (SELECT oid FROM pg_database WHERE datname = current_database());
+            SELECT pg_advisory_xact_lock(%1$s);
+            CREATE OR REPLACE FUNCTION refuse_older_build() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                RAISE 'found format version %%, and this build knows version 1. Run a newer build', TG_ARGV[0];
+            END $$;
+            DROP TRIGGER IF EXISTS refuse_older_build ON %2$s;
+            CREATE TRIGGER refuse_older_build BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON %2$s
+                WHEN (current_setting('%3$s', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION refuse_older_build(%4$s)
+            """.formatted(writerLock(schema.mainTable()), schema.commitTable(), CHECKS_VERSION, version));
+    }
+
+    /** Every schema of a database has a lock of its own. */
+    private static String writerLock(final String table)
+    {
+        return "CAST(CAST('" + table + "' AS regclass) AS bigint)";
+    }
+
+    @Override
+    public final boolean isShared()
+    {
+        return true;
+    }
+
+    @Override
+    public final boolean claim(final Connection connection, final String table) throws SQLException
+    {
+        final boolean isWriter =
+            1 == Sql.numbers(connection, "SELECT CAST(pg_try_advisory_lock(" + writerLock(table) + ") AS int)").get(0);
         // What comes next sees what the last writer committed.
         connection.commit();
         return isWriter;
@@ -72,13 +124,7 @@ public class PostgresDatabase implements Database
     /** Executes statements, one after the other. */
     protected static void execute(final Connection connection, final String... statements) throws SQLException
     {
-        try (Statement statement = connection.createStatement())
-        {
-            for (final String sql : statements)
-            {
-                statement.execute(sql);
-            }
-        }
+        Sql.execute(connection, statements);
     }
 
     @Override

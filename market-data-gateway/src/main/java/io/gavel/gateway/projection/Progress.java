@@ -35,7 +35,7 @@ public record Progress(String table)
     public void commit(final Connection connection, final Checkpoint reached) throws SQLException
     {
         Sql.update(connection, "DELETE FROM " + table);
-        Sql.update(connection, "INSERT INTO " + table + " VALUES (?, ?, ?)",
+        Sql.update(connection, "INSERT INTO " + table + " (event_seq, position, time_ns) VALUES (?, ?, ?)",
             reached.eventSeq(), reached.position(), reached.timeNs());
         connection.commit();
     }

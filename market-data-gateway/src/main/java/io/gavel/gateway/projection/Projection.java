@@ -1,6 +1,7 @@
 package io.gavel.gateway.projection;
 
 import io.aeron.Aeron;
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
@@ -22,6 +23,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -62,6 +64,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final Queue<Reading<R>> readings = new ConcurrentLinkedQueue<>();
     private final ExecutorService readers;
     private final Set<String> toldFailures = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<UnknownFormatException> refusal = new CompletableFuture<>();
     private volatile long eventSeq;
     private volatile boolean isForgotten;
     private volatile Sleeper tail;
@@ -148,8 +151,13 @@ public abstract class Projection<R> implements AutoCloseable
         runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, name, error), null, follower);
     }
 
-    /** Makes the tables where they are missing, and takes the right to write; false where another process has it. */
+    /** Migrates the tables, and takes the right to write; false where another process has it. */
     protected abstract boolean claim(Connection connection) throws SQLException;
+
+    /** Comes before each read of a shared database, which another build may have migrated: {@link Schema#check}. */
+    protected void checkFormat(final Connection connection) throws SQLException
+    {
+    }
 
     /** Goes on with what is there, over a connection that has the right to write. */
     protected abstract ProjectionWriter writer(Connection connection) throws SQLException;
@@ -161,6 +169,12 @@ public abstract class Projection<R> implements AutoCloseable
     protected final void start()
     {
         AgentRunner.startOnThread(runner);
+    }
+
+    /** Completes once a newer build has locked this one out of the database. The process should end then. */
+    public final CompletionStage<UnknownFormatException> refusal()
+    {
+        return refusal;
     }
 
     /** Of the thread that follows and writes. */
@@ -237,6 +251,11 @@ public abstract class Projection<R> implements AutoCloseable
                 {
                     question.answer().complete(read(question.question()));
                 }
+                catch (final UnknownFormatException e)
+                {
+                    tell(e);
+                    reject(question);
+                }
                 catch (final SQLException | DatabaseException e)
                 {
                     tell(e);
@@ -270,9 +289,13 @@ public abstract class Projection<R> implements AutoCloseable
         final T answer;
         try
         {
+            if (database.isShared())
+            {
+                checkFormat(reading.connection());
+            }
             answer = question.apply(reading.reader());
         }
-        catch (final DatabaseException | Error e)
+        catch (final SQLException | DatabaseException | Error e)
         {
             CloseHelper.quietClose(reading.connection());
             throw e;
@@ -304,6 +327,11 @@ public abstract class Projection<R> implements AutoCloseable
     /** Tells of a failure once, however often it comes again before the next commit. */
     private void tell(final Exception failure)
     {
+        if (failure instanceof UnknownFormatException unknown)
+        {
+            refusal.complete(unknown);
+            return;
+        }
         final String message = String.valueOf(failure.getMessage()).replaceAll("\\s+", " ");
         if (toldFailures.add(message))
         {

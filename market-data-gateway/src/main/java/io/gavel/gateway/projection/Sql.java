@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,18 @@ public final class Sql
             statement.setLong(i + 1, values[i]);
         }
         return statement;
+    }
+
+    /** Executes statements, one after the other. */
+    public static void execute(final Connection connection, final String... statements) throws SQLException
+    {
+        try (Statement statement = connection.createStatement())
+        {
+            for (final String sql : statements)
+            {
+                statement.execute(sql);
+            }
+        }
     }
 
     /** Returns how many rows were changed. */

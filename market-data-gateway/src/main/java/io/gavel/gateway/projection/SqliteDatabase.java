@@ -1,15 +1,20 @@
 package io.gavel.gateway.projection;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteOpenMode;
 
 /** A file that one process has for itself. */
 public class SqliteDatabase implements Database
 {
     private static final int BUSY_TIMEOUT_MS = 10_000;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int CACHE_KIB = 32 * 1024;
     private static final int LOG_PAGES = 16_000;
 
@@ -30,24 +35,77 @@ public class SqliteDatabase implements Database
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setBusyTimeout(BUSY_TIMEOUT_MS);
         config.setCacheSize(-CACHE_KIB);
-        final Connection connection = config.createConnection("jdbc:sqlite:" + file);
+        final Connection connection = open(config);
         connection.setAutoCommit(false);
         return connection;
     }
 
-    @Override
-    public final boolean claim(final Connection connection, final String table, final String... tables)
-        throws SQLException
+    /** SQLite does not wait for another writer when it switches a new file to WAL mode. */
+    private Connection open(final SQLiteConfig config) throws SQLException
     {
-        try (Statement statement = connection.createStatement())
+        final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BUSY_TIMEOUT_MS);
+        while (true)
         {
-            for (final String sql : tables)
+            try
             {
-                statement.execute(sql);
+                return config.createConnection("jdbc:sqlite:" + file);
             }
-            // A page that many commits change is copied from the log to the file once for all of them.
-            statement.execute("PRAGMA wal_autocheckpoint = " + LOG_PAGES);
+            catch (final SQLException e)
+            {
+                if (SQLiteErrorCode.SQLITE_BUSY.code != e.getErrorCode() || System.nanoTime() - untilNs > 0)
+                {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_NS);
+            }
         }
+    }
+
+    @Override
+    public final Connection connectToInspect() throws SQLException
+    {
+        final SQLiteConfig config = new SQLiteConfig();
+        // A connection that may write merges a killed process's log into the file when it closes. A read-only one
+        // leaves a new log behind where there was none.
+        config.setReadOnly(Files.exists(Path.of(file + "-wal")));
+        config.resetOpenMode(SQLiteOpenMode.CREATE);
+        config.setBusyTimeout(0);
+        // Given a plain path, the driver makes and deletes a missing file.
+        return config.createConnection("jdbc:sqlite:" + file.toUri());
+    }
+
+    @Override
+    public final boolean hasTable(final Connection connection, final String table) throws SQLException
+    {
+        return !Sql.numbers(connection, "SELECT 1 FROM sqlite_schema WHERE name = '" + table + "'").isEmpty();
+    }
+
+    @Override
+    public final void changeTables(final Connection connection, final Migration.Change change) throws SQLException
+    {
+        // The driver's own transaction would take the lock only at its first write, and then not wait for it.
+        Sql.execute(connection, "ROLLBACK", "BEGIN IMMEDIATE");
+        change.apply(connection);
+        connection.commit();
+    }
+
+    @Override
+    public final void lockOutOlderWriters(final Connection connection, final Schema schema, final int version)
+    {
+        // No other build runs on this file.
+    }
+
+    @Override
+    public final boolean isShared()
+    {
+        return false;
+    }
+
+    @Override
+    public final boolean claim(final Connection connection, final String table) throws SQLException
+    {
+        // A page that many commits change is copied from the log to the file once for all of them.
+        Sql.execute(connection, "PRAGMA wal_autocheckpoint = " + LOG_PAGES);
         connection.commit();
         return true;
     }

@@ -1,8 +1,10 @@
 package io.gavel.gateway.book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.schema.Side;
@@ -114,7 +116,16 @@ class CheckpointFileTest
             final byte[] damaged = bytes.clone();
             damaged[i] ^= 1;
             Files.write(file, damaged);
-            assertRefused(i);
+            if (Long.BYTES - 1 == i)
+            {
+                // This byte is the version.
+                assertThrows(UnknownFormatException.class,
+                    new CheckpointFile(directory, new MarketsRecorder().markets)::restore);
+            }
+            else
+            {
+                assertRefused(i);
+            }
         }
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
         assertRefused(bytes.length - 1);

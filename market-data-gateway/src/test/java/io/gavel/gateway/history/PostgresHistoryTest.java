@@ -3,8 +3,11 @@ package io.gavel.gateway.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.EventEncoder;
+import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.ReplayedBatches;
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.schema.Side;
 import java.io.IOException;
@@ -87,6 +90,33 @@ class PostgresHistoryTest extends HistoryTest
             server.start();
             awaitAll(history);
             assertEquals(7, trades(history));
+        }
+    }
+
+    @Test
+    void shouldOpenAReleasedDatabase() throws IOException, SQLException
+    {
+        FrozenHistoryTest.assertOpensWhole(new PostgresStore(FrozenStores.load("113992e2/history.sql", server)));
+    }
+
+    @Test
+    void shouldRunBesideANewerBuildUntilAStepBreaksIt() throws Exception
+    {
+        final HistoryStore store = newStore();
+        final Migration widening = FrozenStores.widening("trade", "candle", "trading_day", "reached");
+        try (History history = launch(store))
+        {
+            trade(3);
+            awaitAll(history);
+            FrozenStores.migrateFurther(store.schema(), widening);
+            trade(4);
+            awaitAll(history);
+            assertEquals(7, trades(history));
+
+            FrozenStores.migrateFurther(store.schema(), widening, Migration.breaking("UPDATE candle SET trades = 0"));
+            assertThrows(CompletionException.class, () -> trades(history));
+            assertEquals(assertThrows(UnknownFormatException.class, () -> launch(store)).getMessage(),
+                history.refusal().toCompletableFuture().get(120, TimeUnit.SECONDS).getMessage());
         }
     }
 

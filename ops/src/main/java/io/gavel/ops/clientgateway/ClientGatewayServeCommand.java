@@ -19,8 +19,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a client gateway in the foreground, until it is asked to end. */
@@ -78,23 +79,21 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        final CountDownLatch isFenced = new CountDownLatch(1);
-        try (ClientGateway gateway = ClientGateway.launch(settings(isFenced)))
+        final BlockingQueue<RuntimeException> failures = new ArrayBlockingQueue<>(1);
+        try (ClientGateway gateway = ClientGateway.launch(settings(failures)))
         {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "client-gateway-shutdown"));
+            gateway.refusal().thenAccept(failures::offer);
             metrics.serveDuring("client-gateway", gateway, output, () ->
             {
                 output.print(Output.object().put("url", gateway.url()).put("fixPort", gateway.fixPort()),
                     (fixPort == null ? "" : "FIX on port " + gateway.fixPort() + System.lineSeparator()) +
                     "client gateway listening on " + gateway.url());
-                if (duration == null)
+                final RuntimeException failure =
+                    duration == null ? failures.take() : failures.poll(duration.toMillis(), TimeUnit.MILLISECONDS);
+                if (failure != null)
                 {
-                    isFenced.await();
-                }
-                if (duration == null || isFenced.await(duration.toMillis(), TimeUnit.MILLISECONDS))
-                {
-                    throw new CommandFailure("another session has taken the participant's connection over: " +
-                        "give each gateway one of its own by --connection");
+                    throw failure;
                 }
             });
         }
@@ -105,7 +104,7 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
         return 0;
     }
 
-    private ClientGateway.Settings settings(final CountDownLatch isFenced) throws IOException
+    private ClientGateway.Settings settings(final BlockingQueue<RuntimeException> failures) throws IOException
     {
         output.checkRange("--records-days", recordsDays, 0, 36_500);
         if (records != null && (!records.startsWith("jdbc:postgresql://") || records.contains("password=")))
@@ -132,7 +131,8 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
                 @Override
                 public void onFenced()
                 {
-                    isFenced.countDown();
+                    failures.offer(new CommandFailure("another session has taken the participant's connection over: " +
+                        "give each gateway one of its own by --connection"));
                 }
             });
         settings.directory = data;

@@ -2,7 +2,9 @@ package io.gavel.ops.console;
 
 import io.gavel.client.AdminReport;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
+import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
@@ -31,6 +33,14 @@ final class AuditTrail implements AutoCloseable
     private static final int ROWS_OF_NOBODY_MAX = 10_000;
     private static final int TEXT_LENGTH_MAX = 500;
     private static final Progress REACHED = new Progress("reached");
+    private static final List<Migration> STEPS = List.of(Migration.additive(REACHED.definition(),
+        "CREATE TABLE IF NOT EXISTS audit (id INTEGER PRIMARY KEY, time_ns BIGINT, who TEXT, source TEXT, " +
+        "action TEXT, detail TEXT, why TEXT, outcome TEXT, result TEXT, event_seq BIGINT)",
+        "CREATE TABLE IF NOT EXISTS names (id TEXT PRIMARY KEY, name TEXT)",
+        // A command of the console comes by the events too. The console's row knows more, and stays.
+        "CREATE UNIQUE INDEX IF NOT EXISTS audit_event ON audit (event_seq, time_ns) WHERE event_seq > 0",
+        "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
+        "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"));
 
     private final Connection connection;
 
@@ -55,16 +65,10 @@ final class AuditTrail implements AutoCloseable
     {
         try
         {
-            final SqliteDatabase database = new SqliteDatabase(file);
-            connection = database.connect();
-            database.claim(connection, "audit", REACHED.definition(),
-                "CREATE TABLE IF NOT EXISTS audit (id INTEGER PRIMARY KEY, time_ns BIGINT, who TEXT, source TEXT, " +
-                "action TEXT, detail TEXT, why TEXT, outcome TEXT, result TEXT, event_seq BIGINT)",
-                "CREATE TABLE IF NOT EXISTS names (id TEXT PRIMARY KEY, name TEXT)",
-                // A command of the console comes by the events too. The console's row knows more, and stays.
-                "CREATE UNIQUE INDEX IF NOT EXISTS audit_event ON audit (event_seq, time_ns) WHERE event_seq > 0",
-                "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
-                "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)");
+            final Schema schema = new Schema(new SqliteDatabase(file), "audit trail", "audit", "audit", STEPS);
+            schema.inspect();
+            connection = schema.database().connect();
+            schema.claim(connection);
             connection.setAutoCommit(true);
             update("PRAGMA synchronous = FULL");
             connection.setAutoCommit(false);
@@ -117,7 +121,7 @@ final class AuditTrail implements AutoCloseable
         {
             for (final Map.Entry<String, String> name : names.entrySet())
             {
-                update("INSERT OR REPLACE INTO names VALUES (?, ?)", name.getKey(), name.getValue());
+                update("INSERT OR REPLACE INTO names (id, name) VALUES (?, ?)", name.getKey(), name.getValue());
             }
             return null;
         });
@@ -164,7 +168,8 @@ final class AuditTrail implements AutoCloseable
 
     private void insert(final Entry entry) throws SQLException
     {
-        update("INSERT OR IGNORE INTO audit VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?)", entry.timeNs, entry.who,
+        update("INSERT OR IGNORE INTO audit (time_ns, who, source, action, detail, why, outcome, result, " +
+            "event_seq) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", entry.timeNs, entry.who,
             entry.source, entry.action, entry.detail, entry.why, entry.outcome.name(), entry.result, entry.eventSeq);
     }
 

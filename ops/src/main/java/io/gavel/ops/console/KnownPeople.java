@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.gavel.format.VersionFile;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.Role;
@@ -23,10 +24,12 @@ import java.util.concurrent.TimeUnit;
  */
 final class KnownPeople
 {
+    private static final int VERSION = 1;
     private static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
     private static final Known NOBODY = Known.of(Secrets.random(), null, null, 0);
 
     private final Path file;
+    private final VersionFile versionFile;
     private final InstantSource clock;
     private final boolean hasOperatorOnFile;
     private final Map<String, Known> people = new ConcurrentHashMap<>();
@@ -46,6 +49,8 @@ final class KnownPeople
     {
         this.file = file;
         this.clock = clock;
+        versionFile = new VersionFile("known people", file.resolveSibling("people.version"), VERSION);
+        versionFile.check();
         if (Files.exists(file))
         {
             try
@@ -84,12 +89,18 @@ final class KnownPeople
     synchronized void remember(final Person person, final String password, final String address) throws IOException
     {
         people.put(person.name(), Known.of(password, person.role(), address, clock.millis()));
-        Secrets.write(file, TradingJson.text(people));
+        save();
     }
 
     synchronized void forget(final String name) throws IOException
     {
         people.remove(name);
+        save();
+    }
+
+    private void save() throws IOException
+    {
+        versionFile.mark();
         Secrets.write(file, TradingJson.text(people));
     }
 }

@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.ops.cli.Secrets;
 import java.io.IOException;
 import java.io.Reader;
@@ -32,6 +33,8 @@ public record VenueFile(
     /** The file's name in a venue's directory and in a project's {@code .gavel}. */
     public static final String NAME = "venue.properties";
 
+    private static final int VERSION = 1;
+    private static final String FORMAT_VERSION = "gavel.format.version";
     private static final String MEMBERS = "gavel.members";
     private static final String GATEWAY = "gavel.gateway.url";
     private static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
@@ -55,6 +58,7 @@ public record VenueFile(
      *
      * @param file of the form that {@link #write(Path)} makes.
      * @throws IllegalArgumentException where the members are missing, or an address is malformed.
+     * @throws UnknownFormatException   where it names another format version. One that names none has version 1.
      */
     public static VenueFile read(final Path file) throws IOException
     {
@@ -62,6 +66,11 @@ public record VenueFile(
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8))
         {
             properties.load(reader);
+        }
+        final String version = properties.getProperty(FORMAT_VERSION, "1").strip();
+        if (!Integer.toString(VERSION).equals(version))
+        {
+            throw new UnknownFormatException("venue file", file, version, VERSION);
         }
         final String members = properties.getProperty(MEMBERS);
         if (members == null)
@@ -104,6 +113,7 @@ public record VenueFile(
     public void write(final Path file) throws IOException
     {
         final Properties properties = new Properties();
+        properties.setProperty(FORMAT_VERSION, Integer.toString(VERSION));
         properties.setProperty(MEMBERS, members);
         if (gateway != null)
         {

@@ -1,0 +1,114 @@
+package io.gavel.trading.fix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gavel.gateway.FrozenStores;
+import io.gavel.trading.ClientGateway;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+class FrozenSessionsTest
+{
+    @TempDir
+    private Path directory;
+    private Path fix;
+    private SessionRegistry registry;
+    private SessionDefinition bob;
+
+    @BeforeEach
+    void unpack() throws IOException
+    {
+        FrozenStores.unpack("113992e2/client-gateway.tar.gz", directory);
+        fix = directory.resolve("fix");
+        registry = new SessionRegistry(fix);
+        bob = registry.find("BOB").orElseThrow();
+    }
+
+    @Test
+    void shouldReadAReleasedDefinitionAndWriteNoOtherField() throws IOException
+    {
+        assertEquals(3, bob.participantId);
+        assertTrue(bob.hasPassword(Files.readString(directory.resolve("fix.password")).strip()));
+        final Path file = fix.resolve("sessions/BOB.json");
+        final String released = Files.readString(file);
+        // They are read into a set without an order.
+        bob.versions = EnumSet.copyOf(bob.versions);
+        registry.put(bob);
+        assertEquals(released, Files.readString(file), "the release fails on a field that it does not know");
+        assertEquals("1\n", Files.readString(fix.resolve("sessions/sessions.version")));
+        assertEquals(1, registry.all().size());
+    }
+
+    @Test
+    void shouldOpenAReleasedStoreAndKeepItLocked() throws IOException, SQLException
+    {
+        try (SessionStore store = new SessionStore(fix, bob))
+        {
+            assertEquals(4, store.getNextSenderMsgSeqNum());
+            assertEquals(4, store.getNextTargetMsgSeqNum());
+            assertTrue(store.hasOrder(8589934610L));
+            final List<String> sent = new ArrayList<>();
+            store.get(1, 3, sent);
+            assertEquals(1, sent.size());
+            assertTrue(sent.get(0).replace('\1', '|').contains("|11=by-fix|14=0|17=104|37=8589934610|"), sent.get(0));
+            // Another gateway starts, but can't have the session.
+            FixAcceptor.inspect(fix);
+            assertEquals("the session is logged on already, here or at another gateway",
+                assertThrows(SQLException.class, () -> new SessionStore(fix, bob)).getMessage());
+        }
+    }
+
+    @Test
+    void shouldOpenAStoreThatTheReleaseNeverClosed() throws IOException, SQLException
+    {
+        final SessionDefinition killed = new SessionDefinition();
+        killed.compId = "KILLED";
+        killed.participantId = 2;
+        try (SessionStore store = new SessionStore(fix, killed))
+        {
+            assertEquals(List.of(Map.entry(16L, "35=D\00111=unanswered\001")), store.requests());
+            assertEquals(16, store.get(SessionStore.Mark.REPORTED_SEQ));
+            assertEquals(11, store.getNextSenderMsgSeqNum());
+        }
+    }
+
+    @Test
+    void shouldRefuseANewerStore() throws IOException, SQLException
+    {
+        final Path file = fix.resolve("stores/BOB/orders-3.db");
+        FrozenStores.markNewer(file, "FIX store");
+        FrozenStores.assertRefused(directory, "FIX store", file, 1, this::launch);
+        FrozenStores.assertRefused(directory, "FIX store", file, 1, () -> new SessionStore(fix, bob));
+    }
+
+    @Test
+    void shouldRefuseNewerDefinitions() throws IOException
+    {
+        final Path file = Files.writeString(fix.resolve("sessions/sessions.version"), "2\n");
+        for (final Executable use : List.<Executable>of(this::launch, registry::all, () -> registry.find("BOB"),
+            () -> registry.put(bob), () -> registry.remove("BOB")))
+        {
+            FrozenStores.assertRefused(directory, "FIX session definitions", file, 1, use);
+        }
+    }
+
+    private void launch() throws IOException
+    {
+        final ClientGateway.Settings settings = new ClientGateway.Settings();
+        settings.directory = directory;
+        settings.fix = new FixAcceptor.Settings();
+        ClientGateway.launch(settings).close();
+    }
+}

@@ -1,0 +1,114 @@
+package io.gavel.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gavel.format.UnknownFormatException;
+import io.gavel.gateway.projection.Migration;
+import io.gavel.gateway.projection.PostgresServer;
+import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.projection.Sql;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
+
+/** Gives tests copies of what a release stored, and checks refusals. */
+public final class FrozenStores
+{
+    private static final Path FROZEN = Path.of("src/test/resources/frozen");
+    private static final int COMPARED_BYTES = 1 << 20;
+
+    private FrozenStores()
+    {
+    }
+
+    /** Unpacks an archive of the module under test. The system's tar keeps a sparse file of a gigabyte sparse. */
+    public static void unpack(final String archive, final Path directory) throws IOException
+    {
+        final Process tar = new ProcessBuilder("tar", "-xzf", FROZEN.resolve(archive).toString(),
+            "-C", directory.toString()).redirectErrorStream(true).start();
+        final String output = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, tar.onExit().join().exitValue(), output);
+    }
+
+    /** Loads a dump into a new schema, and gives its URL. */
+    public static String load(final String dump, final PostgresServer server) throws IOException, SQLException
+    {
+        final String url = server.newSchema();
+        // Without psql's own commands, and without the name of the schema that was dumped.
+        execute(url, Files.readString(FROZEN.resolve(dump)).replaceAll("(?m)^\\\\.*|^.*'search_path'.*|public\\.", ""));
+        return url;
+    }
+
+    public static void execute(final String url, final String... statements) throws SQLException
+    {
+        try (Connection connection = DriverManager.getConnection(url))
+        {
+            Sql.execute(connection, statements);
+        }
+    }
+
+    /** Marks a released SQLite file as version 2. It leaves WAL mode, so that even a pragma would change it. */
+    public static void markNewer(final Path file, final String store) throws SQLException
+    {
+        execute("jdbc:sqlite:" + file, "PRAGMA journal_mode = DELETE",
+            "CREATE TABLE format_version AS SELECT '" + store + "' AS store, 2 AS version, 2 AS steps");
+    }
+
+    /** Migrates as a later build with more steps would. */
+    public static void migrateFurther(final Schema schema, final Migration... next) throws SQLException
+    {
+        try (Connection connection = schema.database().connect())
+        {
+            new Schema(schema.database(), schema.name(), schema.mainTable(), schema.commitTable(),
+                Stream.concat(schema.steps().stream(), Stream.of(next)).toList()).migrate(connection);
+        }
+    }
+
+    /** A step that adds a column to each of some tables. */
+    public static Migration widening(final String... tables)
+    {
+        return Migration.additive(
+            Stream.of(tables).map(table -> "ALTER TABLE " + table + " ADD COLUMN note TEXT").toArray(String[]::new));
+    }
+
+    /** Asserts that the version after the known one is refused by name, and that no file of a directory changes. */
+    public static void assertRefused(final Path directory, final String store, final Object place, final int known,
+        final Executable opening) throws IOException
+    {
+        final Map<Path, String> before = fingerprints(directory);
+        assertEquals("cannot open the " + store + " in " + place + ": found format version '" + (known + 1) +
+            "', and this build knows version " + known + ". Run the build that wrote it, or a newer one",
+            assertThrows(UnknownFormatException.class, opening).getMessage());
+        assertEquals(before, fingerprints(directory));
+    }
+
+    private static Map<Path, String> fingerprints(final Path directory) throws IOException
+    {
+        final Map<Path, String> result = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory))
+        {
+            // Whoever reads a log of SQLite first builds its index, which holds no data.
+            for (final Path file : files.filter(Files::isRegularFile)
+                .filter(each -> !each.toString().endsWith("-shm")).toList())
+            {
+                try (InputStream in = Files.newInputStream(file))
+                {
+                    result.put(file,
+                        Files.getLastModifiedTime(file) + " " + Arrays.hashCode(in.readNBytes(COMPARED_BYTES)));
+                }
+            }
+        }
+        return result;
+    }
+}

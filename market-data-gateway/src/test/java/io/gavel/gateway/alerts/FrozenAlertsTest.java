@@ -1,0 +1,37 @@
+package io.gavel.gateway.alerts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gavel.gateway.FrozenStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FrozenAlertsTest
+{
+    @Test
+    void shouldOpenAndMarkReleasedAlerts(@TempDir final Path directory) throws IOException
+    {
+        FrozenStores.unpack("113992e2/gateway.tar.gz", directory);
+        try (AlertStore store = new AlertStore(directory, 1_000))
+        {
+            store.open();
+            assertNull(store.alert(1));
+            assertEquals("ann", store.alert(2).user());
+            assertEquals(new Condition(1, "AAPL", Condition.Kind.AT_OR_ABOVE, 0, "101.00", 10_100),
+                store.alert(2).condition());
+            final Trigger trigger = store.trigger(1);
+            assertEquals(new Trigger(1, 1, "ann", 1798208932792278477L, Trigger.State.NO_WEBHOOK, 0, "",
+                trigger.json()), trigger);
+            assertTrue(trigger.json().contains("\"tradePrice\":\"100.00\""), trigger.json());
+            assertEquals(10_000, store.lastTicks(1));
+            assertEquals(2, store.nextTriggerId());
+            assertEquals(3, store.newAlertId());
+        }
+        assertEquals("1\n", Files.readString(directory.resolve("alerts.version")));
+    }
+}

@@ -1,0 +1,37 @@
+package io.gavel.gateway.book;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gavel.gateway.FrozenStores;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.schema.Side;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FrozenCheckpointTest
+{
+    private final Markets markets = new MarketsRecorder().markets;
+
+    @Test
+    void shouldRestoreAReleasedCheckpoint(@TempDir final Path directory) throws IOException
+    {
+        FrozenStores.unpack("113992e2/gateway.tar.gz", directory);
+        assertEquals(
+            new Checkpoint(107, 6_400, 1798208944063110626L), new CheckpointFile(directory, markets).restore());
+        assertEquals(List.of(new BookOrder(600_000, 250, 4294967304L), new BookOrder(600_000, 500, 4294967313L)),
+            markets.market("BTC/USD").book().orders(Side.SELL));
+        final Market share = markets.market("AAPL");
+        assertEquals(new Listing(1, "AAPL", new Asset(2, "AAPL", 0), new Asset(1, "USD", 4), 10_000_000_000L, 1),
+            share.instrument());
+        assertEquals(List.of(4294967301L, 4294967310L, 4294967302L, 4294967311L, 4294967303L, 4294967312L),
+            share.book().orders(Side.BUY).stream().map(BookOrder::orderId).toList());
+        assertEquals(11, share.book().orderCount());
+        assertEquals(3, share.lastTrade().matchId());
+        assertEquals("CONTINUOUS", share.state().phase().name());
+    }
+}

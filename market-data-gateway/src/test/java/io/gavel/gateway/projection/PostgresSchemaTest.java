@@ -1,0 +1,113 @@
+package io.gavel.gateway.projection;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gavel.format.UnknownFormatException;
+import io.gavel.gateway.FrozenStores;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** The same migrations in PostgreSQL, and two builds that share it. */
+class PostgresSchemaTest extends SchemaTest
+{
+    private static final String INSERT = "INSERT INTO stock (lots) VALUES (?)";
+
+    private static PostgresServer server;
+
+    @BeforeAll
+    static void startServer() throws IOException
+    {
+        server = new PostgresServer();
+    }
+
+    @AfterAll
+    static void endServer()
+    {
+        CloseHelper.close(server);
+    }
+
+    @Override
+    String newUrl() throws SQLException
+    {
+        return server.newSchema();
+    }
+
+    @Test
+    void shouldLetAnOlderWriterGoOnThroughAnAdditiveStep() throws SQLException
+    {
+        final Schema older = schema(url, FIRST);
+        final Schema newer = schema(url, FIRST, ADDITIVE);
+        try (Connection writer = older.database().connect(); Connection other = newer.database().connect())
+        {
+            assertTrue(older.claim(writer));
+            Sql.update(writer, INSERT, 8);
+            // The step gives way to the open transaction, and the newer build reads nothing until it is taken.
+            assertFails("lock timeout", () -> newer.claim(other));
+            assertFails("not migrated yet", () -> newer.check(other));
+            writer.commit();
+            assertFalse(newer.claim(other));
+            older.check(writer);
+            Sql.update(writer, INSERT, 9);
+            writer.commit();
+        }
+        assertStored(1, 2, 7L, 8L, 9L);
+    }
+
+    @Test
+    void shouldTakeOverFromAnOlderWriterAtABreakingStep() throws SQLException
+    {
+        final Schema older = schema(url, FIRST);
+        final Schema newer = schema(url, FIRST, BREAKING);
+        try (Connection writer = older.database().connect(); Connection standby = older.database().connect();
+            Connection other = newer.database().connect())
+        {
+            assertTrue(older.claim(writer));
+            assertFalse(older.claim(standby));
+            Sql.update(writer, INSERT, 8);
+            assertTrue(newer.claim(other));
+            assertThrows(SQLException.class, writer::commit);
+            assertThrows(UnknownFormatException.class, () -> older.claim(standby));
+            Sql.update(other, INSERT, 80);
+            other.commit();
+        }
+        assertStored(2, 2, 70L, 80L);
+    }
+
+    @Test
+    void shouldStopAWriterThatChecksNoVersion() throws SQLException
+    {
+        start(url, FIRST, BREAKING);
+        assertFails("found format version 2", () -> FrozenStores.execute(url, "INSERT INTO stock VALUES (8)"));
+        assertFails("found format version 2", () -> FrozenStores.execute(url, "TRUNCATE stock"));
+        assertStored(2, 2, 70L);
+    }
+
+    @Test
+    void shouldKeepTheVersionsOfTwoStoresApart() throws SQLException
+    {
+        start(url, FIRST, BREAKING);
+        final Schema other = new Schema(new PostgresDatabase(url), "cash", "cash", "cash",
+            List.of(Migration.additive("CREATE TABLE cash (minor BIGINT)")));
+        try (Connection connection = other.database().connect())
+        {
+            assertTrue(other.claim(connection));
+            assertEquals(List.of(1L, 2L), Sql.numbers(connection, "SELECT version FROM format_version ORDER BY store"));
+        }
+    }
+
+    private static void assertFails(final String reason, final Executable action)
+    {
+        final String message = assertThrows(SQLException.class, action).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+}

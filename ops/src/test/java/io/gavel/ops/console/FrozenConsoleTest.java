@@ -1,0 +1,83 @@
+package io.gavel.ops.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gavel.cluster.TestCluster;
+import io.gavel.gateway.FrozenStores;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.schema.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FrozenConsoleTest
+{
+    private final Console.Settings settings = new Console.Settings();
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void unpack() throws IOException
+    {
+        FrozenStores.unpack("113992e2/console-and-contexts.tar.gz", directory);
+        settings.directory = directory.resolve("console");
+        settings.venue = new VenueFile(TestCluster.freeMembers(1).toString(), null, null, Map.of(), null);
+    }
+
+    @Test
+    void shouldOpenAReleasedAuditTrail() throws IOException
+    {
+        try (AuditTrail trail = new AuditTrail(settings.directory.resolve("audit.db")))
+        {
+            assertEquals(20, trail.find("", 0, 100).size());
+            assertEquals(List.of(new AuditTrail.Entry(1798208921629821631L, "operator", "connection 15",
+                "Adjust balance", "account=1, deltaMinor=10000000000, balanceMinor=10000000000, asset=USD", "wire 1",
+                AuditTrail.Outcome.DONE, "Event 25", 25)), trail.find("wire 1", 0, 100));
+            assertEquals(Optional.of("bob"), trail.name("participant 3"));
+            assertEquals(107, trail.reached().eventSeq());
+            assertEquals(21, trail.begin("operator", "127.0.0.1", "Log on", "", ""));
+        }
+    }
+
+    @Test
+    void shouldKnowThePeopleOfARelease() throws IOException
+    {
+        final String password =
+            VenueFile.read(directory.resolve("gavel/contexts/frozen.properties")).passwords().get("operator");
+        final Path file = settings.directory.resolve("people.json");
+        final String released = Files.readString(file);
+        final KnownPeople known =
+            new KnownPeople(file, settings.venue, InstantSource.fixed(Instant.parse("2026-12-26T00:00:00Z")));
+        assertEquals(Role.OPERATOR, known.roleOf("operator", password));
+        assertTrue(known.cameLastFrom("operator", "127.0.0.1"));
+        known.forget("nobody");
+        assertEquals(released, Files.readString(file), "the release fails on a field that it does not know");
+        assertEquals("1\n", Files.readString(file.resolveSibling("people.version")));
+    }
+
+    @Test
+    void shouldRefuseANewerAuditTrail() throws IOException, SQLException
+    {
+        final Path file = settings.directory.resolve("audit.db");
+        FrozenStores.markNewer(file, "audit trail");
+        FrozenStores.assertRefused(directory, "audit trail", file, 1, () -> new Console(settings).close());
+    }
+
+    @Test
+    void shouldRefuseNewerPeople() throws IOException
+    {
+        final Path file = Files.writeString(settings.directory.resolve("people.version"), "2\n");
+        FrozenStores.assertRefused(directory, "known people", file, 1, () -> new Console(settings).close());
+    }
+}

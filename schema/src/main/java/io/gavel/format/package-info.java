@@ -1,0 +1,2 @@
+/** Format versions of what gateways, the console and the command line store. */
+package io.gavel.format;
