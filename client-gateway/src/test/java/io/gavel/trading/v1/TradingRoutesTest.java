@@ -8,6 +8,7 @@ import io.gavel.schema.Scope;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.OrderChange;
 import io.gavel.trading.OrderRequest;
+import io.gavel.trading.RouteTable;
 import io.gavel.trading.SigningClient;
 import io.gavel.trading.SigningClient.Answer;
 import io.gavel.trading.TradedVenue;
@@ -128,6 +129,13 @@ class TradingRoutesTest
     private static void refused(final int status, final String code, final Answer answer)
     {
         assertEquals(status + code, answer.status() + answer.text("code"), answer.body()::toString);
+    }
+
+    @Test
+    @Tag("released")
+    void shouldKeepEveryReleasedRouteOfEachDialect() throws Exception
+    {
+        RouteTable.assertKeepsReleasedRoutes(venue.gateway());
     }
 
     @Test

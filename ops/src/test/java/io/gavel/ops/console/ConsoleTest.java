@@ -3,7 +3,9 @@ package io.gavel.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.released.ReleasedList;
 import io.gavel.schema.Side;
+import io.gavel.trading.RouteTable;
 import io.gavel.trading.TradedVenue.Trader;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -105,6 +107,23 @@ class ConsoleTest
         all.put("revoke-key", Map.of("key", of.keyId()));
         all.put("phase", Map.of("group", "0", "phase", "PRE_OPEN"));
         return all;
+    }
+
+    @Test
+    @Tag("released")
+    void shouldKeepEveryReleasedRouteViewAndAction() throws Exception
+    {
+        RouteTable.assertKeepsReleasedRoutes(rig.console);
+        final ReleasedList list = new ReleasedList("console-actions");
+        final JsonNode session = json(olga.get("/api/session"));
+        session.get("views").forEach(view -> list.add("view " + view.asText()));
+        for (final JsonNode action : session.get("actions"))
+        {
+            final String name = "action " + action.get("name").asText();
+            list.add(name);
+            action.get("fields").forEach(field -> list.add(name + " " + field.get("name").asText()));
+        }
+        list.check();
     }
 
     @Test

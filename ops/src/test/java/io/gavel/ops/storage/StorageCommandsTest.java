@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.cluster.StoppedVenue;
 import io.gavel.cluster.storage.NodeLock;
 import io.gavel.ops.Run;
+import io.gavel.ops.released.Calls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +58,13 @@ class StorageCommandsTest
         final JsonNode snapshots =
             json(0, "snapshots", "--data", node0, "--json").path("nodes").get(0).path("snapshots");
         return List.of(snapshots.get(1).path("logPosition").asLong(), snapshots.get(0).path("logPosition").asLong());
+    }
+
+    @Test
+    @Tag("released")
+    void shouldKeepEveryReleasedField() throws Exception
+    {
+        Calls.assertReleasedAnswers("stopped-venue", Map.of("node0", node0, "node1", node1));
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.gavel.monitoring.LogFormat;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.released.Calls;
+import io.gavel.released.ReleasedList;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.suite.Prerequisites;
@@ -57,6 +59,9 @@ class MonitoringTest
 {
     private static final Path FILES = Path.of("deploy/monitoring").toAbsolutePath();
     private static final Pattern NAME = Pattern.compile("\\b(gavel|jvm|process)_[a-z_]+");
+    private static final Pattern TYPE = Pattern.compile("# TYPE (gavel_\\w+) (\\w+)");
+    private static final Pattern SERIES = Pattern.compile("(?m)^(gavel_\\w+)\\{(.*)}");
+    private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Map<String, Integer> PORTS = new TreeMap<>();
@@ -65,6 +70,7 @@ class MonitoringTest
     @TempDir
     private static Path dir;
     private static LocalVenue venue;
+    private static int consolePort;
 
     @BeforeAll
     static void start() throws Exception
@@ -78,7 +84,8 @@ class MonitoringTest
         PORTS.put("node", venue.members().nodes().get(0).statusPort());
         serve("drop-copy", "serve");
         serve("backup", "--any-node\n--dir=" + dir.resolve("backup"));
-        serve("console", "--data=" + dir.resolve("console"));
+        consolePort = base + PORTS.size();
+        serve("console", "--port=" + consolePort + "\n--data=" + dir.resolve("console"));
         PORTS.keySet().forEach(process -> awaitProbe(process, "ready", 200));
     }
 
@@ -200,6 +207,43 @@ class MonitoringTest
             assertTrue(Files.readString(venue.directory().resolve("gateway.log")).contains("Z INFO event feed: LIVE"));
             assertTrue(Files.readString(dir.resolve("drop-copy.log")).contains("\"message\":\"event feed: LIVE"));
         });
+    }
+
+    @Test
+    @Tag("released")
+    void shouldKeepEveryReleasedMetricAndLabel() throws Exception
+    {
+        final ReleasedList list = new ReleasedList("metrics");
+        for (final String process : PORTS.keySet())
+        {
+            final String page = get(PORTS.get(process), "/metrics").body();
+            TYPE.matcher(page).results().forEach(type -> list.add(process + " " + type.group(1), type.group(2)));
+            SERIES.matcher(page).results().forEach(series -> LABEL.matcher(series.group(2)).results()
+                .forEach(label -> list.add(process + " " + series.group(1) + " by " + label.group(1))));
+        }
+        list.check();
+    }
+
+    /** Runs late, because it trades and the other tests count. */
+    @Test
+    @Tag("released")
+    @Order(Integer.MAX_VALUE - 1)
+    void shouldKeepEveryReleasedFieldOfCommandsAndRoutes() throws Exception
+    {
+        try (GavelClient client = venue.connectOperator())
+        {
+            Shares.addAsset(client.operator(), Shares.CURRENCY, 4);
+        }
+        final String password = "\"" + Files.writeString(dir.resolve("password"), Secrets.random()) + "\"";
+        final String operator = "--venue \"" + venue.venueFile() + "\"";
+        final Map<String, String> given = new TreeMap<>(Map.of(
+            "fixDirectory", Files.createDirectory(dir.resolve("fix")).toString(), "passwordFile", password,
+            "operator", operator, "operatorPassword", new String(venue.operatorPassword()),
+            "tom", operator + " --participant Tom --password-file " + password,
+            "market", "http://" + venue.gatewayUri().getAuthority(), "console", "http://127.0.0.1:" + consolePort));
+        List.of("node", "backup").forEach(process -> given.put(process, "http://127.0.0.1:" + PORTS.get(process)));
+        List.of("trading", "binance", "alpaca").forEach(api -> given.put(api, venue.clientGateway().url()));
+        Calls.assertReleasedAnswers("running-venue", given);
     }
 
     @Test

@@ -1,0 +1,31 @@
+package io.gavel.trading;
+
+import io.gavel.released.ReleasedList;
+import io.javalin.Javalin;
+import io.javalin.router.InternalRouter;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Reads the routes of a running client gateway or console. */
+public final class RouteTable
+{
+    private RouteTable()
+    {
+    }
+
+    /** Fails unless the owner of a web server has every route in its module's list of released routes. */
+    public static void assertKeepsReleasedRoutes(final Object owner) throws Exception
+    {
+        final InternalRouter router = ((Javalin)server(server(owner))).unsafe.internalRouter;
+        final ReleasedList list = new ReleasedList("routes");
+        router.allHttpHandlers().stream().map(handler -> handler.endpoint)
+            .filter(endpoint -> endpoint.method.isHttpMethod())
+            .forEach(endpoint -> list.add(endpoint.method.name() + " " + endpoint.path));
+        router.allWsHandlers().forEach(handler -> list.add("WebSocket " + handler.getPath()));
+        list.check();
+    }
+
+    private static Object server(final Object owner) throws Exception
+    {
+        return ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField("server"), owner).get();
+    }
+}

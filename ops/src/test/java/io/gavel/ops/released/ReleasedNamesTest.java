@@ -1,0 +1,98 @@
+package io.gavel.ops.released;
+
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.released.ReleasedList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Guards the configuration, and the names that only the sources show in full. */
+@Tag("released")
+class ReleasedNamesTest
+{
+    private static final Path LAUNCHER = Path.of("../gavel");
+    private static final Pattern VARIABLE = Pattern.compile("[\"{](GAVEL_[A-Z_]+)[\":]");
+    private static final Pattern KEY = Pattern.compile("\"(gavel\\.[a-z.]+)\"");
+    private static final Pattern PRINTED_FIELD = Pattern.compile("\"(\\w+)\":");
+    private static final Pattern WRITTEN_FIELD = Pattern.compile("\\.(?:put\\w*|set)\\(\\s*\"([a-z]\\w*)\"");
+    private static final Pattern WORD = Pattern.compile("\"(?!gavel_|NULL_VAL)([A-Za-z]\\w*(?:\\.\\w+)*)\"");
+
+    @Test
+    void shouldKeepEveryReleasedConfigurationKey() throws Exception
+    {
+        final ReleasedList list = new ReleasedList("configuration");
+        Stream.of(NodeSetting.values()).forEach(setting -> list.add("node " + setting.key()));
+        constant(GatewayContext.class, "KEYS").forEach(key -> list.add("gateway " + key));
+        constant(Class.forName("io.gavel.ops.market.CalendarFile"), "FIELDS")
+            .forEach(field -> list.add("calendar " + field));
+        scan(list, "venue", KEY, sources("ops", "ops/venue/VenueFile.java"));
+        for (final Path reader : List.of(LAUNCHER, sources("ops", "ops"), sources("schema", "monitoring")))
+        {
+            scan(list, "environment", VARIABLE, reader);
+        }
+        list.check();
+    }
+
+    /** Covers what {@link Calls} does not see: benchmarks, drills, streams, rare parameters and fields of failures. */
+    @Test
+    void shouldKeepEveryReleasedFieldNameInTheSources() throws IOException
+    {
+        final ReleasedList list = new ReleasedList("names");
+        scan(list, "launcher", PRINTED_FIELD, LAUNCHER);
+        scan(list, "launcher", PRINTED_FIELD, Path.of("deploy/pack"));
+        scan(list, "drill", WRITTEN_FIELD, sources("chaos-tests", "chaos/drill"));
+        for (final String module : List.of("ops", "benchmarks"))
+        {
+            try (Stream<Path> parts = Files.list(sources(module, module)))
+            {
+                for (final Path part : parts.toList())
+                {
+                    scan(list, Files.isDirectory(part) ? module + "." + part.getFileName() : module,
+                        WRITTEN_FIELD, part);
+                }
+            }
+        }
+        // These packages only translate, so their one-word strings are the words of a protocol.
+        for (final String protocol : List.of("v1", "binance", "alpaca", "dropcopy"))
+        {
+            scan(list, protocol, WORD, sources("client-gateway", "trading/" + protocol));
+        }
+        for (final String part : List.of("republish", "http", "alerts/AlertJson.java"))
+        {
+            scan(list, "market-data", WORD, sources("market-data-gateway", "gateway/" + part));
+        }
+        list.check();
+    }
+
+    private static void scan(final ReleasedList list, final String area, final Pattern name, final Path root)
+        throws IOException
+    {
+        try (Stream<Path> files = Files.walk(root))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).toList())
+            {
+                final String code = Files.readString(file).replaceAll("(?m)^\\s*(//|/?\\*|@).*", "");
+                name.matcher(code).results().forEach(match -> list.add(area + " " + match.group(1)));
+            }
+        }
+    }
+
+    private static Path sources(final String module, final String path)
+    {
+        return Path.of("..", module, "src/main/java/io/gavel", path);
+    }
+
+    private static Set<?> constant(final Class<?> type, final String name) throws Exception
+    {
+        return (Set<?>)ReflectionSupport.tryToReadFieldValue(type.getDeclaredField(name), null).get();
+    }
+}
