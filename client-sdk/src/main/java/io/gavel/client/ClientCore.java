@@ -323,7 +323,7 @@ final class ClientCore implements AutoCloseable
         return orderInstruments.get(orderId);
     }
 
-    private <T> T await(final CompletableFuture<T> future)
+    <T> T await(final CompletableFuture<T> future)
     {
         try
         {

@@ -17,4 +17,11 @@ import io.gavel.schema.Role;
 public record Identity(
     int participantId, String name, Role role, int ofParticipantId, long timeNs, long eventSeq, boolean isKilled)
 {
+    /** @deprecated give all components. */
+    @Deprecated
+    public Identity(
+        final int participantId, final String name, final Role role, final int ofParticipantId, final long timeNs)
+    {
+        this(participantId, name, role, ofParticipantId, timeNs, 0, false);
+    }
 }

@@ -144,4 +144,64 @@ public final class LedgerDesk
         return operator.submit(message(new CorrectTradeEncoder())
             .matchId(matchId).priceTicks(priceTicks).quantityLots(quantityLots).why(operator.why()));
     }
+
+    /** @deprecated use {@link #deposit}. Here the resultId is in 1/10,000, and a missing currency is added. */
+    @Deprecated
+    public CompletableFuture<AdminReport> depositCash(
+        final long accountId, final String currency, final BigDecimal amount, final long requestKey)
+    {
+        return operator.cashAndShares().deposit(accountId, currency, amount, requestKey);
+    }
+
+    /** @deprecated use {@link #deposit}. Here the shares must be whole lots, and the resultId is in lots. */
+    @Deprecated
+    public CompletableFuture<AdminReport> depositShares(
+        final long accountId, final String symbol, final long shares, final long requestKey)
+    {
+        return operator.cashAndShares().moveShares(
+            symbol, shares, (asset, amount) -> deposit(accountId, asset, amount, requestKey));
+    }
+
+    /** @deprecated use {@link #withdraw}. Here the resultId is in 1/10,000. */
+    @Deprecated
+    public CompletableFuture<AdminReport> withdrawCash(
+        final long accountId, final String currency, final BigDecimal amount, final long requestKey)
+    {
+        return operator.cashAndShares().asCash(currency, withdraw(accountId, currency, amount, requestKey));
+    }
+
+    /** @deprecated use {@link #withdraw}. Here the shares must be whole lots, and the resultId is in lots. */
+    @Deprecated
+    public CompletableFuture<AdminReport> withdrawShares(
+        final long accountId, final String symbol, final long shares, final long requestKey)
+    {
+        return operator.cashAndShares().moveShares(
+            symbol, shares, (asset, amount) -> withdraw(accountId, asset, amount, requestKey));
+    }
+
+    /** @deprecated use {@link #transfer}. Here the resultId is in 1/10,000. */
+    @Deprecated
+    public CompletableFuture<AdminReport> transferCash(final long fromAccountId, final long toAccountId,
+        final String currency, final BigDecimal amount, final long requestKey)
+    {
+        return operator.cashAndShares()
+            .asCash(currency, transfer(fromAccountId, toAccountId, currency, amount, requestKey));
+    }
+
+    /** @deprecated use {@link #transfer}. Here the shares must be whole lots, and the resultId is in lots. */
+    @Deprecated
+    public CompletableFuture<AdminReport> transferShares(final long fromAccountId, final long toAccountId,
+        final String symbol, final long shares, final long requestKey)
+    {
+        return operator.cashAndShares().moveShares(
+            symbol, shares, (asset, amount) -> transfer(fromAccountId, toAccountId, asset, amount, requestKey));
+    }
+
+    /** @deprecated give the quantity as a {@link BigDecimal}. */
+    @Deprecated
+    public CompletableFuture<AdminReport> correctTrade(
+        final long matchId, final String symbol, final BigDecimal price, final long quantity)
+    {
+        return correctTrade(matchId, symbol, price, BigDecimal.valueOf(quantity));
+    }
 }

@@ -150,4 +150,14 @@ final class OrderChecks
             throw new InvalidOrderException(e.getMessage(), e);
         }
     }
+
+    /** A client order id that was given as a number, in decimal digits. */
+    static String clOrdId(final long clOrdId)
+    {
+        if (clOrdId <= 0)
+        {
+            throw new InvalidOrderException("clOrdId " + clOrdId + ": expected an id above zero");
+        }
+        return Long.toString(clOrdId);
+    }
 }

@@ -17,4 +17,11 @@ import java.util.List;
 public record Participant(
     int participantId, String name, Role role, int ofParticipantId, boolean isKilled, List<Integer> connectionIds)
 {
+    /** @deprecated give all components. */
+    @Deprecated
+    public Participant(
+        final int participantId, final String name, final Role role, final int ofParticipantId, final boolean isKilled)
+    {
+        this(participantId, name, role, ofParticipantId, isKilled, List.of());
+    }
 }

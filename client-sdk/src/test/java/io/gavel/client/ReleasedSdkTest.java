@@ -32,7 +32,7 @@ class ReleasedSdkTest
     private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
 
     private final ReleasedList list = new ReleasedList("sdk");
-    private final Queue<String> reached = new ArrayDeque<>(List.of(Members.class.getName()));
+    private final Queue<String> reached = new ArrayDeque<>(List.of(Members.class.getName(), "io.gavel.venue.Money"));
 
     @Test
     void shouldKeepEveryReleasedSignature() throws Exception

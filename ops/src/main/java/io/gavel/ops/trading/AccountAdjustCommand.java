@@ -1,5 +1,6 @@
 package io.gavel.ops.trading;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LedgerDesk;
 import io.gavel.ops.cli.AdminReports;
@@ -31,13 +32,16 @@ abstract class AccountAdjustCommand implements Callable<Integer>
     private BigDecimal amount;
 
     @Parameters(index = "2", paramLabel = "ASSET", description = "Its symbol, such as USD or AAPL.")
-    private String asset;
+    private String symbol;
 
     @Mixin
     private Reason.Optional reason;
 
     @Mixin
     private RequestKey key;
+
+    @Mixin
+    private SharesFlag shares;
 
     private final boolean isDeposit;
 
@@ -52,16 +56,22 @@ abstract class AccountAdjustCommand implements Callable<Integer>
         key.check(output);
         if (!isDeposit)
         {
-            reason.announce(output, venue, "Take " + amount + " " + asset + " out of account " + accountId + ".");
+            reason.announce(output, venue, "Take " + amount + " " + symbol + " out of account " + accountId + ".");
         }
         try (GavelClient client = venue.connectOperator(output))
         {
+            final String asset = shares.asset(client, symbol, amount);
             final LedgerDesk ledger = reason.of(client.operator()).ledger();
             final String balance = balance(client, asset, AdminReports.resultOf(isDeposit ?
                 ledger.deposit(accountId, asset, amount, key.value()) :
                 ledger.withdraw(accountId, asset, amount, key.value())));
-            output.print(Output.object().put("accountId", accountId).put("asset", asset).put("balance", balance),
-                "account " + accountId + " has " + balance + " " + asset);
+            final ObjectNode document =
+                Output.object().put("accountId", accountId).put("asset", asset).put("balance", balance);
+            if (shares.isGiven())
+            {
+                document.put("symbol", symbol).put("quantity", new BigDecimal(balance));
+            }
+            output.print(document, "account " + accountId + " has " + balance + " " + asset);
             return 0;
         }
     }

@@ -1,5 +1,6 @@
 package io.gavel.ops.trading;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.AdminReports;
@@ -24,10 +25,13 @@ final class AccountTransferCommand extends OperatorCommand
     private BigDecimal amount;
 
     @Parameters(index = "3", paramLabel = "ASSET", description = "Its symbol, such as USD or AAPL.")
-    private String asset;
+    private String symbol;
 
     @Mixin
     private RequestKey key;
+
+    @Mixin
+    private SharesFlag shares;
 
     @Override
     protected void check()
@@ -38,10 +42,12 @@ final class AccountTransferCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
+        final String asset = shares.asset(client, symbol, amount);
         final String balance = AccountAdjustCommand.balance(client, asset, AdminReports.resultOf(
             operator.ledger().transfer(fromAccountId, toAccountId, asset, amount, key.value())));
-        done(Output.object().put("fromAccountId", fromAccountId).put("toAccountId", toAccountId)
-            .put("amount", amount.toPlainString()).put("asset", asset).put("fromBalance", balance),
+        final ObjectNode document = Output.object().put("fromAccountId", fromAccountId).put("toAccountId", toAccountId)
+            .put("amount", amount.toPlainString()).put("asset", asset).put("fromBalance", balance);
+        done(shares.isGiven() ? document.put("symbol", symbol) : document,
             "account " + toAccountId + " got " + amount.toPlainString() + " " + asset + "; account " + fromAccountId +
             " has " + balance + " left");
     }

@@ -58,6 +58,9 @@ public final class InstrumentCommand extends CommandGroup
             description = "What it is paid in (default: what is behind the symbol's slash, else USD).")
         private String quote;
 
+        @Option(names = "--currency", hidden = true, description = "Deprecated: add the assets, and use --quote.")
+        private String currency;
+
         @Option(names = "--tick", defaultValue = "0.01", paramLabel = "PRICE",
             description = "Smallest step of its price (default: ${DEFAULT-VALUE}).")
         private BigDecimal tickSize;
@@ -66,19 +69,36 @@ public final class InstrumentCommand extends CommandGroup
             description = "Smallest quantity (default: ${DEFAULT-VALUE}).")
         private BigDecimal lotSize;
 
+        private void takeCurrencyAsQuote()
+        {
+            if (base != null || quote != null || symbol.contains("/") || lotSize.stripTrailingZeros().scale() > 0)
+            {
+                throw output.wrongArgument("--currency lists whole shares, without --base or --quote: use --quote");
+            }
+            quote = currency;
+        }
+
         @Override
+        @SuppressWarnings("deprecation")
         public Integer call() throws IOException, InterruptedException
         {
+            if (currency != null)
+            {
+                takeCurrencyAsQuote();
+            }
             final int slash = symbol.indexOf('/');
             final String baseAsset = base != null ? base : slash < 0 ? symbol : symbol.substring(0, slash);
             final String quoteAsset = quote != null ? quote : slash < 0 ? "USD" : symbol.substring(slash + 1);
             try (GavelClient client = venue.connectOperator(output))
             {
-                final long instrumentId = AdminReports.resultOf(reason.of(client.operator())
-                    .addInstrument(symbol, baseAsset, quoteAsset, tickSize, lotSize));
-                output.print(Output.object().put("instrumentId", instrumentId).put("symbol", symbol)
+                final GavelOperator operator = reason.of(client.operator());
+                final long instrumentId = AdminReports.resultOf(currency == null ?
+                    operator.addInstrument(symbol, baseAsset, quoteAsset, tickSize, lotSize) :
+                    operator.addInstrument(symbol, currency, tickSize, lotSize.longValueExact()));
+                final ObjectNode document = Output.object().put("instrumentId", instrumentId).put("symbol", symbol)
                     .put("base", baseAsset).put("quote", quoteAsset).put("tickSize", tickSize.toPlainString())
-                    .put("lotSize", lotSize.toPlainString()),
+                    .put("lotSize", lotSize.toPlainString());
+                output.print(currency == null ? document : document.put("currency", currency),
                     "instrument " + instrumentId + " " + symbol + " is listed");
                 return 0;
             }

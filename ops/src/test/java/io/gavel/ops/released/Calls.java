@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Plays a script of commands and requests, and compares the fields of the answers with the released ones. The script
@@ -71,11 +72,12 @@ public final class Calls
             answered.put(words[1], last.requiredAt(words[2]).asText());
             return;
         }
-        final String[] parts = line.split(" UNTIL ");
+        final String[] parts = line.split(" (UNTIL|GIVES) ");
         final String call =
             VARIABLE.matcher(parts[0]).replaceAll(match -> Matcher.quoteReplacement(variable(match.group(1))));
-        final String text = parts.length == 1 ? answer(call) : Awaitility.await(line).atMost(TIMEOUT)
+        final String text = !line.contains(" UNTIL ") ? answer(call) : Awaitility.await(line).atMost(TIMEOUT)
             .pollDelay(Duration.ZERO).until(() -> answer(call), answer -> answer.contains(parts[1]));
+        assertTrue(parts.length == 1 || text.contains(parts[1]), () -> line + ": actual " + text);
         last = Output.JSON.readTree(text);
         last.properties().forEach(field -> answered.put(field.getKey(), field.getValue().asText()));
         addFields(CALL_NAME.matcher(line).replaceFirst("$1 "), last);
