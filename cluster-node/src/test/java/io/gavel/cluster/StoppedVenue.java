@@ -180,8 +180,9 @@ public final class StoppedVenue
             {
                 throw new IllegalStateException("no snapshot");
             }
+            // The session stays open, so that every snapshot holds one.
+            Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> isTakenByAll(members, status, before));
         }
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> isTakenByAll(members, status, before));
     }
 
     private static VenueClient operator(final Members members)
