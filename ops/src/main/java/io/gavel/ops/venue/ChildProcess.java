@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /** A JVM of a local venue: same java, class path and module flags as this one, its output appended to a log file. */
@@ -15,6 +16,9 @@ final class ChildProcess
 {
     private static final long TERM_MS = 5_000;
     private static final long KILL_MS = 5_000;
+
+    /** System property for tests whose processes end before the optimizing compiler has paid for itself. */
+    private static final String QUICK_START = "tests.quick.start";
 
     /** Added to a signal's number in the exit status of a process that it killed. */
     private static final int SIGNALED = 128;
@@ -66,6 +70,10 @@ final class ChildProcess
                 command.add(argument);
             }
         }
+        if (Boolean.getBoolean(QUICK_START))
+        {
+            command.add("-XX:TieredStopAtLevel=1");
+        }
         command.add("-Xmx" + placement.heapOr(heap));
         command.add("-XX:+UseSerialGC");
         if (VenueChild.NODE.equals(kind))
@@ -78,7 +86,7 @@ final class ChildProcess
             command.add(HugePages.FLAG);
         }
         command.add("-XX:+ExitOnOutOfMemoryError");
-        if (aotCache != null && placement.classPath.isEmpty())
+        if (aotCache != null && placement.classPath.isEmpty() && placement.build.isEmpty())
         {
             // Where the JVM cannot use it, it goes on without, and has nothing to say.
             command.add("-XX:AOTCache=" + aotCache);
@@ -97,12 +105,14 @@ final class ChildProcess
 
     private String classPath()
     {
-        final StringBuilder entries = new StringBuilder();
-        for (final Path entry : placement.classPath)
+        final StringJoiner entries = new StringJoiner(File.pathSeparator);
+        placement.classPath.forEach(entry -> entries.add(entry.toString()));
+        placement.build.forEach(entry -> entries.add(entry.toString()));
+        if (placement.build.isEmpty())
         {
-            entries.append(entry).append(File.pathSeparator);
+            entries.add(System.getProperty("java.class.path"));
         }
-        return entries.append(System.getProperty("java.class.path")).toString();
+        return entries.toString();
     }
 
     /** Starts it. */

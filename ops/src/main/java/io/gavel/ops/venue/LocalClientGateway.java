@@ -38,7 +38,7 @@ public final class LocalClientGateway
         this.directory = directory;
         this.uri = uri;
         process = new ChildProcess("client gateway", context.clientGatewayHeap, VenueChild.COMMAND,
-            file(".arguments"), file(".log"), new NodePlacement(), context.aotCache());
+            file(".arguments"), file(".log"), context.clientGateway(), context.aotCache());
     }
 
     /** Adds the gateway's participant to a venue that has a leader, and starts the process. */
@@ -85,6 +85,12 @@ public final class LocalClientGateway
     public Path data()
     {
         return file("");
+    }
+
+    /** How its process is started. A change holds from the next start on. */
+    public NodePlacement placement()
+    {
+        return context.clientGateway();
     }
 
     public boolean hasFix()

@@ -178,7 +178,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return Optional.ofNullable(leader);
     }
 
-    private void awaitGateway(final Duration timeout) throws InterruptedException
+    /**
+     * Waits until the gateway answers.
+     *
+     * @throws IllegalStateException where its process ends, or the time is over.
+     */
+    public void awaitGateway(final Duration timeout) throws InterruptedException
     {
         new Patience(timeout, POLL_MS).await(() ->
         {
@@ -206,6 +211,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public NodePlacement placement(final int nodeId)
     {
         return context.node(nodeId);
+    }
+
+    /** How the gateway's process is started. A change holds from its next start on. */
+    public NodePlacement gatewayPlacement()
+    {
+        return context.gateway();
     }
 
     /** Where the gateway answers: {@code http://127.0.0.1:port/}; the same after a restart. */

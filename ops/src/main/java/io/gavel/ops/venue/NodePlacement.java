@@ -9,7 +9,8 @@ import java.util.TreeMap;
 /**
  * Where and how one node of a {@link LocalVenue} runs, where that differs from the others: its address, its directory,
  * what its process is started by and with. Read at each start of the node's process, but for its address, its
- * directory and its configuration, which are read once when the venue is made.
+ * directory and its configuration, which are read once when the venue is made. A gateway has a placement too, of which
+ * only what is read at each start counts.
  */
 public final class NodePlacement
 {
@@ -18,6 +19,8 @@ public final class NodePlacement
     final List<Path> classPath = new ArrayList<>();
     final Map<String, String> environment = new TreeMap<>();
     final Map<String, String> properties = new TreeMap<>();
+    // Empty for the build of this process.
+    List<Path> build = List.of();
     String host = "127.0.0.1";
     String mainClass = VenueChild.class.getName();
     private String heap;
@@ -85,6 +88,17 @@ public final class NodePlacement
     public NodePlacement plainClassPath()
     {
         classPath.clear();
+        return this;
+    }
+
+    /**
+     * Starts the process from another build, and without the ahead-of-time cache.
+     *
+     * @param entries absolute paths, which take the place of this process's class path.
+     */
+    public NodePlacement build(final List<Path> entries)
+    {
+        build = List.copyOf(entries);
         return this;
     }
 

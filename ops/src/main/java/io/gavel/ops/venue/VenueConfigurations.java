@@ -101,7 +101,7 @@ final class VenueConfigurations
         final Path config = directory.path().resolve("gateway.properties");
         VenueFile.store(properties, config, "Gateway");
         return new ChildProcess("gateway", context.gatewayHeap, VenueChild.GATEWAY, config,
-            directory.path().resolve("gateway.log"), new NodePlacement(), context.aotCache());
+            directory.path().resolve("gateway.log"), context.gateway(), context.aotCache());
     }
 
     /**

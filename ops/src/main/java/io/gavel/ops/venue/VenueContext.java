@@ -17,6 +17,8 @@ public final class VenueContext
     final Map<String, String> nodeProperties = new TreeMap<>();
     final Map<String, String> gatewayProperties = new TreeMap<>();
     private final Map<Integer, NodePlacement> placements = new TreeMap<>();
+    private final NodePlacement gateway = new NodePlacement();
+    private final NodePlacement clientGateway = new NodePlacement();
     private Consumer<String> progress = line ->
     {
     };
@@ -196,5 +198,17 @@ public final class VenueContext
     public NodePlacement node(final int nodeId)
     {
         return placements.computeIfAbsent(nodeId, id -> new NodePlacement());
+    }
+
+    /** How the process of the market data gateway is started. */
+    public NodePlacement gateway()
+    {
+        return gateway;
+    }
+
+    /** How the process of the client gateway is started. */
+    public NodePlacement clientGateway()
+    {
+        return clientGateway;
     }
 }
