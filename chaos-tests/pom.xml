@@ -55,6 +55,16 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The drills' processes go without the optimizing compiler. The simulation, in the tests' own JVM, keeps it. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <tests.quick.start>true</tests.quick.start>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- What the launcher puts on the class path beside the module's jar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -56,6 +56,15 @@ public final class VenueCheck implements AutoCloseable
     public record Result(
         Violations violations, long commands, long events, long orders, long trades, long eventSeq, String stateHash)
     {
+        /** This check and the next as one. */
+        public Result followedBy(final Result next)
+        {
+            final Violations both = new Violations();
+            both.addAll(violations);
+            both.addAll(next.violations);
+            return new Result(both, commands + next.commands, events + next.events, next.orders, next.trades,
+                next.eventSeq, next.stateHash);
+        }
     }
 
     /** Brings the load to rest and checks everything. All nodes and the gateway have to be up. */
@@ -107,6 +116,11 @@ public final class VenueCheck implements AutoCloseable
         if (venue.isGatewayAlive())
         {
             new GatewayCheck(model, violations).check(venue.gatewayUri(), eventSeq);
+        }
+        // Like the traders' lists, the history is read whole each time. That is too much for the drills of hours.
+        if (venue.isGatewayAlive() && venue.hasClientGateway())
+        {
+            HistoryCheck.check(venue.gatewayUri(), eventSeq, model.trades().trades(), violations);
         }
         return new Result(violations, commands, events,
             model.orders().orders(), model.trades().trades(), eventSeq, hash.hash());

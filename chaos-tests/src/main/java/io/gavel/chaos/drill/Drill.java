@@ -1,8 +1,11 @@
 package io.gavel.chaos.drill;
 
+import io.gavel.chaos.load.Clients;
+import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +22,8 @@ public final class Drill
     private Duration medianBound;
     private Supplier<Optional<String>> unavailable = Optional::empty;
     private Supplier<VenueContext> venue;
+    private Function<LocalVenue, Clients> clients = Clients::of;
+    private boolean needsVenuePerRound;
     private boolean needsFaultMakers;
 
     /** One round: makes the fault and ends it. The load trades from before until after it. */
@@ -67,6 +72,20 @@ public final class Drill
         return this;
     }
 
+    /** Has a venue started for each round, as a round changes it for good. */
+    public Drill venuePerRound(final Supplier<VenueContext> context)
+    {
+        needsVenuePerRound = true;
+        return ownVenue(context);
+    }
+
+    /** Chooses who trades at its own venue. */
+    public Drill clients(final Clients chosen)
+    {
+        clients = started -> chosen;
+        return this;
+    }
+
     /**
      * Gives its venue the makers of faults of {@link DrillStage#faults()}: networks, clocks and disks of the nodes'
      * own. Drills that need them share a venue, unless they need their own.
@@ -112,6 +131,16 @@ public final class Drill
     VenueContext venue()
     {
         return needsOwnVenue() ? venue.get() : new VenueContext();
+    }
+
+    Function<LocalVenue, Clients> clients()
+    {
+        return clients;
+    }
+
+    boolean needsVenuePerRound()
+    {
+        return needsVenuePerRound;
     }
 
     boolean needsFaultMakers()

@@ -3,6 +3,8 @@ package io.gavel.chaos.drill;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.chaos.drill.catalog.DrillCatalog;
+import io.gavel.chaos.drill.catalog.RollingUpgrade;
+import io.gavel.chaos.upgrade.BuildDirectory;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
@@ -59,6 +61,10 @@ public final class DrillCommand implements Callable<Integer>
     @Option(names = "--keep", description = "Leave the venues' data and logs on disk at the end.")
     private boolean isKept;
 
+    @Option(names = "--from", paramLabel = "DIR",
+        description = "For rolling-upgrade: the build to begin with, as a built checkout or an unpacked distribution.")
+    private Path from;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -75,10 +81,11 @@ public final class DrillCommand implements Callable<Integer>
         {
             throw output.wrongArgument("--rounds " + rounds + ": expected 1 to " + ROUNDS_MAX);
         }
-        final List<Drill> drills = isAll ? DrillCatalog.all() : names.stream().map(this::named).toList();
+        final List<Drill> drills = withFrom(isAll ? DrillCatalog.all() : names.stream().map(this::named).toList());
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
         final String command = "./gavel drill " + String.join(" ", names) + (duration == null ? " --rounds " + rounds :
-            " --for " + duration.toSeconds() + "s") + " --seed " + chosen;
+            " --for " + duration.toSeconds() + "s") + " --seed " + chosen +
+            (from == null ? "" : " --from " + shellWord(from.toString()));
         output.progress("seed " + chosen + ", run it again by: " + command);
         final List<DrillResult> results = new ArrayList<>();
         final List<VenueAudit> audits = new ArrayList<>();
@@ -94,6 +101,32 @@ public final class DrillCommand implements Callable<Integer>
             audits.addAll(run.audits());
         }
         return conclude(new DrillReport(chosen, command, List.copyOf(results), List.copyOf(audits)));
+    }
+
+    private List<Drill> withFrom(final List<Drill> drills)
+    {
+        if (from == null)
+        {
+            return drills;
+        }
+        if (drills.stream().map(Drill::name).noneMatch(RollingUpgrade.NAME::equals))
+        {
+            throw output.wrongArgument("--from is only for the drill " + RollingUpgrade.NAME);
+        }
+        try
+        {
+            final Drill upgrade = RollingUpgrade.from(BuildDirectory.read(from));
+            return drills.stream().map(drill -> drill.name().equals(upgrade.name()) ? upgrade : drill).toList();
+        }
+        catch (final IOException e)
+        {
+            throw output.wrongArgument("--from " + from + ": " + Errors.describe(e));
+        }
+    }
+
+    private static String shellWord(final String text)
+    {
+        return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private Drill named(final String name)

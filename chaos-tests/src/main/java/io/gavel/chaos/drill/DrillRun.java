@@ -1,6 +1,5 @@
 package io.gavel.chaos.drill;
 
-import io.gavel.chaos.check.VenueCheck;
 import io.gavel.ops.cli.Errors;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,6 +63,10 @@ public final class DrillRun implements AutoCloseable
                     "the round failed: its venue's data and logs stay in " + current.venue().directory());
                 end(false);
             }
+            else if (drill.needsVenuePerRound())
+            {
+                end();
+            }
         }
         if (drill.needsOwnVenue())
         {
@@ -80,7 +83,7 @@ public final class DrillRun implements AutoCloseable
         {
             settings.progress().now(name + ": starting a venue");
             current = DrillVenue.start(drill.venue().keep(settings.isKept()).startTimeout(START_TIMEOUT), seed,
-                COMMANDS_PER_SECOND, drill.needsFaultMakers());
+                COMMANDS_PER_SECOND, drill.needsFaultMakers(), drill.clients());
             if (settings.isKept())
             {
                 settings.progress().done("the venue's directory is " + current.venue().directory());
@@ -109,7 +112,6 @@ public final class DrillRun implements AutoCloseable
         final long startNs = System.nanoTime();
         final DrillStage stage = new DrillStage(venue, seed, line -> settings.progress().now(name + ": " + line));
         final List<String> failures = new ArrayList<>();
-        VenueCheck.Result check = null;
         try
         {
             venue.load().trade();
@@ -118,7 +120,7 @@ public final class DrillRun implements AutoCloseable
             failures.addAll(venue.unexpectedEnds());
             venue.mend();
             settings.progress().now(name + ": checking");
-            check = venue.check().check();
+            stage.restAndCheck();
         }
         catch (final Exception e)
         {
@@ -127,7 +129,7 @@ public final class DrillRun implements AutoCloseable
         }
         failures.addAll(stage.failedChecks());
         final RoundResult result = new RoundResult(round, seed, Duration.ofNanos(System.nanoTime() - startNs),
-            stage.firstAnswers(), stage.allAnswers(), stage.timeline().entries(), check, failures);
+            stage.firstAnswers(), stage.allAnswers(), stage.timeline().entries(), stage.checked(), failures);
         settings.progress().done(name + ": " + DrillReport.line(result));
         return result;
     }

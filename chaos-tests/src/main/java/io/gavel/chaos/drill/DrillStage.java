@@ -1,5 +1,6 @@
 package io.gavel.chaos.drill;
 
+import io.gavel.chaos.check.VenueCheck;
 import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.venue.LocalVenue;
@@ -30,6 +31,7 @@ public final class DrillStage
     private final List<Duration> firstAnswers = new ArrayList<>();
     private final List<Duration> allAnswers = new ArrayList<>();
     private final List<String> failedChecks = new ArrayList<>();
+    private VenueCheck.Result checked;
 
     DrillStage(final DrillVenue venue, final long seed, final Consumer<String> progress)
     {
@@ -149,17 +151,36 @@ public final class DrillStage
         }
     }
 
+    /** Checks everything as at a round's end, and lets the load trade on. What is found counts for the round. */
+    public void checkVenue(final String when) throws Exception
+    {
+        restAndCheck();
+        progress(when + ": " + checked.violations());
+        load().trade();
+    }
+
+    void restAndCheck() throws Exception
+    {
+        final VenueCheck.Result result = venue.check().check();
+        checked = checked == null ? result : checked.followedBy(result);
+    }
+
+    /** The sum of the round's checks of the venue; null before the first. */
+    VenueCheck.Result checked()
+    {
+        return checked;
+    }
+
     /** How many nodes the venue has. */
     public int nodes()
     {
         return venue().members().nodes().size();
     }
 
-    /** What a node says of itself. */
+    /** What a node says of itself. One that is slow to answer is asked again. */
     public NodeStatus status(final int nodeId) throws InterruptedException
     {
-        return NodeStatus.of(venue().members().nodes().get(nodeId)).orElseThrow(
-            () -> new IllegalStateException("node " + nodeId + " gives no status"));
+        return venue.awaitUp(nodeId);
     }
 
     /** Waits for a leader. */

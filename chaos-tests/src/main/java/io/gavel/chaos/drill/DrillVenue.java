@@ -2,6 +2,7 @@ package io.gavel.chaos.drill;
 
 import io.gavel.chaos.check.VenueCheck;
 import io.gavel.chaos.fault.FaultMakers;
+import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -70,6 +72,16 @@ public final class DrillVenue implements AutoCloseable
         final VenueContext context, final long seed, final int commandsPerSecond, final boolean isEquipped)
         throws Exception
     {
+        return start(context, seed, commandsPerSecond, isEquipped, Clients::of);
+    }
+
+    static DrillVenue start(
+        final VenueContext context,
+        final long seed,
+        final int commandsPerSecond,
+        final boolean isEquipped,
+        final Function<LocalVenue, Clients> clients) throws Exception
+    {
         final FaultMakers faults = isEquipped ? FaultMakers.equip(context, NODES, seed) : null;
         final Path directory = Files.createTempDirectory("gavel-drill-");
         LocalVenue venue = null;
@@ -77,7 +89,8 @@ public final class DrillVenue implements AutoCloseable
         try
         {
             venue = LocalVenue.start(context);
-            load = new TradingLoad(venue, BROKERS, Math.max(1, commandsPerSecond / BROKERS), seed, directory);
+            load = new TradingLoad(venue, BROKERS, Math.max(1, commandsPerSecond / BROKERS), seed, directory,
+                clients.apply(venue));
             return new DrillVenue(context, venue, load, new VenueCheck(venue, load, directory), directory, faults);
         }
         catch (final Exception e)
@@ -258,9 +271,9 @@ public final class DrillVenue implements AutoCloseable
     }
 
     /** Waits until a node answers, which it has to within 90 s. */
-    void awaitUp(final int nodeId) throws InterruptedException
+    NodeStatus awaitUp(final int nodeId) throws InterruptedException
     {
-        await(nodeId, status -> true, "does not give a status");
+        return await(nodeId, status -> true, "does not give a status");
     }
 
     /** Waits until a node has the events that the leader has now, which it has to within 90 s. */
@@ -276,7 +289,7 @@ public final class DrillVenue implements AutoCloseable
         await(nodeId, status -> status.eventSeq() >= target[0], "did not reach event " + target[0]);
     }
 
-    private void await(final int nodeId, final Predicate<NodeStatus> condition, final String otherwise)
+    private NodeStatus await(final int nodeId, final Predicate<NodeStatus> condition, final String otherwise)
         throws InterruptedException
     {
         final AtomicReference<NodeStatus> last = new AtomicReference<>();
@@ -291,6 +304,7 @@ public final class DrillVenue implements AutoCloseable
                 " s: " + (last.get() == null ? "no answer" : last.get().document()) + "; " +
                 String.join("; ", venue.obituaries()));
         }
+        return last.get();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.gavel.chaos.load;
 
+import io.gavel.chaos.upgrade.Build;
+import io.gavel.chaos.upgrade.LoadedClasses;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +29,7 @@ public final class BrokerProcess implements AutoCloseable
     private final JournalTail tail;
     private final Thread follower;
     private volatile boolean isClosed;
+    private Build sdk = Build.own();
     private Process process;
     private int tokens;
 
@@ -79,6 +82,18 @@ public final class BrokerProcess implements AutoCloseable
         }
     }
 
+    /** Chooses the build whose SDK it uses from its next start on. */
+    public synchronized void sdk(final Build build)
+    {
+        sdk = build;
+    }
+
+    /** The working directory of its process. */
+    public Path directory()
+    {
+        return directory;
+    }
+
     /** Starts the process, with what an earlier one left. It rests until it is told to trade. */
     public synchronized void start() throws IOException
     {
@@ -90,9 +105,11 @@ public final class BrokerProcess implements AutoCloseable
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
-            System.getProperty("java.class.path"), BrokerMain.class.getName(), config().toString()));
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(
+        final String classPath =
+            String.join(File.pathSeparator, sdk.withDrills().classPath().stream().map(Path::toString).toList());
+        command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", LoadedClasses.JVM_FLAG,
+            "-cp", classPath, BrokerMain.class.getName(), config().toString()));
+        process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(
             ProcessBuilder.Redirect.appendTo(new File(directory.resolve(name + ".log").toString()))).start();
     }
 
@@ -135,7 +152,8 @@ public final class BrokerProcess implements AutoCloseable
         return process != null && process.isAlive();
     }
 
-    private synchronized long pid()
+    /** The system's number of its newest process. */
+    public synchronized long pid()
     {
         return process.pid();
     }
@@ -155,7 +173,7 @@ public final class BrokerProcess implements AutoCloseable
     }
 
     /** Tells it to trade. */
-    void trade()
+    public void trade()
     {
         tell("trade");
     }

@@ -5,6 +5,7 @@ import io.gavel.ops.venue.Patience;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 /** Trades through the client gateway, on a thread of its own. */
 public abstract class GatewayTrader implements AutoCloseable
@@ -45,16 +46,20 @@ public abstract class GatewayTrader implements AutoCloseable
     /** Waits for so many more answers; fails where the trader has had to give up. */
     public void awaitAnswers(final int more) throws InterruptedException
     {
-        final int target = answered() + more;
+        awaitAnswered(answered() + more);
+    }
+
+    void awaitAnswered(final int target) throws InterruptedException
+    {
         new Patience(PATIENCE, RETRY_MS).await(() -> answered() >= target || trading.isDone(),
-            () -> new IllegalStateException(name + " got no " + more + " answers in " + PATIENCE.toSeconds() + " s"));
+            () -> new IllegalStateException(name + " got too few answers in " + PATIENCE.toSeconds() + " s"));
         if (trading.isDone())
         {
             rest();
         }
     }
 
-    void trade()
+    void trade(final long pauseMs)
     {
         isTrading = true;
         trading = new FutureTask<>(() ->
@@ -63,6 +68,7 @@ public abstract class GatewayTrader implements AutoCloseable
             while (isTrading)
             {
                 act();
+                TimeUnit.MILLISECONDS.sleep(pauseMs);
             }
             return null;
         });

@@ -20,7 +20,7 @@ public record ReceivedReport(long reportSeq, long eventSeq, long fingerprint)
             report.clOrdId().hashCode(), report.origClOrdId().hashCode(), report.matchId(), report.priceTicks(),
             report.orderQtyLots(), report.lastPxTicks(),
             report.lastQtyLots(), report.cumQtyLots(), report.leavesQtyLots(), report.feeMinor(),
-            report.execType().ordinal(), report.rejectReason().ordinal()));
+            report.execType().value(), report.rejectReason().value()));
     }
 
     /** Of an event. */
@@ -32,7 +32,7 @@ public record ReceivedReport(long reportSeq, long eventSeq, long fingerprint)
             event.timeNs(), event.clientSeq(), event.accountId(), event.orderId(), clOrdId.hashCode(),
             origClOrdId.hashCode(), event.matchId(), event.priceTicks(), event.orderQtyLots(), event.lastPxTicks(),
             event.lastQtyLots(), event.cumQtyLots(), event.leavesQtyLots(), event.feeMinor(),
-            event.execType().ordinal(), event.rejectReason().ordinal()));
+            event.execType().value(), event.rejectReason().value()));
     }
 
     /** The client's id of the order; texts of variable length are read from the first on. */

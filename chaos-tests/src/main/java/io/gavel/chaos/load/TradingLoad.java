@@ -6,6 +6,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.FixVersion;
@@ -32,7 +33,7 @@ public final class TradingLoad implements AutoCloseable
     private static final long SHARES = 10_000_000;
     private static final int MAKER_MILLIONTHS = 100;
     private static final int TAKER_MILLIONTHS = 300;
-    private static final int GATEWAY_TRADERS = 6;
+    private static final long POLL_MS = 10;
 
     private final List<Broker> brokers = new ArrayList<>();
     private final List<GatewayTrader> gatewayTraders = new ArrayList<>();
@@ -43,6 +44,7 @@ public final class TradingLoad implements AutoCloseable
     private BrokerProcess process;
     private final FaultClock clock = new FaultClock();
     private final GavelClient operator;
+    private final long traderPauseMs;
 
     /**
      * Lists instruments, sets fees, funds brokers and connects them. They rest until {@link #trade()}.
@@ -57,6 +59,19 @@ public final class TradingLoad implements AutoCloseable
         final long seed,
         final Path directory) throws Exception
     {
+        this(venue, brokerCount, commandsPerSecond, seed, directory, Clients.of(venue));
+    }
+
+    /** The same with other clients than the venue's usual ones. */
+    public TradingLoad(
+        final LocalVenue venue,
+        final int brokerCount,
+        final int commandsPerSecond,
+        final long seed,
+        final Path directory,
+        final Clients clients) throws Exception
+    {
+        traderPauseMs = TimeUnit.SECONDS.toMillis(1) / clients.rateMax();
         operator = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
             .participant("operator").password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30))
             .backPressureTimeout(Duration.ofSeconds(60)));
@@ -69,9 +84,10 @@ public final class TradingLoad implements AutoCloseable
         done(admin.ledger().setFeeAccount(done(admin.addAccount(house))));
         done(admin.ledger().setFees(
             new FeeRates(GavelOperator.NO_PARTICIPANT, 0, MAKER_MILLIONTHS, TAKER_MILLIONTHS, 0)));
-        for (int i = 0; venue.hasClientGateway() && i < GATEWAY_TRADERS; i++)
+        for (int i = 0; i < clients.fixTraders() + clients.httpTraders(); i++)
         {
-            gatewayTraders.add(gatewayTrader(venue.clientGateway(), admin, i, seed + brokerCount + i));
+            final boolean isFix = i < clients.fixTraders();
+            gatewayTraders.add(gatewayTrader(venue.clientGateway(), admin, isFix, i, seed + brokerCount + i));
         }
         for (int i = 0; i < brokerCount; i++)
         {
@@ -80,7 +96,7 @@ public final class TradingLoad implements AutoCloseable
             final int participantId = (int)done(admin.addParticipant(name, password.toCharArray(), Role.TRADER));
             final long accountId = fund(admin, participantId);
             final BrokerSettings settings = new BrokerSettings(name, password, venue.members().toString(), accountId,
-                commandsPerSecond, seed + i, SYMBOLS);
+                Math.min(commandsPerSecond, clients.rateMax()), seed + i, SYMBOLS);
             journals.add(new Journal(name, participantId, 0, venue.hasClientGateway() ? new FaultClock() : clock));
             if (i < brokerCount - 1)
             {
@@ -88,22 +104,24 @@ public final class TradingLoad implements AutoCloseable
             }
             else
             {
-                process = new BrokerProcess(settings, directory, journals.get(i));
+                process = new BrokerProcess(settings, directory.toAbsolutePath(), journals.get(i));
+                process.sdk(clients.brokerSdk());
                 process.start();
                 process.awaitUp();
             }
         }
     }
 
-    /** One over HTTP; or over FIX, in the versions in turn, where the gateway speaks it. */
+    /** One over HTTP; or over FIX, in the versions in turn. */
     private GatewayTrader gatewayTrader(
-        final LocalClientGateway gateway, final GavelOperator admin, final int number, final long seed) throws Exception
+        final LocalClientGateway gateway, final GavelOperator admin, final boolean isFix, final int number,
+        final long seed) throws Exception
     {
-        final String name = (gateway.hasFix() ? "fix" : "http") + number;
+        final String name = (isFix ? "fix" : "http") + number;
         final String password = "trader-secret-" + number;
         final int participantId = (int)done(admin.addParticipant(name, password.toCharArray(), Role.TRADER));
         fund(admin, participantId);
-        if (!gateway.hasFix())
+        if (!isFix)
         {
             return new HttpTrader(name, gateway.url(), gateway.addKey(operator, participantId), seed, clock);
         }
@@ -187,6 +205,25 @@ public final class TradingLoad implements AutoCloseable
         return journals.stream().mapToLong(Journal::answers).sum();
     }
 
+    /** Waits until each broker and each trader has had so many more answers; fails where one gets none. */
+    public void awaitAnswersOfEach(final int more) throws InterruptedException
+    {
+        final List<Long> ofBrokers = journals.stream().map(Journal::answers).toList();
+        final List<Integer> ofTraders = gatewayTraders.stream().map(GatewayTrader::answered).toList();
+        for (int i = 0; i < journals.size(); i++)
+        {
+            final Journal journal = journals.get(i);
+            final long target = ofBrokers.get(i) + more;
+            new Patience(GatewayTrader.PATIENCE, POLL_MS).await(() -> journal.answers() >= target,
+                () -> new IllegalStateException(journal.broker() + " got no " + more + " answers in " +
+                    GatewayTrader.PATIENCE.toSeconds() + " s: " + journal.take().problems()));
+        }
+        for (int i = 0; i < gatewayTraders.size(); i++)
+        {
+            gatewayTraders.get(i).awaitAnswered(ofTraders.get(i) + more);
+        }
+    }
+
     /** Commands that were sent and have no answer: from 0. */
     public long unanswered()
     {
@@ -198,7 +235,7 @@ public final class TradingLoad implements AutoCloseable
     {
         brokers.forEach(broker -> broker.trade(true));
         process.trade();
-        gatewayTraders.forEach(GatewayTrader::trade);
+        gatewayTraders.forEach(trader -> trader.trade(traderPauseMs));
     }
 
     /** No more commands; waits until every one that was sent is answered: false where some have no answer. */

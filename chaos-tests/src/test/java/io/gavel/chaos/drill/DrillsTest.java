@@ -19,14 +19,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * One round of a drill of each kind; {@code ./gavel drill all} runs them all. How long a failover takes is for that
- * command, on a machine that does nothing else: here the bounds are only to be met in order of magnitude.
+ * command, on a machine that does nothing else: here no time is held against a bound.
  */
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DrillsTest
 {
     private static final long SEED = Long.getLong("gavel.drill.seed", 20200130L);
-    private static final int BOUND_FACTOR = 10;
+    private static final int BOUND_FACTOR = Integer.MAX_VALUE;
     private static final Set<String> DRILLS = Set.of("leader-kill", "snapshot-under-load", "gateway-kill",
         "broker-kill", "flipped-byte-in-log", "partition-leader", "full-disk-leader", "clock-jump-leader",
         "returning-leader");
@@ -46,16 +46,22 @@ class DrillsTest
         return tests(DRILLS);
     }
 
-    @Tag("long")
     @TestFactory
     Stream<DynamicTest> shouldLoseAndDoubleNothingBehindAClientGateway()
     {
         return tests(Set.of("client-gateway-kill", "fix-gateway-kill"));
     }
 
+    @TestFactory
+    Stream<DynamicTest> shouldUpgradeAndRestore()
+    {
+        return tests(Set.of("rolling-upgrade", "backup-restore"));
+    }
+
     private Stream<DynamicTest> tests(final Set<String> names)
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);
+        names.forEach(name -> assertTrue(DrillCatalog.named(name).isPresent(), name + " is no drill"));
         final Stream<DynamicTest> drills = DrillCatalog.all().stream()
             .filter((drill) -> names.contains(drill.name())).map(this::test);
         return Stream.concat(drills, Stream.of(DynamicTest.dynamicTest("the logs executed again", () ->

@@ -127,6 +127,7 @@ public final class Examples
         dist
         drill list
         drill leader-kill --rounds 20
+        drill rolling-upgrade --from /opt/gavel-old
         drill simulation --rounds 1000
         bench alerts
         bench cluster

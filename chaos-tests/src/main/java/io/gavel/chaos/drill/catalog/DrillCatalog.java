@@ -62,9 +62,7 @@ public final class DrillCatalog
         new Drill("rolling-restart",
             "every node is ended and started again, one after the other, the leader last, under load",
             3, UpkeepDrills::restart),
-        new Drill("rolling-upgrade",
-            "three nodes get the next build under load, its rules are activated, an older node stops",
-            3, RollingUpgrade::run).ownVenue(VenueContext::new),
+        RollingUpgrade.toNextBuild(),
         new Drill("flipped-byte-in-snapshot",
             "a stopped node's newest snapshot is changed by one byte: the node refuses it, the others trade on",
             3, stage -> FlippedByte.run(stage, FlippedByte::inSnapshot)),
@@ -127,7 +125,7 @@ public final class DrillCatalog
             "three nodes with a backup are killed and deleted under load, and restored onto blank directories",
             60, BackupRestore::run)
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
-            .ownVenue(() -> new VenueContext().nodes(1)),
+            .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
         new Drill("purge-under-load",
             "the log behind two snapshots is purged while brokers trade; then nodes are killed and start again",
             20, CopyDrills::purge).ownVenue(VenueContext::new),

@@ -1,5 +1,6 @@
 package io.gavel.chaos.drill.catalog;
 
+import io.gavel.chaos.upgrade.Build;
 import io.gavel.cluster.GavelNode;
 import io.gavel.cluster.NodeBuild;
 import java.io.IOException;
@@ -38,10 +39,10 @@ public final class NextBuild
         private static final Path JAR = make();
     }
 
-    /** The jar: where it is. */
-    static Path jar()
+    static Build build()
     {
-        return Made.JAR;
+        return new Build("the next build",
+            Stream.concat(Stream.of(Made.JAR), Build.own().classPath().stream()).toList(), BEHAVIOUR_MAX);
     }
 
     private static Path make()
@@ -68,7 +69,7 @@ public final class NextBuild
                     entries.closeEntry();
                 }
             }
-            return jar;
+            return jar.toAbsolutePath();
         }
         catch (final IOException | URISyntaxException e)
         {

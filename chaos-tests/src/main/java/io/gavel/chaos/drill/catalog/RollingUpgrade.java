@@ -1,104 +1,158 @@
 package io.gavel.chaos.drill.catalog;
 
+import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
+import io.gavel.chaos.load.Clients;
+import io.gavel.chaos.upgrade.Build;
+import io.gavel.engine.Behaviour;
 import io.gavel.ops.Gavel;
-import io.gavel.ops.venue.NodeStatus;
-import java.io.IOException;
+import io.gavel.ops.cli.Errors;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
- * A venue goes from one build to the next, node by node, and puts the new rules into force. What an operator would type
- * is what runs: {@code snapshot}, and {@code activate}, which is refused while there is an older node.
+ * A venue under load goes from one build to another, back, and forward again. Then the new rules are activated. The
+ * whole venue is checked in each pairing of nodes and gateways.
  */
-final class RollingUpgrade
+public final class RollingUpgrade
 {
-    private static final int NEW_BEHAVIOUR = NextBuild.BEHAVIOUR_MAX;
-    private static final String STOPPED = "the log activates behaviour " + NEW_BEHAVIOUR + ", this build knows up to " +
-        (NEW_BEHAVIOUR - 1) + ": start this node with a newer build";
-    private static final Duration END_PATIENCE = Duration.ofSeconds(60);
-    private static final int NODES = 3;
+    /** The drill's name. */
+    public static final String NAME = "rolling-upgrade";
 
-    private RollingUpgrade()
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(90);
+    private static final int BOUND_SECONDS = 5;
+    private static final int HTTP_TRADERS = 2;
+    private static final int FIX_TRADERS = 3;
+    // Traders without a limit take the processors that a starting node needs to catch up with them.
+    private static final int COMMANDS_PER_SECOND_OF_EACH = 25;
+
+    private final DrillStage stage;
+    private final Rollout rollout;
+    private final Build older;
+    private final Build newer;
+
+    private RollingUpgrade(final DrillStage stage, final Build older, final Build newer)
     {
+        this.stage = stage;
+        this.older = older;
+        this.newer = newer;
+        rollout = new Rollout(stage);
     }
 
-    static void run(final DrillStage stage) throws Exception
+    /** The drill from another build to this one. */
+    public static Drill from(final Build older)
     {
-        if (NEW_BEHAVIOUR > stage.status(stage.awaitLeader()).behaviourVersion())
+        return between(older, Build::own);
+    }
+
+    /** The drill from this build to its {@link NextBuild}. */
+    static Drill toNextBuild()
+    {
+        return between(Build.own(), NextBuild::build);
+    }
+
+    private static Drill between(final Build older, final Supplier<Build> newer)
+    {
+        return new Drill(NAME,
+            "nodes and gateways get the next build under load, go back, and get it again; its rules are activated",
+            BOUND_SECONDS, stage -> new RollingUpgrade(stage, older, newer.get()).run())
+            .venuePerRound(() -> Rollout.venueOn(older))
+            .clients(new Clients(HTTP_TRADERS, FIX_TRADERS, COMMANDS_PER_SECOND_OF_EACH, older));
+    }
+
+    private void run() throws Exception
+    {
+        rollout.proveAll(older);
+        activate(Behaviour.FIRST + 1, Math.min(older.behaviourMax(), newer.behaviourMax()));
+
+        moveNodes(newer);
+        stage.checkVenue("new nodes, old gateways");
+        rollout.moveGateways(newer);
+        stage.checkVenue("new nodes, new gateways");
+
+        moveNodes(older);
+        stage.checkVenue("old nodes, new gateways");
+        rollout.moveGateways(older);
+        stage.checkVenue("old nodes, old gateways");
+
+        rollout.moveGateways(newer);
+        moveNodes(newer);
+        if (hasNewRules())
         {
-            upgrade(stage);
+            activate(older.behaviourMax() + 1, newer.behaviourMax());
+            rollout.awaitEveryClient();
+            expectOldNodeToStop();
         }
         else
         {
-            stage.progress("the venue was upgraded in an earlier round, for good: only the older node stops again");
+            stage.progress("nothing to activate, and no old node has to stop: " + older.name() +
+                " knows behaviour " + newer.behaviourMax() + " too");
         }
-        stopOlderNode(stage);
-        stage.awaitAnswers(100);
+
+        // The old SDK has kept its connection so far. It has to log on anew too, and the new one to take its journal.
+        rollout.moveBroker(older);
+        rollout.moveBroker(newer);
+        rollout.proveAll(newer);
     }
 
-    private static void upgrade(final DrillStage stage) throws Exception
+    private boolean hasNewRules()
+    {
+        return newer.behaviourMax() > older.behaviourMax();
+    }
+
+    /** Moves the followers, then the leader. Each starts from a snapshot and a log that the other build wrote. */
+    private void moveNodes(final Build build) throws Exception
     {
         Snapshots.ask(stage).awaitOnEveryNode(stage);
+        rollout.awaitEveryClient();
         final int leader = stage.awaitLeader();
-        final String older = stage.status(leader).build();
-        for (int i = 1; i <= NODES; i++)
+        for (int i = 1; i < stage.nodes(); i++)
         {
-            // Follower, follower, leader.
-            final int node = (leader + i) % NODES;
-            activate(stage, 1, "which knows behaviour up to " + (NEW_BEHAVIOUR - 1) + ", not " + NEW_BEHAVIOUR);
-            stage.fault("SIGTERM of node " + node + (node == leader ? ", the leader" : "") + ", to get the new build");
-            stage.endNode(node);
-            stage.awaitNewAnswer();
-            stage.venue().placement(node).classPath(NextBuild.jar());
-            stage.bringBack(node);
-            final NodeStatus now = stage.status(node);
-            stage.check(!older.equals(now.build()) && now.behaviourVersionMax() >= NEW_BEHAVIOUR,
-                "expected another build on node " + node + " than " + older + ", actual " + now.document());
+            rollout.moveNode((leader + i) % stage.nodes(), build);
         }
-        stage.awaitAnswers(50);
-        activate(stage, 0, "behaviour " + NEW_BEHAVIOUR + " holds on all " + NODES + " nodes");
-        stage.awaitAnswers(50);
+        if (hasNewRules())
+        {
+            final int next = older.behaviourMax() + 1;
+            expectOfActivate(next, Errors.FAILED, "knows behaviour up to " + older.behaviourMax() + ", not " + next);
+        }
+        rollout.moveNode(leader, build);
     }
 
-    // What ./gavel activate does, in this process.
-    private static void activate(final DrillStage stage, final int expected, final String sentence)
+    private void activate(final int first, final int last)
+    {
+        for (int version = first; version <= last; version++)
+        {
+            expectOfActivate(version, 0, "behaviour " + version + " holds on all " + stage.nodes() + " nodes");
+        }
+    }
+
+    private void expectOfActivate(final int version, final int expected, final String sentence)
     {
         final StringWriter out = new StringWriter();
         final int status = Gavel.commandLine(new PrintWriter(out, true), new PrintWriter(out, true)).execute(
-            "activate", Integer.toString(NEW_BEHAVIOUR), "--why", "drill", "--venue",
-            stage.venue().venueFile().toString());
-        stage.progress("./gavel activate " + NEW_BEHAVIOUR + ": " + out.toString().strip());
+            "activate", Integer.toString(version), "--why", "drill", "--venue", stage.venue().venueFile().toString());
+        stage.progress("./gavel activate " + version + ": " + out.toString().strip());
         stage.check(expected == status && out.toString().contains(sentence),
             "expected status " + expected + " and \"" + sentence + "\" of ./gavel activate, actual " + status +
             " and " + out);
     }
 
-    private static void stopOlderNode(final DrillStage stage) throws Exception
+    private void expectOldNodeToStop() throws Exception
     {
         final int node = stage.anyFollower();
-        final long saidBefore = said(stage, node);
-        stage.fault("node " + node + " gets the older build");
-        stage.endNode(node);
-        stage.awaitNewAnswer();
-        stage.venue().placement(node).plainClassPath();
+        rollout.endNode(node, older);
         stage.startNode(node);
-        stage.expectEndOf(node);
-        stage.check(stage.hasEndedWithin(node, END_PATIENCE), "node " + node + " of the older build goes on after " +
-            END_PATIENCE.toSeconds() + " s");
-        stage.check(said(stage, node) > saidBefore, "node " + node + " of the older build did not say: " + STOPPED);
-        stage.awaitAnswers(50);
-        stage.venue().placement(node).classPath(NextBuild.jar());
-        stage.killNode(node);
-        stage.bringBack(node);
-    }
-
-    private static long said(final DrillStage stage, final int node) throws IOException
-    {
-        return Files.readString(stage.venue().directory().resolve("node" + node + ".log"), StandardCharsets.UTF_8)
-            .lines().filter((line) -> line.contains(STOPPED)).count();
+        if (!stage.hasEndedWithin(node, END_TIMEOUT))
+        {
+            throw new IllegalStateException("node " + node + " of " + older.name() + " still runs " +
+                END_TIMEOUT.toSeconds() + " s after it was started under newer rules");
+        }
+        rollout.proveNode(node, older);
+        rollout.expectInLog(node, "the log activates behaviour " + (older.behaviourMax() + 1) +
+            ", this build knows up to " + older.behaviourMax() + ": start this node with a newer build");
+        stage.venue().placement(node).build(newer.classPath());
+        rollout.rejoin(node, newer);
     }
 }

@@ -26,10 +26,10 @@ record Snapshots(List<Long> before, CompletableFuture<AdminReport> request)
     /** Asks the leader for a snapshot, without waiting for it. */
     static Snapshots ask(final DrillStage stage) throws InterruptedException
     {
-        final List<Long> before = positions(stage);
-        if (before.contains(UNKNOWN))
+        final List<Long> before = new ArrayList<>();
+        for (int node = 0; node < stage.nodes(); node++)
         {
-            throw new IllegalStateException("a node gives no status before the snapshot");
+            before.add(stage.status(node).snapshotLogPosition());
         }
         return new Snapshots(before, stage.load().operator().operator().because("drill").takeSnapshot());
     }

@@ -1,0 +1,185 @@
+package io.gavel.chaos.drill.catalog;
+
+import io.gavel.chaos.drill.DrillStage;
+import io.gavel.chaos.load.BrokerProcess;
+import io.gavel.chaos.load.GatewayTrader;
+import io.gavel.chaos.upgrade.Build;
+import io.gavel.chaos.upgrade.LoadedClasses;
+import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.LocalClientGateway;
+import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.Patience;
+import io.gavel.ops.venue.VenueContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Restarts the processes of a venue from another build, each on its own directory, and proves what they run. */
+final class Rollout
+{
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final long POLL_MS = 20;
+    private static final int ANSWERS = 5;
+    private static final String GATEWAY = "the market data gateway";
+    private static final String CLIENT_GATEWAY = "the client gateway";
+
+    private final DrillStage stage;
+    private final LocalVenue venue;
+    // By node id: how many characters its log had when the node was last ended.
+    private final Map<Integer, Integer> logLengths = new HashMap<>();
+
+    Rollout(final DrillStage stage)
+    {
+        this.stage = stage;
+        venue = stage.venue();
+    }
+
+    /** Three nodes and both gateways, all of one build. */
+    static VenueContext venueOn(final Build build)
+    {
+        // No node dies here, and a leader that is ended says so. A JVM that starts must not cause an election.
+        final VenueContext context = new VenueContext().withClientGateway("--requests=0").withFix()
+            .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.startup.canvass.timeout", "10s")
+            .nodeProperty("gavel.warm.up", "0ms");
+        Stream.of(context.node(0), context.node(1), context.node(2), context.gateway(), context.clientGateway())
+            .forEach(placement -> placement.build(build.classPath()).jvmFlag(LoadedClasses.JVM_FLAG));
+        return context;
+    }
+
+    /** Restarts a node, which has to load its newest snapshot. */
+    void moveNode(final int node, final Build build) throws IOException, InterruptedException
+    {
+        final long snapshot = stage.status(node).snapshotLogPosition();
+        endNode(node, build);
+        rejoin(node, build);
+        expectInLog(node, "snapshot at log position " + snapshot + ",");
+        stage.check(stage.status(node).document().path("snapshotLoadMs").asLong(-1) >= 0,
+            "node " + node + " of " + build.name() + " did not load the snapshot at log position " + snapshot);
+    }
+
+    /** Ends a node, and chooses the build of its next start. */
+    void endNode(final int node, final Build next) throws IOException, InterruptedException
+    {
+        stage.fault("SIGTERM of node " + node + (node == stage.awaitLeader() ? ", the leader" : "") + ", to get " +
+            next.name());
+        stage.endNode(node);
+        // A leader still answers for a moment after the signal, which says nothing of its successor.
+        stage.fault("node " + node + " has ended");
+        stage.awaitNewAnswer();
+        logLengths.put(node, log(node).length());
+        venue.placement(node).build(next.classPath());
+    }
+
+    /** Starts a node, and waits until the venue can do without another one. */
+    void rejoin(final int node, final Build expected) throws IOException, InterruptedException
+    {
+        stage.bringBack(node);
+        new Patience(TIMEOUT, POLL_MS).await(
+            () -> "CLOSED".equals(stage.status(node).document().path("electionState").asText()),
+            () -> new IllegalStateException("node " + node + " did not join within " + TIMEOUT.toSeconds() + " s"));
+        proveNode(node, expected);
+        final NodeStatus status = stage.status(node);
+        stage.check(status.behaviourVersionMax() == expected.behaviourMax(), "expected node " + node +
+            " to know behaviour up to " + expected.behaviourMax() + ", actual " + status.behaviourVersionMax());
+        awaitEveryClient();
+    }
+
+    /** Restarts the market data gateway, then the client gateway. */
+    void moveGateways(final Build build) throws IOException, InterruptedException
+    {
+        stage.fault("SIGTERM of " + GATEWAY + ", to get " + build.name());
+        end(GATEWAY, venue.gatewayPid(), venue::isGatewayAlive);
+        venue.gatewayPlacement().build(build.classPath());
+        venue.restartGateway();
+        stage.awaitNewAnswer();
+        venue.awaitGateway(TIMEOUT);
+        GatewayBook.awaitEvent(venue.gatewayUri(), stage.status(stage.awaitLeader()).eventSeq(), TIMEOUT);
+        stage.mended(GATEWAY + " is live");
+        prove(GATEWAY, venue.gatewayPid(), build);
+
+        final LocalClientGateway gateway = venue.clientGateway();
+        stage.fault("SIGTERM of " + CLIENT_GATEWAY + ", to get " + build.name());
+        end(CLIENT_GATEWAY, gateway.pid(), gateway::isAlive);
+        gateway.placement().build(build.classPath());
+        gateway.restart();
+        gateway.awaitReady(GatewayTrader.PATIENCE);
+        stage.faultEnds(CLIENT_GATEWAY + " is ready");
+        awaitEveryClient();
+        stage.awaitNewAnswer();
+        prove(CLIENT_GATEWAY, gateway.pid(), build);
+    }
+
+    private static void end(final String name, final long pid, final BooleanSupplier isAlive)
+        throws InterruptedException
+    {
+        ProcessHandle.of(pid).filter(process -> isAlive.getAsBoolean())
+            .orElseThrow(() -> new IllegalStateException(name + " has ended by itself")).destroy();
+        new Patience(TIMEOUT, POLL_MS).await(() -> !isAlive.getAsBoolean(),
+            () -> new IllegalStateException(name + " did not end within " + TIMEOUT.toSeconds() + " s of SIGTERM"));
+    }
+
+    /** Kills the broker that is a process of its own, and starts it with its journal on the SDK of a build. */
+    void moveBroker(final Build build) throws IOException, InterruptedException
+    {
+        final BrokerProcess broker = stage.load().brokerProcess();
+        stage.fault("kill -9 of a broker's process, to get the SDK of " + build.name());
+        broker.kill();
+        broker.sdk(build);
+        broker.start();
+        broker.awaitUp();
+        broker.trade();
+        awaitEveryClient();
+        proveBroker(build);
+    }
+
+    void awaitEveryClient() throws InterruptedException
+    {
+        stage.load().awaitAnswersOfEach(ANSWERS);
+    }
+
+    void proveAll(final Build build) throws IOException
+    {
+        for (int node = 0; node < stage.nodes(); node++)
+        {
+            proveNode(node, build);
+        }
+        prove(GATEWAY, venue.gatewayPid(), build);
+        prove(CLIENT_GATEWAY, venue.clientGateway().pid(), build);
+        proveBroker(build);
+    }
+
+    void proveNode(final int node, final Build build) throws IOException
+    {
+        prove("node " + node, venue.nodePid(node), build);
+    }
+
+    private void prove(final String name, final long pid, final Build build) throws IOException
+    {
+        stage.progress(name + " loaded its " + LoadedClasses.check(venue.directory(), pid, build) + " classes from " +
+            build.name());
+    }
+
+    private void proveBroker(final Build build) throws IOException
+    {
+        final BrokerProcess broker = stage.load().brokerProcess();
+        LoadedClasses.check(broker.directory(), broker.pid(), build.withDrills());
+        stage.progress("a broker loaded its SDK from " + build.name());
+    }
+
+    /** Checks that a node has said something since it was last ended. */
+    void expectInLog(final int node, final String words) throws IOException
+    {
+        log(node).substring(logLengths.get(node)).lines().filter(line -> line.contains(words)).findFirst()
+            .ifPresentOrElse(stage::progress, () -> stage.check(false, "node " + node + " did not say: " + words));
+    }
+
+    private String log(final int node) throws IOException
+    {
+        return Files.readString(venue.directory().resolve("node" + node + ".log"));
+    }
+}

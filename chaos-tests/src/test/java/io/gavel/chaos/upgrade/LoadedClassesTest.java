@@ -1,0 +1,71 @@
+package io.gavel.chaos.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+@Timeout(120)
+class LoadedClassesTest
+{
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldTellTheBuildThatRanFromAnotherWithTheSameCode() throws Exception
+    {
+        final String name = Program.class.getName().replace('.', '/') + ".class";
+        final Path code = directory.resolve("old build");
+        Files.createDirectories(code.resolve(name).getParent());
+        try (InputStream in = Program.class.getResourceAsStream("/" + name))
+        {
+            Files.copy(in, code.resolve(name));
+        }
+        final Path link = Files.createSymbolicLink(directory.resolve("current"), code);
+        final long pid = run("-cp", link.toString(), Program.class.getName());
+
+        assertEquals(1, LoadedClasses.check(directory, pid, new Build("the old build", List.of(link), 1)));
+        assertNotOwnBuild(pid, "it loaded classes from [" + code.toRealPath() + "]");
+    }
+
+    @Test
+    void shouldNotTakeAProcessWithoutGavelAsProof() throws Exception
+    {
+        assertNotOwnBuild(run("-version"), "names no class of Gavel");
+    }
+
+    private void assertNotOwnBuild(final long pid, final String words)
+    {
+        final String message = assertThrows(
+            IllegalStateException.class, () -> LoadedClasses.check(directory, pid, Build.own())).getMessage();
+        assertTrue(message.contains(words), message);
+    }
+
+    private long run(final String... arguments) throws Exception
+    {
+        final List<String> command = new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), LoadedClasses.JVM_FLAG));
+        command.addAll(List.of(arguments));
+        final Process process = new ProcessBuilder(command).directory(directory.toFile()).start();
+        assertEquals(0, process.waitFor());
+        return process.pid();
+    }
+
+    static final class Program
+    {
+        public static void main(final String[] args)
+        {
+            System.out.println("loaded");
+        }
+    }
+}
