@@ -184,7 +184,7 @@ final class ClientCore implements AutoCloseable
         final UnsafeBuffer message, final Listing instrument, final CommandFuture<T> future)
     {
         final Call<T> call = new Call<>(message, instrument, future);
-        Throwable over = session.terminalCause();
+        Throwable over = session.refusalOf(message);
         if (over == null)
         {
             if (!offer(call))
@@ -255,7 +255,7 @@ final class ClientCore implements AutoCloseable
     <T> CompletableFuture<T> ask(final Query<?, ?, T> query)
     {
         query.future(new ClientFuture<>(agent.thread()));
-        Throwable over = session.terminalCause();
+        Throwable over = session.refusalOf(query.message());
         if (over == null)
         {
             if (!queries.offer(query))

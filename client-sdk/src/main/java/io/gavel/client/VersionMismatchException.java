@@ -1,8 +1,8 @@
 package io.gavel.client;
 
 /**
- * The venue does not understand this version of the library: its nodes are older, or of another generation. Nothing was
- * sent. A newer venue of the same generation is traded with.
+ * A call needs rules that the venue has not activated, or the venue is of another generation. Nothing was sent. In the
+ * first case only that call fails, and the client goes on.
  */
 public final class VersionMismatchException extends GavelException
 {

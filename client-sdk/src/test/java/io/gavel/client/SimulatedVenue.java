@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.ParticipantCredential;
@@ -20,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SimulatedVenue implements EngineOutput, VenueSide
 {
-    private final Exchange exchange = new Exchange(this);
+    private final Exchange exchange = new Exchange(this, NodeBuild.newestBehaviour());
     private final Map<Long, List<byte[]>> outboxes = new HashMap<>();
     private final Map<Integer, Map<String, Integer>> newOrders = new HashMap<>();
     private long nextSessionId = 1;
@@ -33,6 +34,11 @@ final class SimulatedVenue implements EngineOutput, VenueSide
         outboxes.put(sessionId, new ArrayList<>());
         exchange.onSessionOpened(sessionId, participantId, timeNs++);
         return sessionId;
+    }
+
+    Exchange exchange()
+    {
+        return exchange;
     }
 
     /** Log time goes on by itself. */

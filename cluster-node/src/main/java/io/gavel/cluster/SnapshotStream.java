@@ -11,6 +11,7 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.SnapshotEventPositionDecoder;
 import io.gavel.schema.SnapshotEventPositionEncoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,7 +44,7 @@ final class SnapshotStream
             .eventSeq(exchange.eventSeq())
             .eventPosition(eventPosition);
         final SnapshotOutput output = (buffer, offset, length) -> offer(publication, buffer, offset, length);
-        output.onRecord(first, 0, first.capacity());
+        output.onRecord(first, 0, exchange.venue().behaviour().schema().rewrite(first, 0, first.capacity()));
         exchange.writeSnapshot(output);
     }
 
@@ -167,7 +168,8 @@ final class SnapshotStream
 
         private void onRecord(final DirectBuffer buffer, final int offset, final int length)
         {
-            if (length < MessageHeaderDecoder.ENCODED_LENGTH + SnapshotEventPositionDecoder.BLOCK_LENGTH)
+            if (length < MessageHeaderDecoder.ENCODED_LENGTH + SchemaVersion.firstBlockLength(
+                position.sbeSchemaId(), position.sbeTemplateId(), position.sbeBlockLength()))
             {
                 throw new InvariantViolation("first record of the snapshot has " + length + " bytes");
             }

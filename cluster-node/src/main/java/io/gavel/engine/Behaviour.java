@@ -1,5 +1,7 @@
 package io.gavel.engine;
 
+import io.gavel.venue.SchemaVersion;
+
 /**
  * Which rules the state machine follows. A log is executed by the rules that held when it was written, on every build:
  * a later version holds from the command on that activates it, and is in every snapshot after it.
@@ -12,6 +14,7 @@ public final class Behaviour
     // Newest version that this build can execute.
     private final int versionMax;
     private int version = FIRST;
+    private SchemaVersion schema = SchemaVersion.FIRST;
     // As the log says: the same on every node, whatever its own build.
     private int leaderVersionMax = FIRST;
 
@@ -27,6 +30,12 @@ public final class Behaviour
     public int version()
     {
         return version;
+    }
+
+    /** The newest messages that the venue accepts, and the form of its events and snapshots. */
+    public SchemaVersion schema()
+    {
+        return schema;
     }
 
     /** The newest version that the build of the leader can execute. */
@@ -45,6 +54,7 @@ public final class Behaviour
     public void restore(final int current, final int leaderKnowsUpTo)
     {
         version = current;
+        schema = SchemaVersion.under(current);
         leaderVersionMax = leaderKnowsUpTo;
     }
 
@@ -68,5 +78,6 @@ public final class Behaviour
             throw new UnknownBehaviour("the log activates", next, versionMax);
         }
         version = next;
+        schema = SchemaVersion.under(next);
     }
 }

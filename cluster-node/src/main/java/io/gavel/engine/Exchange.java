@@ -69,7 +69,7 @@ public final class Exchange
         venue = Venue.empty(behaviourVersionMax);
         events = new EventEncoder(venue, output);
         reports = new ReportEncoder(venue, events);
-        replies = new SessionReplies(output);
+        replies = new SessionReplies(venue.behaviour(), output);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
         phases = new Phases(venue, output, events, trading, indicatives);
@@ -105,7 +105,7 @@ public final class Exchange
             onTimer(venue.timers().id(Timers.CALENDAR), nowNs);
         }
         venue.advanceTime(nowNs);
-        frame.wrap(buffer, offset, length);
+        frame.wrap(buffer, offset, length, venue.behaviour().schema());
         final boolean isWhole = RejectReason.NONE == frame.reason();
         final Session session = venue.sessions().get(sessionId);
         if (!isWhole)

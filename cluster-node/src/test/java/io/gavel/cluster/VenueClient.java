@@ -35,6 +35,7 @@ import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Members;
 import io.gavel.venue.PackedEvents;
+import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -238,7 +239,8 @@ final class VenueClient implements AutoCloseable, EgressListener
 
     private void offer(final int length)
     {
-        await("offer", () -> client.cluster().offer(buffer, 0, length) > 0);
+        final int bytes = SchemaVersion.FIRST.rewrite(buffer, 0, length);
+        await("offer", () -> client.cluster().offer(buffer, 0, bytes) > 0);
     }
 
     /** Tells the venue that this client is there, while the test does something else. */

@@ -17,6 +17,7 @@ import io.gavel.schema.AddParticipantEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.schema.Role;
+import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ScramSha256;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,10 +47,10 @@ class VenueStateTest
         source.onSessionOpened(SESSION, 0, 1);
         final ResumeEncoder resume = new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header);
         resume.correlationId(1).connectionId(0).lastReportSeq(0);
-        source.onMessage(SESSION, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + resume.encodedLength(), 2);
+        source.onMessage(SESSION, buffer, 0, SchemaVersion.FIRST.rewrite(buffer, 0, resume.limit()), 2);
         final AddParticipantEncoder add = new AddParticipantEncoder().wrapAndApplyHeader(buffer, 0, header);
         add.clientSeq(1).iterations(4_096).role(Role.TRADER).name("broker").ofParticipantId(-1).why("test");
-        source.onMessage(SESSION, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + add.encodedLength(), 3);
+        source.onMessage(SESSION, buffer, 0, SchemaVersion.FIRST.rewrite(buffer, 0, add.limit()), 3);
         assertEquals(2, source.venue().participants().count());
         source.writeSnapshot((record, offset, length) ->
         {

@@ -45,8 +45,8 @@ final class AdminEncoder
 
     int setInstrument(final long seq, final int instrument, final int group, final int feeClass)
     {
-        return 8 + new SetInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
-            .instrumentId(instrument).groupId(group).feeClass(feeClass).why(commands.why).encodedLength();
+        return commands.end(new SetInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .instrumentId(instrument).groupId(group).feeClass(feeClass).why(commands.why));
     }
 
     int setCollar(
@@ -57,9 +57,9 @@ final class AdminEncoder
         final int dynamicBps,
         final long pauseNs)
     {
-        return 8 + new SetCollarEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+        return commands.end(new SetCollarEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
             .instrumentId(instrument).referencePriceTicks(reference).staticBandBps(staticBps)
-            .dynamicBandBps(dynamicBps).pauseNs(pauseNs).why(commands.why).encodedLength();
+            .dynamicBandBps(dynamicBps).pauseNs(pauseNs).why(commands.why));
     }
 
     /** UTC, every day of the week; the times are seconds of the day; holidays are dates. */
@@ -87,25 +87,26 @@ final class AdminEncoder
         final SetCalendarEncoder.DaysEncoder days = encoder.daysCount(spec.days.size());
         spec.days.forEach((date, closing) -> days.next().date(date).closingAuctionSecond(closing)
             .kind(0 == closing ? DayKind.HOLIDAY : DayKind.HALF_DAY));
-        return 8 + encoder.encodedLength();
+        return commands.end(encoder);
     }
 
     int setPhase(final long seq, final int group, final TradingPhase phase)
     {
-        return 8 + new SetPhaseEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).groupId(group)
-            .phase(phase).why(commands.why).encodedLength();
+        return commands.end(new SetPhaseEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).groupId(group)
+            .phase(phase).why(commands.why));
     }
 
     int halt(final long seq, final int instrument)
     {
-        return 8 + new HaltEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).instrumentId(instrument)
-            .why(commands.why).encodedLength();
+        return commands.end(new HaltEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .instrumentId(instrument)
+            .why(commands.why));
     }
 
     int resumeTrading(final long seq, final int instrument, final long auctionNs)
     {
-        return 8 + new ResumeTradingEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
-            .instrumentId(instrument).auctionNs(auctionNs).why(commands.why).encodedLength();
+        return commands.end(new ResumeTradingEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .instrumentId(instrument).auctionNs(auctionNs).why(commands.why));
     }
 
     int setLimit(
@@ -117,86 +118,87 @@ final class AdminEncoder
         final long value,
         final int burst)
     {
-        return 8 + new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
+        return commands.end(new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
             .ownerId(owner).instrumentId(instrument).limitType(type).value(value).burst(burst).why(commands.why)
-            .encodedLength();
+            );
     }
 
     int kill(final long seq, final Scope scope, final long owner)
     {
-        return 8 + new KillEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
-            .ownerId(owner).why(commands.why).encodedLength();
+        return commands.end(new KillEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
+            .ownerId(owner).why(commands.why));
     }
 
     int release(final long seq, final Scope scope, final long owner)
     {
-        return 8 + new ReleaseEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
-            .ownerId(owner).why(commands.why).encodedLength();
+        return commands.end(new ReleaseEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).scope(scope)
+            .ownerId(owner).why(commands.why));
     }
 
     int setAccountStatus(final long seq, final long account, final AccountStatus status)
     {
-        return 8 + new SetAccountStatusEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
-            .accountId(account).status(status).why(commands.why).encodedLength();
+        return commands.end(new SetAccountStatusEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .accountId(account).status(status).why(commands.why));
     }
 
     int setFees(
         final long seq, final int participant, final int feeClass, final int maker, final int taker, final int auction)
     {
-        return 8 + new SetFeesEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+        return commands.end(new SetFeesEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
             .participantId(participant).feeClass(feeClass).makerRate(maker).takerRate(taker).auctionRate(auction)
-            .why(commands.why).encodedLength();
+            .why(commands.why));
     }
 
     int setFeeAccount(final long seq, final long account)
     {
-        return 8 + new SetFeeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
-            .accountId(account).why(commands.why).encodedLength();
+        return commands.end(new SetFeeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .accountId(account).why(commands.why));
     }
 
     int transfer(final long seq, final long from, final long to, final int assetId, final long amount)
     {
-        return 8 + new TransferEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+        return commands.end(new TransferEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
             .fromAccountId(from).toAccountId(to).amountMinor(amount).requestKey(commands.requestKey)
-            .assetId(assetId).why(commands.why).encodedLength();
+            .assetId(assetId).why(commands.why));
     }
 
     int bustTrade(final long seq, final long matchId)
     {
-        return 8 + new BustTradeEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).matchId(matchId)
-            .why(commands.why).encodedLength();
+        return commands.end(new BustTradeEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).matchId(matchId)
+            .why(commands.why));
     }
 
     int correctTrade(final long seq, final long matchId, final long lots, final long price)
     {
-        return 8 + new CorrectTradeEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).matchId(matchId)
-            .quantityLots(lots).priceTicks(price).why(commands.why).encodedLength();
+        return commands.end(new CorrectTradeEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .matchId(matchId)
+            .quantityLots(lots).priceTicks(price).why(commands.why));
     }
 
     int cancelOrders(
         final long seq, final int participant, final long account, final int instrument, final Side side)
     {
-        return 8 + new CancelOrdersEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+        return commands.end(new CancelOrdersEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
             .participantId(participant).accountId(account).instrumentId(instrument).side(side).why(commands.why)
-            .encodedLength();
+            );
     }
 
     int activateBehaviour(final long seq, final int version, final int knownUpTo)
     {
-        return 8 + new ActivateBehaviourEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
-            .behaviourVersion(version).knownUpTo(knownUpTo).why(commands.why).encodedLength();
+        return commands.end(new ActivateBehaviourEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .behaviourVersion(version).knownUpTo(knownUpTo).why(commands.why));
     }
 
     int addApiKey(final long seq, final int participant, final String keyId, final long expireTimeNs)
     {
-        return 8 + new AddApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).keyId(keyId)
+        return commands.end(new AddApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).keyId(keyId)
             .participantId(participant).kind(KeyKind.ED25519).rights(KeyRights.TRADE).expireTimeNs(expireTimeNs)
-            .addresses("10.0.0.0/8").putCredential(new byte[64], 0, 64).why(commands.why).encodedLength();
+            .addresses("10.0.0.0/8").putCredential(new byte[64], 0, 64).why(commands.why));
     }
 
     int revokeApiKey(final long seq, final String keyId)
     {
-        return 8 + new RevokeApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).keyId(keyId)
-            .why(commands.why).encodedLength();
+        return commands.end(new RevokeApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).keyId(keyId)
+            .why(commands.why));
     }
 }

@@ -35,7 +35,9 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryEncoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Encodes messages to the exchange into one buffer, from offset 0; each method gives the length. */
 final class CommandEncoder
@@ -91,7 +93,13 @@ final class CommandEncoder
             header.blockLength(newOrder.encodedLength());
         }
         newOrder.clOrdId(order.clOrdId);
-        return 8 + newOrder.encodedLength();
+        return end(newOrder);
+    }
+
+    /** Ends a message as the SDK does, and gives its length. */
+    int end(final MessageEncoderFlyweight message)
+    {
+        return SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
     }
 
     int cancel(final long clientSeq, final long orderId, final long number)
@@ -102,7 +110,7 @@ final class CommandEncoder
     int cancel(final long clientSeq, final long orderId, final CharSequence id)
     {
         cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(clientSeq).orderId(orderId).origClOrdId(id);
-        return 8 + cancel.encodedLength();
+        return end(cancel);
     }
 
     int replace(
@@ -128,7 +136,7 @@ final class CommandEncoder
         replace.wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(clientSeq).orderId(orderId).priceTicks(priceTicks).orderQtyLots(lots).stopPriceTicks(0)
             .displayQtyLots(0).expireTimeNs(0).origClOrdId(origId).clOrdId(id);
-        return 8 + replace.encodedLength();
+        return end(replace);
     }
 
     /** What a replace changes besides, for the message that was encoded last. */
@@ -139,26 +147,26 @@ final class CommandEncoder
 
     int massCancel(final long clientSeq, final long accountId, final int instrumentId, final Side side)
     {
-        return 8 + new MassCancelRequestEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).accountId(accountId).instrumentId(instrumentId).side(side).encodedLength();
+        return end(new MassCancelRequestEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).accountId(accountId).instrumentId(instrumentId).side(side));
     }
 
     int cancelOnDisconnect(final long clientSeq, final long graceNs)
     {
-        return 8 + new SetCancelOnDisconnectEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).graceNs(graceNs).encodedLength();
+        return end(new SetCancelOnDisconnectEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).graceNs(graceNs));
     }
 
     int deadMansTimer(final long clientSeq, final long timeoutNs)
     {
-        return 8 + new SetDeadMansTimerEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).timeoutNs(timeoutNs).encodedLength();
+        return end(new SetDeadMansTimerEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).timeoutNs(timeoutNs));
     }
 
     int resume(final long lastReportSeq, final int connectionId)
     {
-        return 8 + new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .lastReportSeq(lastReportSeq).correlationId(77).connectionId(connectionId).sdkVersion(1).encodedLength();
+        return end(new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .lastReportSeq(lastReportSeq).correlationId(77).connectionId(connectionId).sdkVersion(1));
     }
 
     /** Size of a tick that is worth a minor unit of a quote asset with four decimals, for a lot of one. */
@@ -166,8 +174,8 @@ final class CommandEncoder
 
     int addAsset(final long clientSeq, final String symbol, final int decimals)
     {
-        return 8 + new AddAssetEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).decimals((short)decimals).symbol(symbol).why(why).encodedLength();
+        return end(new AddAssetEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).decimals((short)decimals).symbol(symbol).why(why));
     }
 
     int addInstrument(
@@ -178,9 +186,9 @@ final class CommandEncoder
         final long tickSize,
         final long lotSize)
     {
-        return 8 + new AddInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
+        return end(new AddInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(clientSeq).tickSize(tickSize).lotSize(lotSize).baseAssetId(baseAssetId)
-            .quoteAssetId(quoteAssetId).symbol(symbol).why(why).encodedLength();
+            .quoteAssetId(quoteAssetId).symbol(symbol).why(why));
     }
 
     int addParticipant(final long clientSeq, final String name, final Role role, final int iterations)
@@ -203,114 +211,114 @@ final class CommandEncoder
         {
             encoder.salt(i, (short)i);
         }
-        return 8 + encoder.encodedLength();
+        return end(encoder);
     }
 
     int addAccount(final long clientSeq, final int participantId)
     {
-        return 8 + new AddAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).participantId(participantId).status(AccountStatus.VERIFIED).why(why).encodedLength();
+        return end(new AddAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).participantId(participantId).status(AccountStatus.VERIFIED).why(why));
     }
 
     int addAccount(final long clientSeq, final int participantId, final AccountStatus status)
     {
-        return 8 + new AddAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).participantId(participantId).status(status).why(why).encodedLength();
+        return end(new AddAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).participantId(participantId).status(status).why(why));
     }
 
     int adjustBalance(final long clientSeq, final long accountId, final int assetId, final long delta)
     {
-        return 8 + new AdjustBalanceEncoder().wrapAndApplyHeader(buffer, 0, header)
+        return end(new AdjustBalanceEncoder().wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(clientSeq).accountId(accountId).deltaMinor(delta).assetId(assetId)
-            .requestKey(requestKey).why(why).encodedLength();
+            .requestKey(requestKey).why(why));
     }
 
     int hashState(final long clientSeq)
     {
-        return 8 + new HashStateEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).why(why).encodedLength();
+        return end(new HashStateEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).why(why));
     }
 
     int takeSnapshot(final long clientSeq)
     {
-        return 8 + new TakeSnapshotEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).why(why).encodedLength();
+        return end(new TakeSnapshotEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).why(why));
     }
 
     int closeDay(final long clientSeq)
     {
-        return 8 + new CloseDayEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(clientSeq).why(why).encodedLength();
+        return end(new CloseDayEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .clientSeq(clientSeq).why(why));
     }
 
     int accountQuery(final long accountId, final int after)
     {
-        return 8 + new AccountQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).accountId(accountId).afterAssetId(after).encodedLength();
+        return end(new AccountQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).accountId(accountId).afterAssetId(after));
     }
 
     int assetQuery(final int after)
     {
-        return 8 + new AssetQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterAssetId(after).encodedLength();
+        return end(new AssetQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterAssetId(after));
     }
 
     int apiKeyQuery(final String after)
     {
-        return 8 + new ApiKeyQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterKeyId(after).encodedLength();
+        return end(new ApiKeyQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterKeyId(after));
     }
 
     int accountListQuery(final long after)
     {
-        return 8 + new AccountListQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterAccountId(after).encodedLength();
+        return end(new AccountListQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterAccountId(after));
     }
 
     int orderQuery(final long orderId, final CharSequence id)
     {
-        return 8 + new OrderQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).orderId(orderId).clOrdId(id).encodedLength();
+        return end(new OrderQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).orderId(orderId).clOrdId(id));
     }
 
     int openOrdersQuery(final long accountId, final long cursor, final int instrumentId)
     {
-        return 8 + new OpenOrdersQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).accountId(accountId).cursor(cursor).instrumentId(instrumentId).encodedLength();
+        return end(new OpenOrdersQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).accountId(accountId).cursor(cursor).instrumentId(instrumentId));
     }
 
     int instrumentQuery(final int after)
     {
-        return 8 + new InstrumentQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterInstrumentId(after).encodedLength();
+        return end(new InstrumentQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterInstrumentId(after));
     }
 
     int participantQuery(final int after)
     {
-        return 8 + new ParticipantQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterParticipantId(after).encodedLength();
+        return end(new ParticipantQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterParticipantId(after));
     }
 
     int selfQuery()
     {
-        return 8 + new SelfQueryEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(5).encodedLength();
+        return end(new SelfQueryEncoder().wrapAndApplyHeader(buffer, 0, header).correlationId(5));
     }
 
     int tradingStateQuery(final int after)
     {
-        return 8 + new TradingStateQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterInstrumentId(after).encodedLength();
+        return end(new TradingStateQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterInstrumentId(after));
     }
 
     int limitQuery(final Scope scope, final long ownerId)
     {
-        return 8 + new LimitQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).scope(scope).ownerId(ownerId).afterRow(0).encodedLength();
+        return end(new LimitQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).scope(scope).ownerId(ownerId).afterRow(0));
     }
 
     int groupQuery(final int after)
     {
-        return 8 + new GroupQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .correlationId(5).afterGroupId(after).encodedLength();
+        return end(new GroupQueryEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .correlationId(5).afterGroupId(after));
     }
 }

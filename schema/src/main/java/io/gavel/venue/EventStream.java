@@ -67,6 +67,13 @@ public final class EventStream
         return length;
     }
 
+    /** Whether release b0dbf227 wrote a batch. It never packed one. */
+    public static boolean isOfRetiredSchema(final DirectBuffer batch, final int offset, final int length)
+    {
+        return length > MessageHeaderDecoder.ENCODED_LENGTH && BATCH_END == batch.getByte(offset + length - 1) &&
+            SchemaVersion.RETIRED == SchemaVersion.numberIn(batch, offset);
+    }
+
     private static int endOfId(final DirectBuffer buffer, final int offset, final int at, final int available)
     {
         return at + 1 + (at < available ? buffer.getByte(offset + at) & 0xFF : 0);

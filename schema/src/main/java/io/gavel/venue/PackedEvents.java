@@ -120,6 +120,11 @@ public final class PackedEvents
     {
         if (batchLength < 2 || END != batch.getByte(offset + batchLength - 1))
         {
+            if (EventStream.isOfRetiredSchema(batch, offset, batchLength))
+            {
+                throw new IllegalStateException("these events are of release b0dbf227, which this build does not " +
+                    "read: carry the venue over with ./gavel upgrade");
+            }
             EventStream.forEachEvent(header, batch, offset, batchLength, consumer);
             return;
         }

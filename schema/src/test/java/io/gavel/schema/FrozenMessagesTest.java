@@ -2,8 +2,9 @@ package io.gavel.schema;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.gavel.venue.SchemaVersion;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,44 +18,43 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.CompositeEncoderFlyweight;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The bytes of every message, as they were when its version was released: src/test/resources/frozen has a folder for
- * the version and in it a file for each message, with its bytes in hexadecimal and what they say. They have to go on
- * decoding to that, and encoding what they say has to give them again. {@code -Dfrozen.rewrite=true} writes the files
- * of messages that have none.
+ * The bytes of every message of version 1: src/test/resources/frozen/v1 has a file for each, with its bytes in
+ * hexadecimal and what they say. They have to go on decoding to that. Today's encoders have to give them again, once
+ * their output is rewritten as version 1.
  */
+@Tag("frozen")
 class FrozenMessagesTest
 {
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;
     private static final int VALUE_BASE = 1_000_003;
+    private static final int MARKET_DATA = BookLevelsEncoder.SCHEMA_ID;
 
     @TestFactory
     Stream<DynamicTest> shouldDecodeAndEncodeWhatWasFrozen() throws Exception
     {
-        final List<Class<?>> encoders = encoders();
-        if (Boolean.getBoolean("frozen.rewrite"))
+        final List<DynamicTest> tests = new ArrayList<>();
+        try (Stream<Path> files = Files.list(FOLDER))
         {
-            Files.createDirectories(FOLDER);
-            for (final Class<?> type : encoders)
+            for (final Path file : files.sorted().toList())
             {
-                final Path file = file(type);
-                if (!Files.exists(file))
-                {
-                    final byte[] bytes = encode(type);
-                    Files.writeString(
-                        file, HexFormat.of().formatHex(bytes) + "\n" + decode(type, bytes, NEWEST) + "\n");
-                }
+                final String name = file.getFileName().toString().replace(".txt", "");
+                final Class<?> type = Class.forName("io.gavel.schema." + name + "Encoder");
+                tests.add(DynamicTest.dynamicTest(name, () -> check(type)));
             }
         }
-        return encoders.stream().map((type) -> DynamicTest.dynamicTest(name(type), () -> check(type)));
+        assertEquals(147, tests.size());
+        return tests.stream();
     }
 
     /** A version that only this test has: each message has one more field at the end of its fixed part. */
@@ -83,23 +83,54 @@ class FrozenMessagesTest
     }
 
     @Test
-    void shouldHaveEveryMessageFrozenAndNoFileWithoutAMessage() throws Exception
+    void shouldKnowWhichMessagesVersionOneHas() throws Exception
     {
-        final List<Class<?>> encoders = encoders();
-        assertTrue(encoders.size() >= 56, "messages found: " + encoders.size());
-        try (Stream<Path> files = Files.list(FOLDER))
+        for (final Class<?> type : encoders())
         {
-            assertEquals(encoders.stream().map((type) -> file(type).getFileName().toString()).sorted().toList(),
-                files.map((file) -> file.getFileName().toString()).sorted().toList());
+            final MessageEncoderFlyweight encoder = (MessageEncoderFlyweight)type.getConstructor().newInstance();
+            assertEquals(NEWEST, encoder.sbeSchemaVersion(), "all schemas have one version");
+            if (MARKET_DATA != encoder.sbeSchemaId())
+            {
+                assertEquals(Files.exists(file(type)),
+                    SchemaVersion.FIRST.has(encoder.sbeSchemaId(), encoder.sbeTemplateId()), name(type));
+            }
         }
+    }
+
+    @Test
+    void shouldNeverUseTheNumberOfTheFirstRelease()
+    {
+        assertNull(SchemaVersion.of(2));
+        assertEquals(List.of(1, 3, 4), Stream.of(1, 2, 3).map(SchemaVersion::numberOf).toList());
+        assertEquals(List.of(1, 2, 3), Stream.of(1, 3, 4).map(SchemaVersion::behaviourOf).toList());
     }
 
     private static void check(final Class<?> type) throws Exception
     {
         final List<String> lines = Files.readAllLines(file(type));
         final byte[] frozen = HexFormat.of().parseHex(lines.get(0));
-        assertEquals(lines.get(1), decode(type, frozen, NEWEST), "frozen bytes decode to other values");
-        assertArrayEquals(frozen, encode(type), "the same values encode to other bytes");
+        final List<String> fields = fields(lines.get(1));
+        // Today's decoder also names the fields that came later.
+        final List<String> decoded = fields(decode(type, frozen, 1));
+        decoded.retainAll(fields);
+        assertEquals(fields, decoded, "frozen bytes decode to other values");
+
+        final UnsafeBuffer now = new UnsafeBuffer(encode(type));
+        if (MARKET_DATA == new MessageHeaderDecoder().wrap(now, 0).schemaId())
+        {
+            // Its readers go by the lengths in each message, so it is sent in the newest version.
+            final List<String> encoded = fields(decode(type, now.byteArray(), NEWEST));
+            encoded.retainAll(fields);
+            assertEquals(fields, encoded);
+            return;
+        }
+        assertArrayEquals(frozen, Arrays.copyOf(now.byteArray(), SchemaVersion.rewriteAsOldest(now, 0, now.capacity())),
+            "the same values encode to other bytes");
+    }
+
+    private static List<String> fields(final String text)
+    {
+        return new ArrayList<>(Stream.of(said(text).split("[|()]")).filter((field) -> !field.isEmpty()).toList());
     }
 
     private static List<Class<?>> encoders() throws Exception
@@ -227,7 +258,7 @@ class FrozenMessagesTest
         for (final Method method : encoder.getClass().getMethods())
         {
             if (encoder.getClass() == method.getReturnType() && method.getParameterCount() > 0 &&
-                hasField(encoder.getClass(), method.getName()))
+                hasField(encoder.getClass(), method.getName()) && isOfVersionOne(encoder, method.getName()))
             {
                 setters.add(method);
             }
@@ -258,6 +289,12 @@ class FrozenMessagesTest
             }
         }
         return value;
+    }
+
+    private static boolean isOfVersionOne(final Object encoder, final String field) throws Exception
+    {
+        return encoder instanceof CompositeEncoderFlyweight ||
+            0 == (Integer)encoder.getClass().getMethod(field + "SinceVersion").invoke(null);
     }
 
     private static boolean hasField(final Class<?> type, final String name)

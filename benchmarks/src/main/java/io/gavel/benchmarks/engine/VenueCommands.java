@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.engine;
 
 import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -217,6 +218,7 @@ public final class VenueCommands
     private void add(final long sessionId, final int bodyLength)
     {
         timeNs += COMMAND_NS;
-        tape.add(sessionId, timeNs, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+        tape.add(sessionId, timeNs, buffer, 0,
+            SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength));
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.chaos.simulation;
 
 import io.gavel.engine.Behaviour;
 import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -103,7 +104,8 @@ final class Genesis
 
     private void message(final int bodyLength)
     {
-        final byte[] message = new byte[MessageHeaderEncoder.ENCODED_LENGTH + bodyLength];
+        final byte[] message =
+            new byte[SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength)];
         buffer.getBytes(0, message);
         sent.onSent(OPERATOR, CONNECTION, message);
         entries.add(new LogEntry(LogEntry.Kind.MESSAGE, 0, timestampNs++, sessionId, 0, message));

@@ -2,6 +2,7 @@ package io.gavel.chaos.simulation;
 
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderCancelRequestEncoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A program that keeps to no rule: it opens sessions, sends commands without a resume, and hears no answer. */
@@ -40,7 +41,8 @@ final class RogueClient
         {
             final int bodyLength = command.wrapAndApplyHeader(buffer, 0, header)
                 .clientSeq(1).orderId(1 + scene.random().nextInt(50)).origClOrdId("").encodedLength();
-            link.send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+            link.send(buffer, 0,
+                SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength));
         }
     }
 

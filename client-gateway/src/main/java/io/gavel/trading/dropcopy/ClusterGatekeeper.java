@@ -9,6 +9,7 @@ import io.aeron.security.AuthenticationException;
 import io.aeron.security.CredentialsSupplier;
 import io.gavel.schema.*;
 import io.gavel.venue.Members;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -144,7 +145,8 @@ final class ClusterGatekeeper implements Gatekeeper
 
         private void ask(final AeronCluster cluster, final int length)
         {
-            await(cluster, () -> cluster.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length) > 0);
+            final int bytes = SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
+            await(cluster, () -> cluster.offer(buffer, 0, bytes) > 0);
             await(cluster, () ->
             {
                 cluster.pollEgress();

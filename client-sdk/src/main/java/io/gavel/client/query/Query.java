@@ -98,9 +98,15 @@ public final class Query<D extends MessageDecoderFlyweight, R, T>
         return !isSent || nowNs - sentNs > timeoutNs;
     }
 
+    /** The question for the next page. */
+    public DirectBuffer message()
+    {
+        return Message.bytes(question.write(correlationId, cursor), onBehalfOf);
+    }
+
     boolean send(final long nowNs, final Transport transport)
     {
-        final DirectBuffer message = Message.bytes(question.write(correlationId, cursor), onBehalfOf);
+        final DirectBuffer message = message();
         isSent = transport.send(message, 0, message.capacity());
         sentNs = nowNs;
         return isSent;

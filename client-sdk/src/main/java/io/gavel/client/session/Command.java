@@ -187,7 +187,8 @@ public abstract class Command
     {
         final NewOrderSingleDecoder order = new NewOrderSingleDecoder().wrapAndApplyHeader(message, 0, header);
         final boolean isDone = reason == RejectReason.NONE;
-        final long stopPriceTicks = header.blockLength() < order.sbeBlockLength() ? 0 : order.stopPriceTicks();
+        final long stopPriceTicks =
+            header.blockLength() <= NewOrderSingleDecoder.stopPriceTicksEncodingOffset() ? 0 : order.stopPriceTicks();
         return new ExecutionReport(eventSeq, 0, 0, clientSeq, -1, order.accountId(), newOrderId, clOrdId, "", 0,
             order.priceTicks(), order.quantityLots(), 0, 0, 0, isDone ? order.quantityLots() : 0, reason,
             isDone ? ExecType.NEW : ExecType.REJECTED, isDone ? OrdStatus.NEW : OrdStatus.REJECTED,
@@ -205,7 +206,8 @@ public abstract class Command
         {
             return reportOfIds(clientSeq, eventSeq, orderId, origClOrdId, reason, ExecType.REPLACE_REJECTED);
         }
-        final long stopPriceTicks = header.blockLength() < replace.sbeBlockLength() ? 0 : replace.stopPriceTicks();
+        final boolean isPlain = header.blockLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
+        final long stopPriceTicks = isPlain ? 0 : replace.stopPriceTicks();
         return new ExecutionReport(eventSeq, 0, 0, clientSeq, -1, 0, replacedOrderId, clOrdId,
             clOrdId.equals(origClOrdId) ? "" : origClOrdId, 0, replace.priceTicks(), replace.orderQtyLots(), 0, 0,
             0, 0, reason, ExecType.REPLACED, OrdStatus.NULL_VAL, Side.NULL_VAL, OrdType.NULL_VAL, TimeInForce.NULL_VAL,

@@ -11,6 +11,7 @@ import io.gavel.schema.*;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 
 /**
@@ -33,6 +34,7 @@ public final class MessageAdapter
     private final VenueSession session;
     private final QueryDesk queries;
     private final InstrumentCache instruments;
+    private volatile int versionInForce = SchemaVersion.FIRST.number();
 
     public MessageAdapter(final VenueSession session, final QueryDesk queries, final InstrumentCache instruments)
     {
@@ -48,6 +50,20 @@ public final class MessageAdapter
         return header.version();
     }
 
+    /** The newest version that the venue accepts, as its events and its answers to Resume show. Any thread. */
+    int versionInForce()
+    {
+        return versionInForce;
+    }
+
+    private void noteVersionInForce()
+    {
+        if (header.version() > versionInForce)
+        {
+            versionInForce = header.version();
+        }
+    }
+
     public void onMessage(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH)
@@ -58,6 +74,7 @@ public final class MessageAdapter
         header.wrap(buffer, offset);
         if (header.schemaId() == ExecutionReportDecoder.SCHEMA_ID)
         {
+            noteVersionInForce();
             onReport(buffer, offset);
         }
         else if (header.schemaId() == ResumeAckDecoder.SCHEMA_ID)
@@ -94,6 +111,7 @@ public final class MessageAdapter
             }
             case ResumeAckDecoder.TEMPLATE_ID ->
             {
+                noteVersionInForce();
                 resumeAck.wrapAndApplyHeader(buffer, offset, header);
                 session.onResumeAck(resumeAck, WireEnum.REJECT_REASON.get(resumeAck.reasonRaw()));
             }

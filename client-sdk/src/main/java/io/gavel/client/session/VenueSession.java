@@ -7,6 +7,7 @@ import io.gavel.client.FencedException;
 import io.gavel.client.GavelException;
 import io.gavel.client.NodeAttempt;
 import io.gavel.client.Report;
+import io.gavel.client.VersionMismatchException;
 import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
@@ -18,6 +19,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -93,6 +95,17 @@ public final class VenueSession implements TransportListener
     public Throwable terminalCause()
     {
         return terminalCause;
+    }
+
+    /** Why a message can't be sent: the session has ended, or the venue's rules are older. Else null. Any thread. */
+    public Throwable refusalOf(final DirectBuffer message)
+    {
+        final int needed = SchemaVersion.numberIn(message, 0);
+        final int inForce = adapter.versionInForce();
+        return needed <= inForce || terminalCause != null ? terminalCause : new VersionMismatchException(
+            "this call needs behaviour " + SchemaVersion.behaviourOf(needed) + ", and the venue follows behaviour " +
+            SchemaVersion.behaviourOf(inForce) + ": nothing was sent. Its operator has to upgrade the nodes and run " +
+            "./gavel activate " + SchemaVersion.behaviourOf(needed), null);
     }
 
     /** Why the last attempt to open a session came to nothing; null where none did. */

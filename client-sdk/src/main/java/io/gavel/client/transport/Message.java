@@ -1,6 +1,7 @@
 package io.gavel.client.transport;
 
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,10 +48,13 @@ public final class Message
         return bytes(encoder, ONESELF);
     }
 
-    /** What the encoder has written, header included, and for whom a gateway sends it: {@link #ONESELF} for nobody. */
+    /**
+     * What the encoder has written, header included, and for whom a gateway sends it: {@link #ONESELF} for nobody.
+     * It is in the oldest schema version that holds it, so that older venues understand it.
+     */
     public static UnsafeBuffer bytes(final MessageEncoderFlyweight encoder, final int onBehalfOf)
     {
-        int length = HEADER + encoder.encodedLength();
+        int length = SchemaVersion.rewriteAsOldest(encoder.buffer(), 0, HEADER + encoder.encodedLength());
         if (onBehalfOf != ONESELF)
         {
             encoder.buffer().putInt(length, onBehalfOf, ByteOrder.LITTLE_ENDIAN);

@@ -8,7 +8,9 @@ import io.gavel.engine.snapshot.BusinessHash;
 import io.gavel.engine.snapshot.StateHash;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotEventPositionDecoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
  * Reads both parts of a snapshot, the consensus module's and the service's, and refuses what is not whole: every frame
@@ -112,7 +114,8 @@ public final class SnapshotReader
                 }
                 onSession(messages, consumer);
             }
-            require(messages, messages.next() && isFirstRecord(messages), "the position of the event stream");
+            require(messages, messages.next() && isRecord(messages, eventPosition),
+                "the position of the event stream");
             eventPosition.wrapAndApplyHeader(messages.buffer(), messages.offset(), ourHeader);
             consumer.onEventPosition(eventPosition.eventSeq(), eventPosition.eventPosition());
             boolean isEnded = false;
@@ -142,8 +145,7 @@ public final class SnapshotReader
             consumer.onRecord(buffer, messages.offset(), messages.length());
             return false;
         }
-        require(messages, messages.length() == io.gavel.schema.MessageHeaderDecoder.ENCODED_LENGTH +
-            SnapshotEndDecoder.BLOCK_LENGTH, "an end record");
+        require(messages, isRecord(messages, end), "an end record");
         end.wrapAndApplyHeader(buffer, messages.offset(), ourHeader);
         if (end.records() != records || end.hash() != hash)
         {
@@ -212,16 +214,20 @@ public final class SnapshotReader
         }
     }
 
-    private boolean isFirstRecord(final MessageReader messages)
+    // No hash covers the first and the last record, so their lengths have to be right.
+    private boolean isRecord(final MessageReader messages, final MessageDecoderFlyweight record)
     {
-        if (messages.length() != io.gavel.schema.MessageHeaderDecoder.ENCODED_LENGTH +
-            SnapshotEventPositionDecoder.BLOCK_LENGTH)
+        if (messages.length() < HEADER)
         {
             return false;
         }
         ourHeader.wrap(messages.buffer(), messages.offset());
-        return SnapshotEventPositionDecoder.SCHEMA_ID == ourHeader.schemaId() &&
-            SnapshotEventPositionDecoder.TEMPLATE_ID == ourHeader.templateId();
+        // Release b0dbf227, whose snapshots are read for an upgrade, has both records as version 1 has them.
+        final SchemaVersion version =
+            SchemaVersion.RETIRED == ourHeader.version() ? SchemaVersion.FIRST : SchemaVersion.of(ourHeader.version());
+        return null != version && record.sbeSchemaId() == ourHeader.schemaId() &&
+            record.sbeTemplateId() == ourHeader.templateId() && messages.length() ==
+            HEADER + version.blockLength(record.sbeSchemaId(), record.sbeTemplateId(), record.sbeBlockLength());
     }
 
     private static void require(final MessageReader messages, final boolean condition, final String expected)

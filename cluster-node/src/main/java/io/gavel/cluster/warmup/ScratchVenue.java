@@ -3,6 +3,7 @@ package io.gavel.cluster.warmup;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -242,7 +243,8 @@ final class ScratchVenue
     {
         timeNs += COMMAND_NS;
         commands++;
-        exchange.onMessage(sessionId, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength, timeNs);
+        final int length = SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+        exchange.onMessage(sessionId, buffer, 0, length, timeNs);
     }
 
     // As the client library sends a plain order.

@@ -125,7 +125,7 @@ public final class AdminAdapter
         return venue.accounts().exists(accountId) && participantId == venue.accounts().participantId((int)accountId);
     }
 
-    // Every admin command ends with it.
+    // Every admin command ends with it, but for fields that later versions added.
     private int whyOffset()
     {
         return frame.fieldsEnd() - AdminReportEncoder.whyEncodingLength();
@@ -219,6 +219,7 @@ public final class AdminAdapter
         if (answer(next, reason))
         {
             events.begin(new BehaviourActivatedEncoder()).behaviourVersion(next);
+            events.tellAllSessions();
         }
     }
 

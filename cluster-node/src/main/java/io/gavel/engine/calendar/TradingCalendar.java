@@ -2,8 +2,8 @@ package io.gavel.engine.calendar;
 
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.SymbolTable;
+import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -132,34 +132,10 @@ public final class TradingCalendar
     /** Whether a message is a SetCalendar and as long as it says, so that a decoder may go through it. */
     static boolean isWhole(final DirectBuffer buffer, final int offset, final int length)
     {
-        final int end = offset + length;
-        if (length < HEADER + SetCalendarDecoder.BLOCK_LENGTH ||
-            SetCalendarDecoder.BLOCK_LENGTH != unsignedShort(buffer, offset) ||
-            SetCalendarDecoder.TEMPLATE_ID != unsignedShort(buffer, offset + 2) ||
-            SetCalendarDecoder.SCHEMA_ID != unsignedShort(buffer, offset + 4))
-        {
-            return false;
-        }
-        final int days = groupEnd(buffer, offset + HEADER + SetCalendarDecoder.BLOCK_LENGTH, end,
-            SetCalendarDecoder.TransitionsDecoder.sbeBlockLength());
-        return days > 0 && end == groupEnd(buffer, days, end, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
-    }
-
-    // Where a group ends that begins at offset, or -1 where it is torn or its rows are of another length.
-    private static int groupEnd(final DirectBuffer buffer, final int offset, final int end, final int rowLength)
-    {
-        final int rows = offset + SetCalendarDecoder.TransitionsDecoder.sbeHeaderSize();
-        if (rows > end || rowLength != unsignedShort(buffer, offset))
-        {
-            return -1;
-        }
-        final int groupEnd = rows + unsignedShort(buffer, offset + 2) * rowLength;
-        return groupEnd > end ? -1 : groupEnd;
-    }
-
-    private static int unsignedShort(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
+        final InboundMessage message = new InboundMessage();
+        message.wrap(buffer, offset, length);
+        return RejectReason.NONE == message.reason() && InboundMessage.Kind.ADMIN == message.kind() &&
+            SetCalendarDecoder.TEMPLATE_ID == message.templateId() && 0 == message.onBehalfOf(0);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.schema.*;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.SchemaVersion;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -28,13 +29,13 @@ public final class EventEncoder
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final long SCHEMA =
-        (long)OrderAddedEncoder.SCHEMA_ID << 32 | (long)OrderAddedEncoder.SCHEMA_VERSION << 48;
+    private static final int SCHEMA_ID = OrderAddedEncoder.SCHEMA_ID;
+    // The last word of a client order id, and fields that are not in force, are written beyond an event's end.
+    private static final int SLACK_BYTES = 1024;
 
     private final Venue venue;
     private final EngineOutput output;
-    // Client order ids are written by words, beyond their end.
-    private final byte[] array = new byte[EventStream.BATCH_BYTES_MAX + Long.BYTES];
+    private final byte[] array = new byte[EventStream.BATCH_BYTES_MAX + SLACK_BYTES];
     private final UnsafeBuffer batch = new UnsafeBuffer(array);
     private final AuctionExecutedEncoder auctionExecuted = new AuctionExecutedEncoder();
     private long firstEventSeq;
@@ -75,9 +76,21 @@ public final class EventEncoder
         return event;
     }
 
-    /** Makes room for an event of so many bytes, writes header, sequence and time, and gives its body's offset. */
-    int begin(final int templateId, final int blockLength, final int bodyLength)
+    /** The bytes of an event's fixed fields in the version that is in force. */
+    int blockLength(final int templateId, final int newestLength)
     {
+        return venue.behaviour().schema().blockLength(SCHEMA_ID, templateId, newestLength);
+    }
+
+    /**
+     * Makes room for an event, writes header, sequence and time, and gives its body's offset. The lengths are those of
+     * the newest version. Fields that came after the event's first version are zero.
+     */
+    int begin(final int templateId, final int newestBlockLength, final int newestBodyLength)
+    {
+        final SchemaVersion schema = venue.behaviour().schema();
+        final int blockLength = schema.blockLength(SCHEMA_ID, templateId, newestBlockLength);
+        final int bodyLength = newestBodyLength - newestBlockLength + blockLength;
         // The end mark has to fit behind the last event.
         if (length + HEADER + bodyLength + 1 > EventStream.BATCH_BYTES_MAX)
         {
@@ -90,23 +103,47 @@ public final class EventEncoder
         lastOffset = length;
         length += HEADER + bodyLength;
         final int body = lastOffset + HEADER;
-        putLong(lastOffset, blockLength | (long)templateId << 16 | SCHEMA);
+        putLong(lastOffset, blockLength | (long)templateId << 16 | (long)SCHEMA_ID << 32 | (long)schema.number() << 48);
+        if (SchemaVersion.FIRST != schema)
+        {
+            clear(body + SchemaVersion.firstBlockLength(SCHEMA_ID, templateId, blockLength), body + blockLength);
+        }
         putLong(body + OrderAddedEncoder.eventSeqEncodingOffset(), venue.nextEventSeq());
         putLong(body + OrderAddedEncoder.timeNsEncodingOffset(), venue.timeNs());
         return body;
     }
 
-    /** The event begun last is a report that ends here: it goes into the connection's window, and to its owner. */
+    /** As {@link #endReport(Connection)}, for a report that ends before the room that was made for it. */
     void endReport(final Connection connection, final int end)
     {
         length = end;
-        connection.reports().add(batch, lastOffset, end - lastOffset);
+        endReport(connection);
+    }
+
+    /** The event begun last is a report: it goes into the connection's window, and to its owner. */
+    void endReport(final Connection connection)
+    {
+        connection.reports().add(batch, lastOffset, length - lastOffset);
         if (Connection.NO_SESSION != connection.ownerSessionId())
         {
-            reports.addLong(connection.ownerSessionId());
-            reports.addLong(lastOffset);
-            reports.addLong(end - lastOffset);
+            tell(connection.ownerSessionId());
         }
+    }
+
+    /** The event begun last goes to every open session too. */
+    public void tellAllSessions()
+    {
+        for (int i = 0; i < venue.sessions().count(); i++)
+        {
+            tell(venue.sessions().at(i).sessionId());
+        }
+    }
+
+    private void tell(final long sessionId)
+    {
+        reports.addLong(sessionId);
+        reports.addLong(lastOffset);
+        reports.addLong(length - lastOffset);
     }
 
     void putLong(final int at, final long value)

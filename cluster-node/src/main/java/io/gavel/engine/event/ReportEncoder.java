@@ -27,6 +27,8 @@ public final class ReportEncoder
     private final OrderTermsEncoder orderTerms = new OrderTermsEncoder();
     // Of the ExecutionReport that is being encoded: offsets of its body, and behind its last byte.
     private int body;
+    // The client order ids begin here, so a field must not be written before its version is in force.
+    private int fieldsEnd;
     private int end;
 
     public ReportEncoder(final Venue venue, final EventEncoder events)
@@ -79,7 +81,8 @@ public final class ReportEncoder
         final OrdStatus ordStatus)
     {
         body = events.begin(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH, LENGTH_MAX);
-        end = body + ExecutionReportEncoder.BLOCK_LENGTH + 2;
+        fieldsEnd = body + events.blockLength(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH);
+        end = fieldsEnd + 2;
         events.clear(body + ExecutionReportEncoder.reportSeqEncodingOffset(), end);
         return putLong(ExecutionReportEncoder.reportSeqEncodingOffset(), connection.reports().last() + 1)
             .putLong(ExecutionReportEncoder.clientSeqEncodingOffset(), clientSeq)
@@ -163,7 +166,7 @@ public final class ReportEncoder
         {
             adminReport.buffer().putBytes(at, why, whyOffset, AdminReportEncoder.whyEncodingLength());
         }
-        events.endReport(connection, adminReport.limit());
+        events.endReport(connection);
     }
 
     /** The answer to an order entry command of a participant that is no order. */
@@ -174,7 +177,7 @@ public final class ReportEncoder
         events.begin(commandReport).reportSeq(connection.reports().last() + 1).clientSeq(clientSeq)
             .participantId(participantId).connectionId(connection.connectionId()).senderId(connection.participantId())
             .resultId(resultId).commandTemplateId(templateId).rejectReason(reason);
-        events.endReport(connection, commandReport.limit());
+        events.endReport(connection);
     }
 
     public ReportEncoder accountId(final long value)
@@ -190,7 +193,7 @@ public final class ReportEncoder
     /** Sets the field, and that there is no {@link #origClOrdId(ClOrdId)}. */
     public ReportEncoder clOrdId(final ClOrdId value)
     {
-        end = put(body + ExecutionReportEncoder.BLOCK_LENGTH, value);
+        end = put(fieldsEnd, value);
         events.putByte(end++, 0);
         return this;
     }

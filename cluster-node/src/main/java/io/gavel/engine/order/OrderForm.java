@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
 import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The terms that a command asks for, decoded once, and whether they make sense by themselves. */
@@ -39,7 +40,8 @@ final class OrderForm
 
     void decode(final NewOrderSingleDecoder command)
     {
-        final NewOrderSingleDecoder terms = command.encodedLength() < command.sbeBlockLength() ? noTerms : command;
+        final NewOrderSingleDecoder terms =
+            command.encodedLength() <= NewOrderSingleDecoder.stopPriceTicksEncodingOffset() ? noTerms : command;
         side = side(command.sideRaw());
         ordType = decode(Orders.TYPES, command.ordTypeRaw(), OrdType.NULL_VAL);
         timeInForce = decode(Orders.TIMES, command.timeInForceRaw(), TimeInForce.NULL_VAL);
@@ -61,7 +63,7 @@ final class OrderForm
         takeProfitTicks = 0;
         stopLossTicks = 0;
         stopLossLimitTicks = 0;
-        final int bracketAt = command.offset() + NewOrderSingleDecoder.BLOCK_LENGTH;
+        final int bracketAt = command.offset() + SchemaVersion.of(command.actingVersion()).bracketOffset();
         if (command.limit() > bracketAt)
         {
             bracket.wrap(command.buffer(), bracketAt, BracketDecoder.BLOCK_LENGTH, BracketDecoder.SCHEMA_VERSION);
@@ -161,7 +163,8 @@ final class OrderForm
         final boolean isMarket = orders.isMarket(slot);
         final boolean isOneCancelsOther = orders.isOneCancelsOther(slot);
         final boolean isWaitingStop = Orders.PLACE_STOPS == orders.place(slot) || isOneCancelsOther;
-        final boolean isPlain = command.encodedLength() < command.sbeBlockLength();
+        final boolean isPlain =
+            command.encodedLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
         final long newStopTicks = isPlain ? 0 : orZero(command.stopPriceTicks());
         final long newDisplayLots = isPlain ? 0 : orZero(command.displayQtyLots());
         final long newExpireTimeNs = isPlain ? 0 : orZero(command.expireTimeNs());

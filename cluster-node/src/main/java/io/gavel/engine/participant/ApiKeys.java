@@ -14,8 +14,8 @@ public final class ApiKeys
     public static final int KEYS_PER_PARTICIPANT_MAX = 32;
 
     /** Bytes from a key's kind to the end of its credential, which every message has alike. */
-    public static final int TERMS_LENGTH = SnapshotApiKeyDecoder.BLOCK_LENGTH -
-        SnapshotApiKeyDecoder.kindEncodingOffset();
+    public static final int TERMS_LENGTH = SnapshotApiKeyDecoder.credentialEncodingOffset() +
+        SnapshotApiKeyDecoder.credentialEncodingLength() - SnapshotApiKeyDecoder.kindEncodingOffset();
 
     /**
      * A key.

@@ -1,6 +1,7 @@
 package io.gavel.engine.session;
 
 import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -14,9 +15,6 @@ public final class InboundMessage
     {
         UNKNOWN, ORDER, ADMIN, RESUME, QUERY
     }
-
-    /** The version of the schemas in which clients send. */
-    public static final int VERSION = NewOrderSingleDecoder.SCHEMA_VERSION;
 
     /** What a message has to look like: how long its fields are, and how many client order ids follow them. */
     private record Shape(Kind kind, int blockLength, int clOrdIds)
@@ -55,8 +53,9 @@ public final class InboundMessage
     private DirectBuffer buffer;
     private Kind kind;
     private RejectReason reason;
+    private int schemaId;
     private int templateId;
-    private int version;
+    private SchemaVersion version;
     private int bodyOffset;
     private int blockLength;
     private long firstField;
@@ -73,8 +72,14 @@ public final class InboundMessage
         }
     }
 
-    /** Looks at a message of any length, bytes. */
+    /** Looks at a message of any length, bytes, and of any version that this build knows. */
     public void wrap(final DirectBuffer source, final int offset, final int length)
+    {
+        wrap(source, offset, length, SchemaVersion.NEWEST);
+    }
+
+    /** Looks at a message as a build does whose newest version is the one in force. */
+    public void wrap(final DirectBuffer source, final int offset, final int length, final SchemaVersion inForce)
     {
         buffer = source;
         kind = Kind.UNKNOWN;
@@ -92,16 +97,19 @@ public final class InboundMessage
         final long header = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
         blockLength = (char)header;
         templateId = (char)(header >>> 16);
-        version = (char)(header >>> 48);
         bodyOffset = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        final int schemaId = (char)(header >>> 32);
+        schemaId = (char)(header >>> 32);
         final Shape[] shapes = NewOrderSingleDecoder.SCHEMA_ID == schemaId ? ORDER_ENTRY :
             AddInstrumentDecoder.SCHEMA_ID == schemaId ? ADMIN : NOTHING;
         final Shape shape = templateId < shapes.length ? shapes[templateId] : null;
-        if (null == shape)
+        if (null == shape || !inForce.has(schemaId, templateId))
         {
             return;
         }
+        final SchemaVersion sent = SchemaVersion.of((char)(header >>> 48));
+        final boolean isSupported = null != sent && sent.number() <= inForce.number() && sent.has(schemaId, templateId);
+        version = isSupported ? sent : inForce;
+        final int fullLength = version.blockLength(schemaId, templateId, shape.blockLength);
         kind = shape.kind;
         final int at = Kind.RESUME == kind ? ResumeDecoder.correlationIdEncodingOffset() : 0;
         hasFirstField = bodyLength >= at + Long.BYTES;
@@ -110,8 +118,8 @@ public final class InboundMessage
         onBehalfOf = bodyLength == end + Integer.BYTES ? buffer.getInt(bodyOffset + end, ByteOrder.LITTLE_ENDIAN) : 0;
         // Nobody acts for the first operator: zeros are what lies behind a frame whose length is wrong.
         isForAnother = Kind.RESUME != kind && 0 != onBehalfOf;
-        reason = VERSION != version ? RejectReason.UNSUPPORTED_VERSION :
-            (shape.blockLength == blockLength || isOtherForm()) && (bodyLength == end || isForAnother) ?
+        reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
+            (fullLength == blockLength || isOtherForm()) && (bodyLength == end || isForAnother) ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
     }
 
@@ -122,7 +130,7 @@ public final class InboundMessage
         {
             case NewOrderSingleDecoder.TEMPLATE_ID ->
                 NewOrderSingleDecoder.stopPriceTicksEncodingOffset() == blockLength ||
-                NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH == blockLength;
+                version.bracketOffset() + BracketDecoder.BLOCK_LENGTH == blockLength;
             case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
                 OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset() == blockLength;
             default -> false;
@@ -134,8 +142,10 @@ public final class InboundMessage
     {
         if (Kind.ADMIN == kind && SetCalendarDecoder.TEMPLATE_ID == templateId)
         {
-            final int days = groupEnd(blockLength, bodyLength, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength());
-            return groupEnd(days, bodyLength, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
+            final int days = groupEnd(blockLength, bodyLength,
+                version.rowLength(schemaId, templateId, 0, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength()));
+            return groupEnd(days, bodyLength,
+                version.rowLength(schemaId, templateId, 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength()));
         }
         final int first = 0 == clOrdIds ? blockLength : idEnd(blockLength, bodyLength);
         return clOrdIds < 2 ? first : idEnd(first, bodyLength);
@@ -161,7 +171,7 @@ public final class InboundMessage
     /** Has a decoder read the fields of the message, which was found whole. */
     public <T extends MessageDecoderFlyweight> T decode(final T decoder)
     {
-        decoder.wrap(buffer, bodyOffset, blockLength, version);
+        decoder.wrap(buffer, bodyOffset, blockLength, version.number());
         return decoder;
     }
 
@@ -188,10 +198,10 @@ public final class InboundMessage
         return templateId;
     }
 
-    /** Offset behind its fixed fields. */
+    /** Offset behind the fixed fields that the message had in its first version. */
     public int fieldsEnd()
     {
-        return bodyOffset + blockLength;
+        return bodyOffset + SchemaVersion.firstBlockLength(schemaId, templateId, blockLength);
     }
 
     /** The field by which an answer refers to the message: clientSeq, or correlationId. */

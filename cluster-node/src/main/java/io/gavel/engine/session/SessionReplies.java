@@ -1,5 +1,6 @@
 package io.gavel.engine.session;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.participant.Connection;
@@ -10,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Encodes what a session is told that is no event. */
 public final class SessionReplies
 {
+    private final Behaviour behaviour;
     private final EngineOutput output;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -19,8 +21,9 @@ public final class SessionReplies
     private final SessionFencedEncoder sessionFenced = new SessionFencedEncoder();
     private final QueryRejectEncoder queryReject = new QueryRejectEncoder();
 
-    public SessionReplies(final EngineOutput output)
+    public SessionReplies(final Behaviour behaviour, final EngineOutput output)
     {
+        this.behaviour = behaviour;
         this.output = output;
     }
 
@@ -73,6 +76,8 @@ public final class SessionReplies
 
     private void send(final long sessionId, final int blockLength)
     {
-        output.onSessionMessage(sessionId, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
+        // A client learns from the header of ResumeAck which version is in force.
+        output.onSessionMessage(sessionId, buffer, 0,
+            behaviour.schema().rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength));
     }
 }

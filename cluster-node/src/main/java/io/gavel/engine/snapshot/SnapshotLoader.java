@@ -33,6 +33,7 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -61,6 +62,7 @@ public final class SnapshotLoader
     private final ClOrdId sellClOrdId = new ClOrdId();
     // Outcomes and reports that connections have, and that are not loaded yet.
     private long missing;
+    private SchemaVersion version;
     private long records;
     private long hash;
     private boolean isDone;
@@ -86,10 +88,10 @@ public final class SnapshotLoader
         {
             record.wrap(buffer, offset, length);
             header.wrap(record, 0);
-            require(SnapshotHeaderDecoder.SCHEMA_ID == header.schemaId() &&
-                SnapshotHeaderDecoder.SCHEMA_VERSION == header.version(), "a record of schema " +
-                SnapshotHeaderDecoder.SCHEMA_ID + ", version " + SnapshotHeaderDecoder.SCHEMA_VERSION,
-                header.version());
+            require(SnapshotHeaderDecoder.SCHEMA_ID == header.schemaId(), "a snapshot's schema id", header.schemaId());
+            version = 0 == records ? SchemaVersion.of(header.version()) : version;
+            require(null != version && version.number() == header.version(),
+                "one schema version that this build knows", header.version());
             isDone = SnapshotEndDecoder.TEMPLATE_ID == header.templateId();
             if (isDone)
             {
@@ -510,8 +512,9 @@ public final class SnapshotLoader
     {
         final SnapshotEndDecoder end = read(new SnapshotEndDecoder());
         // The only record that no hash is from.
-        require(BODY + SnapshotEndDecoder.BLOCK_LENGTH == record.capacity() &&
-            SnapshotEndDecoder.BLOCK_LENGTH == header.blockLength(), "an end record", header.blockLength());
+        final int blockLength = version.blockLength(end.sbeSchemaId(), end.sbeTemplateId(), end.sbeBlockLength());
+        require(BODY + blockLength == record.capacity() && blockLength == header.blockLength(), "an end record",
+            header.blockLength());
         require(end.records() == records, end.records() + " records before the end", records);
         if (end.hash() != hash)
         {

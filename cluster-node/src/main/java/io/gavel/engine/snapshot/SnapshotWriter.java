@@ -59,7 +59,7 @@ public final class SnapshotWriter
     /** In a snapshot: the whole market is not being resumed. */
     static final int NOTHING_RESUMED = -1;
 
-    private static final int RECORD_BYTES_MAX = 8 * 1024;
+    private static final int RECORD_BYTES_MAX = 32 * 1024;
     private static final int CL_ORD_IDS_PER_RECORD = 1_000;
     private static final int REPORTS_PER_RECORD = 32;
     private static final int TRADES_PER_RECORD = 32;
@@ -155,13 +155,16 @@ public final class SnapshotWriter
     /** The record in the buffer is whole. */
     private void send(final MessageEncoderFlyweight record)
     {
-        final int length = BODY + record.encodedLength();
+        final int written = BODY + record.encodedLength();
+        final int length = venue.behaviour().schema().rewrite(buffer, 0, written);
         hash = StateHash.hash(buffer, 0, length, hash);
         records++;
         if (null != output)
         {
             output.onRecord(buffer, 0, length);
         }
+        // A field that the next record does not set is zero on every node.
+        buffer.setMemory(0, written, (byte)0);
     }
 
     /** Begins a record of rows, and gives the group that takes them. */

@@ -11,6 +11,7 @@ import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotStatisticsDecoder;
 import io.gavel.schema.SnapshotTradingDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
+import io.gavel.venue.SchemaVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ final class SnapshotRecords implements FragmentHandler
         }
         else if (SnapshotEndDecoder.TEMPLATE_ID == header.templateId())
         {
-            isComplete = null != place &&
+            isComplete = null != place && SchemaVersion.RETIRED != header.version() &&
                 count == new SnapshotEndDecoder().wrapAndApplyHeader(buffer, offset, header).records();
         }
         else

@@ -3,6 +3,7 @@ package io.gavel.ops.carry;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.GroupSizeEncodingDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -17,8 +18,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 /** A snapshot record or an event of release b0dbf227. Its body is read field by field, in the schema's order. */
 record OldMessage(int templateId, int blockLength, ByteBuffer body)
 {
-    static final int VERSION = 2;
-
+    private static final int VERSION = SchemaVersion.RETIRED;
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 
     /** Copies the message that fills these bytes. */

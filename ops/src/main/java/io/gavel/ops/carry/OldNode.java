@@ -37,19 +37,14 @@ final class OldNode
         {
             try (MessageReader batches = open(events))
             {
-                if (batches.next() && !isOldBatch(batches.buffer(), batches.offset(), batches.length()))
+                if (batches.next() &&
+                    !EventStream.isOfRetiredSchema(batches.buffer(), batches.offset(), batches.length()))
                 {
                     throw new CommandFailure(files.dir() + " was not written by release b0dbf227: the files of " +
                         "later releases need no conversion, so start ./gavel node on them");
                 }
             }
         }
-    }
-
-    private static boolean isOldBatch(final DirectBuffer buffer, final int offset, final int length)
-    {
-        return EventStream.BATCH_END == buffer.getByte(offset + length - 1) &&
-            OldMessage.VERSION == new MessageHeaderDecoder().wrap(buffer, offset).version();
     }
 
     private MessageReader open(final Recording recording)

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.BracketDecoder;
-import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -184,10 +184,12 @@ public final class MessageSchema
             return null;
         }
         final ObjectNode document = Output.object();
-        put(document, message.fields, buffer, offset + HEADER_LENGTH, blockLength);
-        if ("NewOrderSingle".equals(message.name))
+        final SchemaVersion version = SchemaVersion.of(SchemaVersion.numberIn(buffer, offset));
+        final int bracketAt =
+            null != version && "NewOrderSingle".equals(message.name) ? version.bracketOffset() : blockLength;
+        put(document, message.fields, buffer, offset + HEADER_LENGTH, Math.min(blockLength, bracketAt));
+        if (bracketAt < blockLength)
         {
-            final int bracketAt = NewOrderSingleDecoder.BLOCK_LENGTH;
             put(document, messages.get(BracketDecoder.TEMPLATE_ID).fields, buffer, offset + HEADER_LENGTH + bracketAt,
                 blockLength - bracketAt);
         }
