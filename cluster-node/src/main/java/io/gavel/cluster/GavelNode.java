@@ -15,6 +15,7 @@ import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.warmup.WarmUp;
@@ -122,6 +123,8 @@ public final class GavelNode implements AutoCloseable
     private void start(final PrintStream out)
     {
         ConsensusModulePatch.install();
+        final NodeFormat format = new NodeFormat(context.dataDir().toPath(), build.behaviourVersionMax());
+        format.check();
         directory = DataDirectory.lock(context.dataDir());
         NodePorts.check(context.node());
         // Only its mark file tells a backup, which is removed next.
@@ -154,8 +157,8 @@ public final class GavelNode implements AutoCloseable
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, errors).serve();
         awaitWarmUp(warmUp, out);
-        final NodeService service =
-            services.apply(new ServiceParts(state, emptyStates, sessions, figures, errors, contexts.eventPeers()));
+        final NodeService service = services.apply(
+            new ServiceParts(state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 

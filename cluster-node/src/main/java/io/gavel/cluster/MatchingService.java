@@ -16,6 +16,7 @@ import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.SlowCommands;
+import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.engine.Exchange;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -39,6 +40,7 @@ final class MatchingService implements NodeService
     private final NodeStats figures;
     private final NodeErrors errors;
     private final EventPeers peers;
+    private final NodeFormat format;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
     // Null once the service has begun.
@@ -61,6 +63,7 @@ final class MatchingService implements NodeService
         figures = parts.figures();
         errors = parts.errors();
         peers = parts.peers();
+        format = parts.format();
         commandTimes = figures.commandTimes();
     }
 
@@ -81,7 +84,7 @@ final class MatchingService implements NodeService
             events = EventPublisher.open(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(),
                 peers, exchange.eventSeq(), eventPosition);
             output.start(cluster, events);
-            figures.behaviourVersion(exchange.venue().behaviour().version());
+            noteBehaviour();
             figures.eventStream(events.eventSeq(), events.position());
             figures.eventRecordedPosition(events.recordedPosition());
             figures.startTimes().end(StartTimes.Phase.EVENTS);
@@ -238,7 +241,14 @@ final class MatchingService implements NodeService
         }
         figures.serviceLogPosition(cluster.logPosition());
         figures.eventStream(events.eventSeq(), events.position());
-        figures.behaviourVersion(exchange.venue().behaviour().version());
+        noteBehaviour();
+    }
+
+    private void noteBehaviour()
+    {
+        final int version = exchange.venue().behaviour().version();
+        format.mark(version);
+        figures.behaviourVersion(version);
     }
 
     @Override

@@ -2,6 +2,9 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.storage.NodeFormat;
+import io.gavel.cluster.storage.StorageException;
+import io.gavel.format.UnknownFormatException;
 import io.gavel.venue.Members;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
@@ -21,7 +24,7 @@ public final class NodeMain
     /** Exit status of a node that failed. */
     public static final int STATUS_FAILED = 1;
 
-    /** Exit status where the configuration is wrong. */
+    /** Exit status where the configuration is wrong, or names a directory of a format that this build does not read. */
     public static final int STATUS_CONFIGURATION = 2;
 
     /** Exit status where the node's files are corrupt: starting it again does not help. */
@@ -60,9 +63,12 @@ public final class NodeMain
         final NodeContext context;
         try
         {
-            context = NodeContext.load(configuration).conclude();
+            context = NodeContext.load(configuration).concludeSettings();
+            // Before the first write, which is the test of whether the directory can be written.
+            new NodeFormat(context.dataDir().toPath(), NodeBuild.newestBehaviour()).check();
+            context.conclude();
         }
-        catch (final ConfigurationException e)
+        catch (final ConfigurationException | UnknownFormatException | StorageException e)
         {
             err.println(e.getMessage());
             return STATUS_CONFIGURATION;

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.storage.NodeFormat;
 import java.util.function.Supplier;
 
 /**
@@ -16,6 +17,7 @@ record ServiceParts(
     OpenSessions sessions,
     NodeStats figures,
     NodeErrors errors,
-    EventPeers peers)
+    EventPeers peers,
+    NodeFormat format)
 {
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.schema.RejectReason;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -67,6 +68,10 @@ class MixedBuildsTest
             awaitCaughtUp(cluster);
             awaitEqualHashes(cluster);
             assertEquals(2, cluster.statusLong(old, "behaviourVersion"));
+
+            cluster.stop(old);
+            assertTrue(assertThrows(UnknownFormatException.class, () -> cluster.start(old, NOW, System.err))
+                .getMessage().contains("found format version '3', and this build knows version 1"));
         }
     }
 

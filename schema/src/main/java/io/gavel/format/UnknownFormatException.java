@@ -18,8 +18,13 @@ public final class UnknownFormatException extends RuntimeException
      */
     public UnknownFormatException(final String store, final Object place, final Object found, final int known)
     {
-        super(String.format("cannot open the %s in %s: found format version '%.32s', and this build knows version " +
-            "%s. Run the build that wrote it, or a newer one", store, place,
-            found.toString().replaceAll("[^ -~]", "?"), known));
+        this(store, place, String.format("found format version '%.32s', and this build knows version %s. Run the " +
+            "build that wrote it, or a newer one", found.toString().replaceAll("[^ -~]", "?"), known));
+    }
+
+    /** For a format that has another remedy: the cause says what was found, and what to do. */
+    public UnknownFormatException(final String store, final Object place, final String cause)
+    {
+        super("cannot open the " + store + " in " + place + ": " + cause);
     }
 }

@@ -14,7 +14,7 @@ import java.util.UUID;
  * accept a mark. Without it, they have version 1.
  *
  * @param store   what the files hold, for people.
- * @param version that this build reads and writes.
+ * @param version the newest that this build reads and writes.
  */
 public record VersionFile(String store, Path file, int version)
 {
@@ -23,32 +23,39 @@ public record VersionFile(String store, Path file, int version)
     /**
      * Only reads.
      *
-     * @throws UnknownFormatException where the file names anything but this build's version.
+     * @return the version that the file names; 0 where there is no file.
+     * @throws UnknownFormatException where the file names anything but this build's version or an older one.
      */
-    public void check() throws IOException
+    public int check() throws IOException
     {
         if (!Files.exists(file))
         {
-            return;
+            return 0;
         }
         try (InputStream in = Files.newInputStream(file))
         {
             final String found = new String(in.readNBytes(LENGTH_MAX), StandardCharsets.US_ASCII).strip();
-            if (!Integer.toString(version).equals(found))
+            if (!found.matches("[1-9][0-9]{0,8}") || Integer.parseInt(found) > version)
             {
                 throw new UnknownFormatException(store, file, found, version);
             }
+            return Integer.parseInt(found);
         }
     }
 
-    /** Checks the file, or writes it in one step where it is missing. Call it before writing to the store. */
+    /** Checks the file, and makes it name this build's version. Call it before writing to the store. */
     public void mark() throws IOException
     {
-        check();
-        if (!Files.exists(file))
+        raiseTo(version);
+    }
+
+    /** Checks the file, and writes it in one step where it is missing or names a lower version. */
+    public void raiseTo(final int least) throws IOException
+    {
+        if (check() < least)
         {
             final Path draft = file.resolveSibling(UUID.randomUUID() + ".tmp");
-            Files.writeString(draft, version + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.writeString(draft, least + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }

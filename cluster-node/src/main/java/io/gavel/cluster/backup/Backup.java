@@ -11,9 +11,12 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gavel.cluster.CrashRecovery;
+import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.events.EventCopy;
+import io.gavel.cluster.storage.NodeFormat;
+import io.gavel.engine.Behaviour;
 import io.gavel.venue.DriverDirectory;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
@@ -88,6 +91,8 @@ public final class Backup implements AutoCloseable
         {
             throw new BackupException(dir + " cannot be made: name a directory that this user may write to");
         }
+        final NodeFormat format = new NodeFormat(dir.toPath(), NodeBuild.newestBehaviour());
+        format.check();
         try
         {
             directory = DataDirectory.lock(dir);
@@ -97,6 +102,7 @@ public final class Backup implements AutoCloseable
             throw new BackupException(dir + " is in use by a node or another backup: stop it, or name another " +
                 "directory", e);
         }
+        format.mark(Behaviour.FIRST);
         final CrashRecovery recovery = new CrashRecovery(directory, context.out());
         recovery.removeTraces();
         driverDirectory = DriverDirectory.create();

@@ -119,7 +119,7 @@ public final class LogAudit
         {
             for (final Path directory : directories)
             {
-                nodes.add(NodeFiles.open(directory));
+                nodes.add(NodeFiles.open(directory, behaviourVersionMax));
             }
             return new LogAudit(progress, behaviourVersionMax).audit(nodes);
         }

@@ -4,6 +4,8 @@ import io.aeron.cluster.codecs.mark.ClusterComponentType;
 import io.aeron.cluster.codecs.mark.MarkFileHeaderDecoder;
 import io.aeron.cluster.codecs.mark.MessageHeaderDecoder;
 import io.aeron.cluster.service.ClusterMarkFile;
+import io.gavel.cluster.NodeBuild;
+import io.gavel.format.UnknownFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -32,12 +34,19 @@ public final class NodeFiles implements AutoCloseable
      *
      * @param dir of a node, or a copy of one.
      * @return the files, until they are closed.
-     * @throws NodeInUseException where a node has it.
-     * @throws StorageException   where it is no node's directory; the message says what is missing.
+     * @throws NodeInUseException     where a node has it.
+     * @throws StorageException       where it is no node's directory; the message says what is missing.
+     * @throws UnknownFormatException where this build does not read its format.
      */
     public static NodeFiles open(final Path dir)
     {
+        return open(dir, NodeBuild.newestBehaviour());
+    }
+
+    static NodeFiles open(final Path dir, final int behaviourVersionMax)
+    {
         checkDirectory(dir);
+        new NodeFormat(dir, behaviourVersionMax).check();
         return new NodeFiles(dir, NodeLock.shared(dir)).check();
     }
 

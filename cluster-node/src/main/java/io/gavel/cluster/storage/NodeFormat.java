@@ -1,0 +1,139 @@
+package io.gavel.cluster.storage;
+
+import io.gavel.format.UnknownFormatException;
+import io.gavel.format.VersionFile;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.SnapshotEndDecoder;
+import io.gavel.venue.EventStream;
+import io.gavel.venue.SchemaVersion;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The format version of a node's directory or a backup. It follows the behaviour version that is in force, and has the
+ * numbers of {@link SchemaVersion}. The file {@code format} names it. A backup executes nothing, and a restored
+ * directory has no such file, so the newest snapshot and the first events are asked too.
+ */
+public final class NodeFormat
+{
+    private static final String STORE = "node directory";
+
+    private final NodeFiles files;
+    private final VersionFile mark;
+    private int markedBehaviour;
+
+    /** For a build that executes rules up to a version. */
+    public NodeFormat(final Path dir, final int behaviourVersionMax)
+    {
+        files = NodeFiles.ofLocked(dir);
+        mark = new VersionFile(STORE, dir.resolve("format"), SchemaVersion.numberOf(behaviourVersionMax));
+    }
+
+    /**
+     * Only reads, and needs no lock. The directory may be missing or blank.
+     *
+     * @throws UnknownFormatException where this build cannot read the directory.
+     */
+    public void check()
+    {
+        try
+        {
+            mark.check();
+        }
+        catch (final IOException e)
+        {
+            throw new StorageException(mark.file() + " cannot be read: " + e, e);
+        }
+        final int found = versionOfRecordings();
+        if (SchemaVersion.RETIRED == found)
+        {
+            throw new UnknownFormatException(STORE, files.dir(), "release b0dbf227 wrote it (format version 2). " +
+                "Carry the venue over with ./gavel upgrade --from OLD --to NEW");
+        }
+        if (found > mark.version())
+        {
+            throw new UnknownFormatException(STORE, files.dir(), found, mark.version());
+        }
+    }
+
+    /** Notes the rules that are in force. Writes the file only where they are newer than at the last call. */
+    public void mark(final int behaviourVersion)
+    {
+        if (behaviourVersion <= markedBehaviour)
+        {
+            return;
+        }
+        try
+        {
+            mark.raiseTo(SchemaVersion.numberOf(behaviourVersion));
+        }
+        catch (final IOException e)
+        {
+            throw new StorageException(mark.file() + " cannot be written: " + e, e);
+        }
+        markedBehaviour = behaviourVersion;
+    }
+
+    private int versionOfRecordings()
+    {
+        if (!MappedFile.exists(files.catalog()) || !MappedFile.exists(files.recordingLog()))
+        {
+            return SchemaVersion.FIRST.number();
+        }
+        try
+        {
+            final NodeStorage storage = NodeStorage.read(files);
+            return hasRetiredEvents(storage.catalog().events()) ? SchemaVersion.RETIRED : versionOfSnapshot(storage);
+        }
+        catch (final FaultException e)
+        {
+            // Damage is no other format. Whoever goes on to read these files meets the fault, and names it.
+            return SchemaVersion.FIRST.number();
+        }
+    }
+
+    private boolean hasRetiredEvents(final Recording events)
+    {
+        if (null == events)
+        {
+            return false;
+        }
+        try (MessageReader batches = open(events))
+        {
+            return batches.next() &&
+                EventStream.isOfRetiredSchema(batches.buffer(), batches.offset(), batches.length());
+        }
+    }
+
+    private int versionOfSnapshot(final NodeStorage storage)
+    {
+        final RecordingLogFile.Snapshot snapshot = storage.newestSnapshot();
+        final Recording recording = null == snapshot ? null : storage.catalog().find(snapshot.service().recordingId());
+        if (null == recording)
+        {
+            return SchemaVersion.FIRST.number();
+        }
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        try (MessageReader records = open(recording))
+        {
+            // The cluster's own records come first.
+            while (records.next() && records.length() >= MessageHeaderDecoder.ENCODED_LENGTH)
+            {
+                if (SnapshotEndDecoder.SCHEMA_ID == header.wrap(records.buffer(), records.offset()).schemaId())
+                {
+                    return header.version();
+                }
+            }
+        }
+        return SchemaVersion.FIRST.number();
+    }
+
+    private MessageReader open(final Recording recording)
+    {
+        return new MessageReader(files, recording, recording.startPosition(), Long.MAX_VALUE, (fault) ->
+        {
+            throw new FaultException(fault);
+        });
+    }
+}
