@@ -10,7 +10,6 @@ import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
-/** Gives tests copies of what a release stored, and checks refusals. */
+/** Loads the databases that a release stored, and checks refusals. */
 public final class FrozenStores
 {
     private static final Path FROZEN = Path.of("src/test/resources/frozen");
@@ -30,15 +29,6 @@ public final class FrozenStores
 
     private FrozenStores()
     {
-    }
-
-    /** Unpacks an archive of the module under test. The system's tar keeps a sparse file of a gigabyte sparse. */
-    public static void unpack(final String archive, final Path directory) throws IOException
-    {
-        final Process tar = new ProcessBuilder("tar", "-xzf", FROZEN.resolve(archive).toString(),
-            "-C", directory.toString()).redirectErrorStream(true).start();
-        final String output = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, tar.onExit().join().exitValue(), output);
     }
 
     /** Loads a dump into a new schema, and gives its URL. */

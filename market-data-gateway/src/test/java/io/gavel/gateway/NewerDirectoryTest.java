@@ -3,6 +3,7 @@ package io.gavel.gateway;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.book.CheckpointFile;
 import io.gavel.gateway.history.History;
+import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class NewerDirectoryTest
     @BeforeEach
     void unpack() throws IOException
     {
-        FrozenStores.unpack("113992e2/gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
     }
 
     @Test

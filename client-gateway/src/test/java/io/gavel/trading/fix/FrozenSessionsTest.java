@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.gateway.FrozenStores;
+import io.gavel.released.FrozenArchive;
 import io.gavel.trading.ClientGateway;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class FrozenSessionsTest
     @BeforeEach
     void unpack() throws IOException
     {
-        FrozenStores.unpack("113992e2/client-gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/client-gateway.tar.gz", directory);
         fix = directory.resolve("fix");
         registry = new SessionRegistry(fix);
         bob = registry.find("BOB").orElseThrow();

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.client.ApiKey;
-import io.gavel.gateway.FrozenStores;
+import io.gavel.released.FrozenArchive;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class FrozenSecretTest
     @Test
     void shouldOpenASecretThatTheReleaseSealed(@TempDir final Path directory) throws IOException
     {
-        FrozenStores.unpack("113992e2/client-gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/client-gateway.tar.gz", directory);
         final List<String> lines = Files.readAllLines(directory.resolve("sealed-secret.txt"));
         assertEquals(lines.get(2),
             new MasterKey(lines.get(0)).open(key(KeyKind.HMAC_SHA256, HexFormat.of().parseHex(lines.get(1)))));

@@ -7,6 +7,7 @@ import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.released.FrozenArchive;
 import io.gavel.trading.ClientGateway;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -38,7 +39,7 @@ class FrozenRecordsTest
     @BeforeEach
     void unpack() throws IOException
     {
-        FrozenStores.unpack("113992e2/client-gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/client-gateway.tar.gz", directory);
         file = directory.resolve(Records.FILE_NAME);
     }
 

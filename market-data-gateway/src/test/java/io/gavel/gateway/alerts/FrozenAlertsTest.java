@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.gateway.FrozenStores;
+import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ class FrozenAlertsTest
     @Test
     void shouldOpenAndMarkReleasedAlerts(@TempDir final Path directory) throws IOException
     {
-        FrozenStores.unpack("113992e2/gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
         try (AlertStore store = new AlertStore(directory, 1_000))
         {
             store.open();

@@ -2,8 +2,8 @@ package io.gavel.gateway.book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.released.FrozenArchive;
 import io.gavel.schema.Side;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -20,7 +20,7 @@ class FrozenCheckpointTest
     @Test
     void shouldRestoreAReleasedCheckpoint(@TempDir final Path directory) throws IOException
     {
-        FrozenStores.unpack("113992e2/gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
         assertEquals(
             new Checkpoint(107, 6_400, 1798208944063110626L), new CheckpointFile(directory, markets).restore());
         assertEquals(List.of(new BookOrder(600_000, 250, 4294967304L), new BookOrder(600_000, 500, 4294967313L)),

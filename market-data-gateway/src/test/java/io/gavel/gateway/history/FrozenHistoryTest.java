@@ -3,8 +3,8 @@ package io.gavel.gateway.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,7 +19,7 @@ class FrozenHistoryTest
     @Test
     void shouldOpenAReleasedFile(@TempDir final Path directory) throws IOException, SQLException
     {
-        FrozenStores.unpack("113992e2/gateway.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
         assertOpensWhole(new SqliteStore(directory.resolve(History.FILE_NAME)));
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gavel.gateway.FrozenStores;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class FrozenContextsTest
     @Test
     void shouldFindTheContextThatAReleaseChose() throws IOException
     {
-        FrozenStores.unpack("113992e2/console-and-contexts.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/console-and-contexts.tar.gz", directory);
         final Contexts contexts =
             new Contexts(new Caller(Map.of("XDG_CONFIG_HOME", directory.toString()), false, null, null));
         final VenueFile venue = VenueFile.read(contexts.file(contexts.current().orElseThrow()));

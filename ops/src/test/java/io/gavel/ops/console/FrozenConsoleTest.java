@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.FrozenStores;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.released.FrozenArchive;
 import io.gavel.schema.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class FrozenConsoleTest
     @BeforeEach
     void unpack() throws IOException
     {
-        FrozenStores.unpack("113992e2/console-and-contexts.tar.gz", directory);
+        FrozenArchive.unpack("113992e2/console-and-contexts.tar.gz", directory);
         settings.directory = directory.resolve("console");
         settings.venue = new VenueFile(TestCluster.freeMembers(1).toString(), null, null, Map.of(), null);
     }
