@@ -18,9 +18,11 @@ import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("frozen")
 class FrozenSecretTest
 {
     @Test

@@ -16,6 +16,7 @@ import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same records in PostgreSQL. */
@@ -45,6 +46,7 @@ class PostgresRecordsTest extends RecordsTest
     }
 
     @Test
+    @Tag("frozen")
     void shouldOpenAReleasedDatabase() throws IOException, SQLException
     {
         FrozenRecordsTest.assertOpensWhole(new PostgresDatabase(FrozenStores.load("113992e2/records.sql", server)));

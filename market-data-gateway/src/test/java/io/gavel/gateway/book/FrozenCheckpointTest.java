@@ -10,9 +10,11 @@ import io.gavel.venue.Listing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("frozen")
 class FrozenCheckpointTest
 {
     private final Markets markets = new MarketsRecorder().markets;

@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same history in PostgreSQL. */
@@ -94,6 +95,7 @@ class PostgresHistoryTest extends HistoryTest
     }
 
     @Test
+    @Tag("frozen")
     void shouldOpenAReleasedDatabase() throws IOException, SQLException
     {
         FrozenHistoryTest.assertOpensWhole(new PostgresStore(FrozenStores.load("113992e2/history.sql", server)));

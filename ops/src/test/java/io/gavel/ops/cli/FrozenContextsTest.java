@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("frozen")
 class FrozenContextsTest
 {
     private static final VenueFile VENUE = new VenueFile("127.0.0.1:9000", URI.create("http://127.0.0.1:8080/"), null,
