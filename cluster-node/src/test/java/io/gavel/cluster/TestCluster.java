@@ -86,6 +86,12 @@ public final class TestCluster implements AutoCloseable
         }
     }
 
+    /** Nodes that have not started yet, so that a test can fill their {@link #dataDir(int)} first. */
+    public static TestCluster stopped(final int size)
+    {
+        return new TestCluster(size, System.err);
+    }
+
     /**
      * Members with free UDP and TCP ports on the loopback interface, for whoever starts nodes by other means.
      *

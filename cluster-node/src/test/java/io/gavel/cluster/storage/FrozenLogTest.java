@@ -1,0 +1,128 @@
+package io.gavel.cluster.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+
+import io.gavel.cluster.FrozenNode;
+import io.gavel.cluster.NodeBuild;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** This build executes the log and the snapshot of release 113992e2 to the same bytes as that release. */
+@Tag("frozen")
+class FrozenLogTest
+{
+    private static FrozenNode frozen;
+
+    @BeforeAll
+    static void unpack(@TempDir final Path directory) throws IOException
+    {
+        frozen = new FrozenNode(directory);
+    }
+
+    @Test
+    void shouldMakeTheRecordedEventsAndHashesFromTheWholeLog()
+    {
+        final LogAudit.Result result = LogAudit.runOn(List.of(frozen.dir()), ReadingProgress.NONE);
+
+        assertEquals(List.of(), result.faults());
+        assertEquals(0, result.from());
+        assertEquals(frozen.number("logPosition"), result.to());
+        assertEquals(frozen.number("commands"), result.commands());
+        assertEquals(frozen.number("eventSeq"), result.eventSeq());
+        assertEquals(frozen.number("eventSeq"), result.nodes().get(0).eventsCompared());
+        assertEquals(1, result.nodes().get(0).snapshotsChecked());
+        assertEquals(frozen.hash("stateHash"), result.stateHash());
+        assertEquals(frozen.hash("businessHash"), result.businessHash());
+    }
+
+    @Test
+    void shouldMakeTheRecordedEventsAndHashesFromTheSnapshotAndTheLogBehindIt()
+    {
+        try (NodeFiles files = NodeFiles.open(frozen.dir()))
+        {
+            final NodeStorage storage = NodeStorage.read(files);
+            try (RecordedEvents recorded = new RecordedEvents(storage, FrozenLogTest::fail);
+                RaftLog log =
+                    storage.openLog(frozen.number("snapshotPosition"), Long.MAX_VALUE, FrozenLogTest::fail))
+            {
+                final Replay replay = loadSnapshot(storage, recorded::compare);
+                final long snapshotEventSeq = replay.eventSeq();
+                while (log.next(replay))
+                {
+                    assertEquals(replay.eventSeq() - snapshotEventSeq, recorded.compared());
+                }
+
+                assertEquals(frozen.number("eventSeq"), recorded.lastEventSeq());
+                assertEquals(frozen.hash("stateHash"), replay.exchange().stateHash());
+                assertEquals(frozen.hash("businessHash"), replay.exchange().businessHash());
+            }
+        }
+    }
+
+    @Test
+    void shouldWriteTheLoadedSnapshotAgainByteForByte()
+    {
+        try (NodeFiles files = NodeFiles.open(frozen.dir()))
+        {
+            final NodeStorage storage = NodeStorage.read(files);
+            final Records released = new Records();
+            storage.snapshots().read(storage.newestSnapshot(), released);
+            final Replay replay = loadSnapshot(storage, (first, last, position, buffer, offset, length) ->
+            {
+                throw new AssertionError("loading a snapshot made event " + first);
+            });
+
+            final Records written = new Records();
+            replay.exchange().writeSnapshot(written::onRecord);
+
+            assertIterableEquals(released.hex, written.hex);
+            assertEquals(frozen.hash("snapshotHash"), replay.exchange().stateHash());
+        }
+    }
+
+    private static Replay loadSnapshot(final NodeStorage storage, final EventBatchConsumer events)
+    {
+        final Replay replay = new Replay(events, NodeBuild.newestBehaviour());
+        storage.snapshots().read(storage.newestSnapshot(), replay);
+        replay.begin(storage.newestSnapshot().logPosition());
+        return replay;
+    }
+
+    private static void fail(final Fault fault)
+    {
+        throw new FaultException(fault);
+    }
+
+    /** Keeps the engine's records of a snapshot. */
+    private static final class Records implements SnapshotConsumer
+    {
+        private final List<String> hex = new ArrayList<>();
+
+        @Override
+        public void onSession(final long sessionId, final byte[] principal)
+        {
+        }
+
+        @Override
+        public void onEventPosition(final long eventSeq, final long eventPosition)
+        {
+        }
+
+        @Override
+        public void onRecord(final DirectBuffer buffer, final int offset, final int length)
+        {
+            final byte[] bytes = new byte[length];
+            buffer.getBytes(offset, bytes);
+            hex.add(HexFormat.of().formatHex(bytes));
+        }
+    }
+}
