@@ -1,0 +1,264 @@
+package io.gavel.client;
+
+import static io.gavel.client.TradingVenue.done;
+import static io.gavel.client.TradingVenue.get;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+
+import io.gavel.client.journal.SessionJournal;
+import io.gavel.cluster.FrozenNode;
+import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.backup.Restore;
+import io.gavel.cluster.backup.RestoreResult;
+import io.gavel.cluster.storage.LogAudit;
+import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.released.FrozenArchive;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import io.gavel.venue.Members;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * This build goes on from the node, the backup and the journal of release 113992e2. No assertion depends on the date:
+ * the instruments with a calendar have no open orders.
+ */
+@Tag("frozen")
+@Tag("slow")
+@Timeout(120)
+class FrozenVenueTest
+{
+    private static final String SYMBOL = "LIVE";
+    private static final long ALICE_ACCOUNT = 1;
+    private static final int CAROL_ID = 3;
+    private static final long CAROL_ACCOUNT = 3;
+    private static final int CAROL_CONNECTION = 2;
+    private static final String RELEASED_MEMBERS = "127.0.0.1:18310";
+    private static final List<String> STAGES = List.of("executed", "sent", "queued");
+
+    // Of a journal's header in format 1.
+    private static final int CRC_OFFSET = 12;
+    private static final int CHECKED_FROM = 16;
+    private static final int CHECKED_TO = 3072;
+    private static final int MEMBERS_OFFSET = 64;
+
+    private final TestCluster cluster = TestCluster.stopped(1);
+    private FrozenNode frozen;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void unpack() throws IOException
+    {
+        frozen = new FrozenNode(directory);
+    }
+
+    @AfterEach
+    void close()
+    {
+        cluster.close();
+    }
+
+    @Test
+    void shouldStartOnTheReleasedNodeAndTrade() throws IOException
+    {
+        startReleasedNode();
+
+        assertTradesOn();
+    }
+
+    @Test
+    void shouldRestoreTheReleasedBackupAndTrade() throws IOException
+    {
+        final RestoreResult restored = Restore.run(
+            frozen.backupDir(), List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+        assertEquals(frozen.number("snapshotPosition"), restored.snapshotPosition());
+        assertEquals(frozen.number("eventSeq"), restored.eventSeq());
+        assertEquals(frozen.hash("stateHash"), Long.parseUnsignedLong(restored.stateHash(), 16));
+        assertEquals(frozen.hash("businessHash"), Long.parseUnsignedLong(restored.businessHash(), 16));
+        start();
+
+        assertTradesOn();
+    }
+
+    @Test
+    void shouldOpenTheReleasedJournalAsItIs() throws IOException
+    {
+        final var owner = new SessionJournal.Owner(Members.parse(RELEASED_MEMBERS), "carol", CAROL_CONNECTION);
+        try (SessionJournal journal = SessionJournal.open(unpackJournal(), owner, 16, false))
+        {
+            assertEquals(12, journal.takeUnanswered().size());
+        }
+    }
+
+    @Test
+    void shouldExecuteTheReleasedJournalsUnansweredCommandsExactlyOnce() throws IOException
+    {
+        startReleasedNode();
+        final Path journal = unpackJournal();
+        readdress(journal);
+        final List<String> expected = new ArrayList<>();
+        for (final String stage : STAGES)
+        {
+            expected.addAll(List.of("NEW_ORDER " + stage + "-plain EXECUTED", "NEW_ORDER " + stage + "-terms EXECUTED",
+                "NEW_ORDER " + stage + "-bracket EXECUTED", "CANCEL " + stage + "-old EXECUTED"));
+        }
+
+        assertEquals(expected, recover(journal));
+        assertEquals(List.of(), recover(journal));
+
+        try (GavelClient carol = GavelClient.connect(context("carol")))
+        {
+            // The three stages buy 1 + 2, 10 + 20 and 100 + 200, so the sum shows a command that is lost or doubled.
+            assertEquals(333, shares(carol, CAROL_ACCOUNT).intValueExact());
+            final String iceberg = "BUY LIMIT 40 at 20.00, stop 0.00, shows 10, until 2200-01-01T00:00:00Z";
+            final String exit = "SELL ONE_CANCELS_OTHER %d at 70.00, stop 30.00, shows 0, until null";
+            assertEquals(
+                List.of(iceberg, iceberg, iceberg, exit.formatted(2), exit.formatted(20), exit.formatted(200)),
+                get(carol.openOrders(CAROL_ACCOUNT)).stream().map(FrozenVenueTest::terms).sorted().toList());
+        }
+    }
+
+    private void startReleasedNode() throws IOException
+    {
+        Files.move(frozen.dir(), cluster.dataDir(0));
+        start();
+    }
+
+    private void start()
+    {
+        cluster.startAll();
+        cluster.awaitLeader();
+    }
+
+    private void assertTradesOn() throws IOException
+    {
+        try (GavelClient operator = GavelClient.connect(context("operator"));
+            GavelClient alice = GavelClient.connect(context("alice")))
+        {
+            assertIterableEquals(frozen.accounts(), accounts(operator));
+
+            // The seller is an order of the snapshot.
+            final BigDecimal before = shares(alice, ALICE_ACCOUNT);
+            assertEquals(RejectReason.NONE,
+                get(alice.placeOrder(NewOrder.limit(SYMBOL, Side.BUY, 7, "50").account(ALICE_ACCOUNT))).rejectReason());
+            assertEquals(before.add(BigDecimal.valueOf(7)), shares(alice, ALICE_ACCOUNT));
+            done(operator.operator().hashState());
+        }
+        cluster.stopAll();
+        assertEquals(List.of(), LogAudit.runOn(List.of(cluster.dataDir(0)), ReadingProgress.NONE).faults());
+    }
+
+    private Path unpackJournal() throws IOException
+    {
+        FrozenArchive.unpack("113992e2/journal.tar.gz", directory);
+        return directory.resolve("carol.journal");
+    }
+
+    // A journal names its venue's address, and the release's port may be somebody else's today.
+    private void readdress(final Path journal) throws IOException
+    {
+        final byte[] bytes = Files.readAllBytes(journal);
+        final UnsafeBuffer header = new UnsafeBuffer(bytes);
+        header.putStringAscii(MEMBERS_OFFSET, cluster.membersText());
+        final CRC32C crc = new CRC32C();
+        crc.update(bytes, CHECKED_FROM, CHECKED_TO - CHECKED_FROM);
+        header.putInt(CRC_OFFSET, (int)crc.getValue());
+        Files.write(journal, bytes);
+    }
+
+    private List<String> recover(final Path journal)
+    {
+        final Outcomes outcomes = new Outcomes();
+        try (GavelClient carol = GavelClient.connect(
+            context("carol").connectionId(CAROL_CONNECTION).journal(journal).recoveredCommandListener(outcomes)))
+        {
+            assertEquals(CAROL_ID, carol.participantId());
+            return get(outcomes.complete);
+        }
+    }
+
+    private GavelClient.Context context(final String participant)
+    {
+        return new GavelClient.Context()
+            .members(cluster.membersText())
+            .participant(participant)
+            .password((participant + "-secret").toCharArray())
+            .connectTimeout(Duration.ofSeconds(30));
+    }
+
+    private static BigDecimal shares(final GavelClient client, final long accountId)
+    {
+        return get(client.account(accountId)).balance(SYMBOL).balance();
+    }
+
+    private static String terms(final OpenOrder order)
+    {
+        return order.side() + " " + order.ordType() + " " + order.leavesQtyLots() + " at " + order.price() +
+            ", stop " + order.stopPrice() + ", shows " + order.displayQtyLots() + ", until " + order.expireTime();
+    }
+
+    // In the form that the fixture's generator wrote.
+    private static List<String> accounts(final GavelClient operator)
+    {
+        final List<String> lines = new ArrayList<>();
+        for (final AccountSummary summary : get(operator.accounts()))
+        {
+            final long id = summary.accountId();
+            final Account account = get(operator.account(id));
+            lines.add(line(id, "account", account.participantId(), account.status(), account.isKilled()));
+            for (final Account.Balance balance : account.balances())
+            {
+                lines.add(line(id, "balance", balance.asset().symbol(), balance.balance(), balance.held()));
+            }
+            for (final OpenOrder order : get(operator.openOrders(id)))
+            {
+                lines.add(line(id, "order", order.symbol(), order.orderId(), order.clOrdId(), order.side(),
+                    order.ordType(), order.timeInForce(), order.priceTicks(), order.orderQtyLots(), order.cumQtyLots(),
+                    order.stopPriceTicks(), order.displayQtyLots(), order.expireTimeNs(), order.entryTimeNs(),
+                    order.isWaiting(), order.heldMinor()));
+            }
+        }
+        return lines;
+    }
+
+    private static String line(final Object... fields)
+    {
+        return Arrays.toString(fields);
+    }
+
+    /** Collects what became of a journal's commands. */
+    private static final class Outcomes implements RecoveredCommandListener
+    {
+        private final List<String> lines = new ArrayList<>();
+        private final CompletableFuture<List<String>> complete = new CompletableFuture<>();
+
+        @Override
+        public void onRecovered(final RecoveredCommand command)
+        {
+            lines.add(command.kind() + " " + command.clOrdId() + " " + command.outcome());
+        }
+
+        @Override
+        public void onRecoveryComplete(final int commands)
+        {
+            complete.complete(lines);
+        }
+    }
+}
