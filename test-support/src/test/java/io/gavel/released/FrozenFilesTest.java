@@ -1,0 +1,87 @@
+package io.gavel.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a release wrote never changes. Each frozen file of each module is listed in a SHA256SUMS, READMEs aside. */
+@Tag("frozen")
+class FrozenFilesTest
+{
+    private static final Path REPOSITORY = Path.of("..");
+    private static final String FROZEN = "src/test/resources/frozen";
+    private static final String SUMS = "SHA256SUMS";
+
+    // Named here, because a folder that is removed takes its sums with it.
+    private static final List<String> LISTS = List.of(
+        "client-gateway/" + FROZEN + "/113992e2",
+        "client-sdk/" + FROZEN + "/113992e2",
+        "client-sdk/" + FROZEN + "/b0dbf227",
+        "cluster-node/" + FROZEN + "/113992e2",
+        "market-data-gateway/" + FROZEN + "/113992e2",
+        "ops/" + FROZEN + "/113992e2",
+        "ops/" + FROZEN + "/b0dbf227",
+        "schema/" + FROZEN);
+
+    @Test
+    void shouldFindEveryFrozenFileListedAndUnchanged() throws IOException, NoSuchAlgorithmException
+    {
+        final Set<Path> unlisted = frozenFiles();
+        final List<String> faults = new ArrayList<>();
+        for (final String folder : LISTS)
+        {
+            final Path sums = REPOSITORY.resolve(folder).resolve(SUMS);
+            unlisted.remove(sums);
+            for (final String line : Files.readAllLines(sums))
+            {
+                final String[] sumAndName = line.split(" [ *]", 2);
+                final Path file = sums.resolveSibling(sumAndName[1]).normalize();
+                unlisted.remove(file);
+                if (!Files.exists(file))
+                {
+                    faults.add("removed: " + file);
+                }
+                else if (!sumAndName[0].equals(sha256(file)))
+                {
+                    faults.add("changed: " + file);
+                }
+            }
+        }
+        unlisted.forEach(file -> faults.add("not listed: " + file));
+        assertEquals(List.of(), faults,
+            "Restore what was changed or removed. Add a new file to a " + SUMS + ", and a new " + SUMS + " to LISTS");
+    }
+
+    private static Set<Path> frozenFiles() throws IOException
+    {
+        final Set<Path> found = new TreeSet<>();
+        try (Stream<Path> modules = Files.list(REPOSITORY))
+        {
+            for (final Path folder : modules.map(module -> module.resolve(FROZEN)).filter(Files::isDirectory).toList())
+            {
+                try (Stream<Path> files = Files.walk(folder))
+                {
+                    files.filter(file -> Files.isRegularFile(file) && !file.endsWith("README.md")).forEach(found::add);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static String sha256(final Path file) throws IOException, NoSuchAlgorithmException
+    {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
+    }
+}
