@@ -141,6 +141,8 @@ public final class Queries
     private void send(final MessageEncoderFlyweight reply)
     {
         output.onSessionMessage(sessionId, buffer, 0, BODY + reply.encodedLength());
+        // A field that the next reply does not set must not show a byte of this one.
+        buffer.setMemory(0, BODY + reply.encodedLength(), (byte)0);
     }
 
     /** Goes to the page that begins behind so many of all rows. */

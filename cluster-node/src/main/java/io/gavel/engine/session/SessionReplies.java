@@ -79,5 +79,6 @@ public final class SessionReplies
         // A client learns from the header of ResumeAck which version is in force.
         output.onSessionMessage(sessionId, buffer, 0,
             behaviour.schema().rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength));
+        buffer.setMemory(0, buffer.capacity(), (byte)0);
     }
 }
