@@ -2,6 +2,7 @@ package io.gavel.client;
 
 import io.gavel.client.query.Queries;
 import io.gavel.schema.*;
+import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.ScramSha256;
@@ -89,6 +90,15 @@ public final class GavelOperator
     {
         AdminChecks.check(version > 1, "behaviour " + version + ": expected 2 or more, as every venue has 1");
         return submit(message(new ActivateBehaviourEncoder()).behaviourVersion(version).knownUpTo(knownUpTo).why(why));
+    }
+
+    /**
+     * Makes the nodes refuse callers that do not prove who they are, or serve them again. Clients and gateways of
+     * release 113992e2 are such callers. A new venue is strict. Needs behaviour 2.
+     */
+    public CompletableFuture<AdminReport> setStrict(final boolean isStrict)
+    {
+        return submit(message(new SetStrictEncoder()).strict((short)(isStrict ? 1 : 0)).why(why));
     }
 
     /** Groups and collars of instruments. */

@@ -12,6 +12,7 @@ import io.gavel.cluster.config.NodeContexts;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
@@ -19,6 +20,7 @@ import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.warmup.WarmUp;
+import io.gavel.engine.Behaviour;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.venue.DriverDirectory;
 import org.agrona.CloseHelper;
@@ -124,7 +126,7 @@ public final class GavelNode implements AutoCloseable
     {
         ConsensusModulePatch.install();
         final NodeFormat format = new NodeFormat(context.dataDir().toPath(), build.behaviourVersionMax());
-        format.check();
+        final Strictness strictness = new Strictness(format.check() >= Behaviour.SECOND, System::currentTimeMillis);
         directory = DataDirectory.lock(context.dataDir());
         NodePorts.check(context.node());
         // Only its mark file tells a backup, which is removed next.
@@ -157,8 +159,8 @@ public final class GavelNode implements AutoCloseable
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, errors).serve();
         awaitWarmUp(warmUp, out);
-        final NodeService service = services.apply(
-            new ServiceParts(state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format));
+        final NodeService service = services.apply(new ServiceParts(
+            state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, files.logTo()));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 

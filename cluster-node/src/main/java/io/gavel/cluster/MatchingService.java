@@ -13,6 +13,7 @@ import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.SlowCommands;
@@ -41,6 +42,8 @@ final class MatchingService implements NodeService
     private final NodeErrors errors;
     private final EventPeers peers;
     private final NodeFormat format;
+    private final long logEndAtStart;
+    private final Strictness strictness;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
     // Null once the service has begun.
@@ -64,6 +67,8 @@ final class MatchingService implements NodeService
         errors = parts.errors();
         peers = parts.peers();
         format = parts.format();
+        logEndAtStart = parts.logEnd();
+        strictness = parts.strictness();
         commandTimes = figures.commandTimes();
     }
 
@@ -249,6 +254,11 @@ final class MatchingService implements NodeService
         final int version = exchange.venue().behaviour().version();
         format.mark(version);
         figures.behaviourVersion(version);
+        // A state that is replayed may be older than the command that made the venue strict.
+        if (exchange.venue().behaviour().isStrict() || cluster.logPosition() >= logEndAtStart)
+        {
+            strictness.set(exchange.venue().behaviour().isStrict());
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.storage.NodeFormat;
 import java.util.function.Supplier;
 
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
  *
  * @param loaded      what the newest snapshot holds; taken where the cluster starts from that one.
  * @param emptyStates gives another one where it does not.
+ * @param logEnd      where the node's log ended when it started.
  */
 record ServiceParts(
     VenueState loaded,
@@ -18,6 +20,8 @@ record ServiceParts(
     NodeStats figures,
     NodeErrors errors,
     EventPeers peers,
-    NodeFormat format)
+    NodeFormat format,
+    Strictness strictness,
+    long logEnd)
 {
 }

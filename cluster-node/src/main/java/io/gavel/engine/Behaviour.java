@@ -8,8 +8,11 @@ import io.gavel.venue.SchemaVersion;
  */
 public final class Behaviour
 {
-    /** Every venue is born with it. */
+    /** The rules of release 113992e2. */
     public static final int FIRST = 1;
+
+    /** Brings strict venues, and commands that change credentials. */
+    public static final int SECOND = 2;
 
     // Newest version that this build can execute.
     private final int versionMax;
@@ -17,6 +20,7 @@ public final class Behaviour
     private SchemaVersion schema = SchemaVersion.FIRST;
     // As the log says: the same on every node, whatever its own build.
     private int leaderVersionMax = FIRST;
+    private boolean isStrict;
 
     Behaviour(final int versionMax)
     {
@@ -48,6 +52,24 @@ public final class Behaviour
     void leaderVersionMax(final int knownUpTo)
     {
         leaderVersionMax = Math.max(FIRST, knownUpTo);
+    }
+
+    /** Whether the nodes refuse callers that do not prove who they are. */
+    public boolean isStrict()
+    {
+        return isStrict;
+    }
+
+    public void strict(final boolean value)
+    {
+        isStrict = value;
+    }
+
+    /** The first entry of a log: a new venue has all rules of its first leader's build, and is strict if they allow. */
+    void beginVenue()
+    {
+        activate(leaderVersionMax);
+        isStrict = version >= SECOND;
     }
 
     /** Puts back what a snapshot has. */

@@ -170,8 +170,12 @@ public final class Exchange
      */
     public void onNewLeadershipTerm(final long nowNs, final int behaviourVersionMax)
     {
-        venue.advanceTime(nowNs);
         venue.behaviour().leaderVersionMax(behaviourVersionMax);
+        if (0 == venue.timeNs())
+        {
+            venue.behaviour().beginVenue();
+        }
+        venue.advanceTime(nowNs);
         connections.onNewLeadershipTerm();
     }
 

@@ -99,7 +99,9 @@ final class CommandEncoder
     /** Ends a message as the SDK does, and gives its length. */
     int end(final MessageEncoderFlyweight message)
     {
-        return SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
+        return SchemaVersion.FIRST.has(message.sbeSchemaId(), message.sbeTemplateId()) ?
+            SchemaVersion.FIRST.rewrite(buffer, 0, length) : length;
     }
 
     int cancel(final long clientSeq, final long orderId, final long number)

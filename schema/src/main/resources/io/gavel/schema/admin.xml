@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="1"
+                   version="3"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">
@@ -237,6 +237,12 @@
     <sbe:message name="RevokeApiKey" id="28" description="For good: its id is free again">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="keyId" id="2" type="Name"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetStrict" id="29" sinceVersion="3" description="Whether nodes refuse callers that do not prove who they are, as those of release 113992e2 do not">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="strict" id="2" type="uint8" description="1 refuses them, 0 serves them"/>
         <field name="why" id="3" type="Why"/>
     </sbe:message>
 </sbe:messageSchema>

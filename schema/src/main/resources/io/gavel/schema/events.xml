@@ -22,7 +22,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="2"
-                   version="1"
+                   version="3"
                    semanticVersion="1.0"
                    description="The event stream"
                    byteOrder="littleEndian">
@@ -398,5 +398,11 @@
         <field name="stopLossLimitTicks" id="13" type="int64"/>
         <field name="trailBps" id="14" type="int32" description="until the order is triggered"/>
         <field name="postOnly" id="15" type="PostOnly"/>
+    </sbe:message>
+
+    <sbe:message name="StrictSet" id="73" sinceVersion="3" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="strict" id="3" type="uint8" description="1 where callers that do not prove who they are get refused"/>
     </sbe:message>
 </sbe:messageSchema>

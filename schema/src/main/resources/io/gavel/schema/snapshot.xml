@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="1"
+                   version="3"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
@@ -16,6 +16,7 @@
         <field name="snapshotVersion" id="1" type="int32"/>
         <field name="behaviourVersion" id="2" type="int32" description="which rules hold"/>
         <field name="leaderVersionMax" id="3" type="int32" description="the newest rules that the build of the leader of the term can execute"/>
+        <field name="strict" id="4" type="uint8" sinceVersion="3" description="1 where callers that do not prove who they are get refused"/>
     </sbe:message>
 
     <sbe:message name="SnapshotVenue" id="2" description="One record: the venue&apos;s numbers">

@@ -33,13 +33,15 @@ public final class NodeFormat
     /**
      * Only reads, and needs no lock. The directory may be missing or blank.
      *
+     * @return the newest behaviour version that the directory shows.
      * @throws UnknownFormatException where this build cannot read the directory.
      */
-    public void check()
+    public int check()
     {
+        final int marked;
         try
         {
-            mark.check();
+            marked = mark.check();
         }
         catch (final IOException e)
         {
@@ -55,6 +57,7 @@ public final class NodeFormat
         {
             throw new UnknownFormatException(STORE, files.dir(), found, mark.version());
         }
+        return SchemaVersion.behaviourOf(Math.max(marked, found));
     }
 
     /** Notes the rules that are in force. Writes the file only where they are newer than at the last call. */

@@ -35,6 +35,8 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.BusinessHash;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.SetStrictDecoder;
+import io.gavel.schema.StrictSetEncoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -176,6 +178,7 @@ public final class AdminAdapter
             case RevokeApiKeyDecoder.TEMPLATE_ID -> keys.onRevokeApiKey(frame.decode(new RevokeApiKeyDecoder()));
             case ActivateBehaviourDecoder.TEMPLATE_ID ->
                 onActivateBehaviour(frame.decode(new ActivateBehaviourDecoder()));
+            case SetStrictDecoder.TEMPLATE_ID -> onSetStrict(frame.decode(new SetStrictDecoder()));
             case HashStateDecoder.TEMPLATE_ID ->
             {
                 final BusinessHash business = new BusinessHash();
@@ -220,6 +223,17 @@ public final class AdminAdapter
         {
             events.begin(new BehaviourActivatedEncoder()).behaviourVersion(next);
             events.tellAllSessions();
+        }
+    }
+
+    /** Emits AdminReport and StrictSet. */
+    private void onSetStrict(final SetStrictDecoder command)
+    {
+        final boolean isStrict = 0 != command.strict();
+        if (answer(0, isStrict == venue.behaviour().isStrict() ? ALREADY_SO : NONE))
+        {
+            venue.behaviour().strict(isStrict);
+            events.begin(new StrictSetEncoder()).strict((short)(isStrict ? 1 : 0));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gavel.engine.session;
 
 import io.gavel.schema.*;
+import io.gavel.schema.SetStrictDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -47,7 +48,7 @@ public final class InboundMessage
             new ReleaseDecoder(), new SetAccountStatusDecoder(), new SetFeesDecoder(), new SetFeeAccountDecoder(),
             new BustTradeDecoder(), new CorrectTradeDecoder(), new CancelOrdersDecoder(),
             new ActivateBehaviourDecoder(), new TakeSnapshotDecoder(), new AddApiKeyDecoder(),
-            new RevokeApiKeyDecoder());
+            new RevokeApiKeyDecoder(), new SetStrictDecoder());
     }
 
     private DirectBuffer buffer;

@@ -193,6 +193,7 @@ public final class SnapshotLoader
             "snapshotVersion=" + SnapshotWriter.SNAPSHOT_VERSION, from.snapshotVersion());
         require(0 == venue.eventSeq() && 0 == venue.sessions().count(), "an empty venue", venue.eventSeq());
         venue.behaviour().restore(from.behaviourVersion(), from.leaderVersionMax());
+        venue.behaviour().strict(1 == from.strict());
     }
 
     private void loadVenue()

@@ -97,7 +97,8 @@ public final class SnapshotWriter
         records = 0;
         hash = 0;
         send(begin(new SnapshotHeaderEncoder()).snapshotVersion(SNAPSHOT_VERSION)
-            .behaviourVersion(venue.behaviour().version()).leaderVersionMax(venue.behaviour().leaderVersionMax()));
+            .behaviourVersion(venue.behaviour().version()).leaderVersionMax(venue.behaviour().leaderVersionMax())
+            .strict(flag(venue.behaviour().isStrict())));
         send(begin(new SnapshotVenueEncoder()).timeNs(timeNs).eventSeq(venue.eventSeq()).matchId(venue.matchId())
             .malformedCount(venue.malformedCount()).slotCount(venue.pool().slotCount()));
         writeAssets();

@@ -1,0 +1,64 @@
+package io.gavel.cluster.logon;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Whether this node refuses callers that do not prove who they are, and which such callers it has served lately. The
+ * service sets it from the venue's state. Any thread may use it.
+ */
+public final class Strictness
+{
+    private static final int CALLERS_MAX = 100;
+    private static final long REMEMBERED_MS = TimeUnit.MINUTES.toMillis(1);
+
+    private final Map<String, Long> lastSeenMs = new ConcurrentHashMap<>();
+    private final LongSupplier clockMs;
+    private volatile boolean isStrict;
+
+    /** Strict or not until the service has read the state. */
+    public Strictness(final boolean isStrict, final LongSupplier clockMs)
+    {
+        this.isStrict = isStrict;
+        this.clockMs = clockMs;
+    }
+
+    public boolean isStrict()
+    {
+        return isStrict;
+    }
+
+    public void set(final boolean value)
+    {
+        if (value != isStrict)
+        {
+            isStrict = value;
+        }
+    }
+
+    /**
+     * Notes a caller without proof. Call it again at least once a minute while the caller stays.
+     *
+     * @param who for people, such as a participant's name.
+     */
+    public void onOldCaller(final String who)
+    {
+        final long nowMs = clockMs.getAsLong();
+        lastSeenMs.values().removeIf((seenMs) -> nowMs - seenMs > REMEMBERED_MS);
+        if (lastSeenMs.size() < CALLERS_MAX || lastSeenMs.containsKey(who))
+        {
+            lastSeenMs.put(who, nowMs);
+        }
+    }
+
+    /** The callers without proof of the last minute, sorted; at most 100. */
+    public List<String> oldCallers()
+    {
+        final long nowMs = clockMs.getAsLong();
+        return lastSeenMs.entrySet().stream().filter((entry) -> nowMs - entry.getValue() <= REMEMBERED_MS)
+            .map(Map.Entry::getKey).sorted().toList();
+    }
+}
