@@ -152,9 +152,9 @@ public final class GavelNode implements AutoCloseable
         driverDirectory = DriverDirectory.of(context.aeronDir());
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
-        driver = recovery.launch(() -> contexts.launch(authenticator, figures.hops()));
+        driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops()));
         figures.timeCommandsBy(contexts.clock());
-        status = new NodeStatus(context, directory, build, driver, figures, sessions, errors);
+        status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         figures.hops().start(contexts.clock()::timeNs,
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, errors).serve();

@@ -13,6 +13,7 @@ import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.monitoring.LogFormat;
@@ -36,6 +37,7 @@ final class NodeStatus implements AutoCloseable
     private final NodeBuild build;
     private final NodeStats figures;
     private final OpenSessions sessions;
+    private final Strictness strictness;
     private final NodeErrors errors;
     private final CountersReader counters;
     private final long archiveId;
@@ -52,6 +54,7 @@ final class NodeStatus implements AutoCloseable
         final ClusteredMediaDriver driver,
         final NodeStats figures,
         final OpenSessions sessions,
+        final Strictness strictness,
         final NodeErrors errors)
     {
         this.context = context;
@@ -59,6 +62,7 @@ final class NodeStatus implements AutoCloseable
         this.build = build;
         this.figures = figures;
         this.sessions = sessions;
+        this.strictness = strictness;
         this.errors = errors;
         final MediaDriver.Context driverContext = driver.mediaDriver().context();
         counters = new CountersReader(driverContext.countersMetaDataBuffer(), driverContext.countersValuesBuffer());
@@ -111,6 +115,8 @@ final class NodeStatus implements AutoCloseable
         figures.warmUp().appendTo(json);
         return json
             .append(",\"logon\":").append(logon())
+            .append(",\"strict\":").append(strictness.isStrict())
+            .append(",\"oldCallers\":").append(strictness.oldCallers().stream().map(LogFormat::quote).toList())
             .append(",\"errors\":").append(errors.count())
             .append(",\"pid\":").append(ProcessHandle.current().pid())
             .append(",\"uptimeMs\":").append(ManagementFactory.getRuntimeMXBean().getUptime())

@@ -9,6 +9,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
 import io.gavel.schema.StateHashedDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.PackedEvents;
@@ -17,7 +18,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 
 /** Carries out what the exchange decided. Events must get through; messages to sessions may not. */
 final class ServiceOutput implements EngineOutput
@@ -30,14 +31,14 @@ final class ServiceOutput implements EngineOutput
     private final List<ParticipantCredential> early = new ArrayList<>();
     private final CredentialDirectory directory;
     private final NodeStats figures;
-    private final IntPredicate isReserved;
+    private final IntFunction<Role> roles;
     private Cluster cluster;
     private EventPublisher events;
     private Egress egress;
 
-    ServiceOutput(final CredentialDirectory directory, final NodeStats figures, final IntPredicate isReserved)
+    ServiceOutput(final CredentialDirectory directory, final NodeStats figures, final IntFunction<Role> roles)
     {
-        this.isReserved = isReserved;
+        this.roles = roles;
         this.directory = directory;
         this.figures = figures;
     }
@@ -135,7 +136,7 @@ final class ServiceOutput implements EngineOutput
 
     private void learn(final ParticipantCredential credential)
     {
-        directory.put(credential, isReserved.test(credential.participantId()));
+        directory.put(credential, roles.apply(credential.participantId()));
     }
 
     @Override

@@ -32,14 +32,13 @@ final class VenueState implements SnapshotConsumer
      */
     VenueState(final CredentialDirectory directory, final NodeStats figures, final int behaviourVersionMax)
     {
-        output = new ServiceOutput(directory, figures, this::isReserved);
+        output = new ServiceOutput(directory, figures, this::roleOf);
         exchange = new Exchange(output, behaviourVersionMax);
     }
 
-    private boolean isReserved(final int participantId)
+    private Role roleOf(final int participantId)
     {
-        final Role role = exchange.venue().participants().get(participantId).role();
-        return Role.OPERATOR == role || Role.RISK_OFFICER == role;
+        return exchange.venue().participants().get(participantId).role();
     }
 
     ServiceOutput output()

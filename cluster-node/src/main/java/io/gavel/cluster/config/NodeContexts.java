@@ -18,6 +18,8 @@ import io.aeron.security.AuthorisationService;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
 import io.gavel.cluster.events.EventPeers;
+import io.gavel.cluster.logon.CredentialDirectory;
+import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
 import io.gavel.engine.Limits;
@@ -85,7 +87,9 @@ public final class NodeContexts
     }
 
     /** Launches driver, archive and consensus module. */
-    public ClusteredMediaDriver launch(final VenueAuthenticator authenticator, final Hops hops)
+    public ClusteredMediaDriver launch(
+        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
+        final Hops hops)
     {
         final MediaDriver.Context driver = ReceiveBuffers.widen(driver());
         final Archive.Context archive = archive();

@@ -2,9 +2,9 @@ package io.gavel.cluster.logon;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -15,8 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class CredentialDirectory
 {
     private final Map<String, ParticipantCredential> byName = new ConcurrentHashMap<>();
-    private final Set<Integer> reserved = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Entry> byId = new ConcurrentHashMap<>();
     private final ParticipantCredential operator;
+
+    private record Entry(ParticipantCredential credential, Role role)
+    {
+    }
 
     /**
      * A directory that knows the first operator only.
@@ -27,19 +31,13 @@ public final class CredentialDirectory
     {
         operator = new ParticipantCredential(Limits.FIRST_OPERATOR_ID, Limits.FIRST_OPERATOR_NAME,
             verifier.iterations(), verifier.salt(), verifier.storedKey(), verifier.serverKey());
+        put(operator, Role.OPERATOR);
     }
 
-    /**
-     * A participant is known from now on. The first operator stays the configured one.
-     *
-     * @param isReserved whether it runs the venue, and gets in where all other places are taken.
-     */
-    public void put(final ParticipantCredential credential, final boolean isReserved)
+    /** A participant is known from now on. */
+    public void put(final ParticipantCredential credential, final Role role)
     {
-        if (isReserved)
-        {
-            reserved.add(credential.participantId());
-        }
+        byId.put(credential.participantId(), new Entry(credential, role));
         byName.put(credential.name(), credential);
     }
 
@@ -50,13 +48,28 @@ public final class CredentialDirectory
      */
     boolean isReserved(final int participantId)
     {
-        return Limits.FIRST_OPERATOR_ID == participantId || reserved.contains(participantId);
+        final Role role = roleOf(participantId);
+        return Role.OPERATOR == role || Role.RISK_OFFICER == role;
     }
 
     /** Looks a name up: null where nobody has it. */
     public ParticipantCredential find(final String name)
     {
-        return Limits.FIRST_OPERATOR_NAME.equals(name) ? operator : byName.get(name);
+        return byName.get(name);
+    }
+
+    /** Null where nobody who may log on has the id. */
+    public ParticipantCredential find(final int participantId)
+    {
+        final Entry entry = byId.get(participantId);
+        return null == entry ? null : entry.credential;
+    }
+
+    /** Null where nobody who may log on has the id. */
+    public Role roleOf(final int participantId)
+    {
+        final Entry entry = byId.get(participantId);
+        return null == entry ? null : entry.role;
     }
 
     /** The first operator. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ class VenueAuthenticatorTest
     {
         final ScramSha256.Verifier verifier = verifier(password, participantId);
         directory.put(new ParticipantCredential(participantId, name, verifier.iterations(), verifier.salt(),
-            verifier.storedKey(), verifier.serverKey()), isReserved);
+            verifier.storedKey(), verifier.serverKey()), isReserved ? Role.OPERATOR : Role.TRADER);
     }
 
     private static String text(final Attempt attempt)
