@@ -23,7 +23,7 @@ final class Egress
     private static final int OFFERS_MAX = 20;
     // With one more report it still fits a packet of the Ethernet.
     private static final int BATCH_BYTES = 1_000;
-    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH + ReportBatchEncoder.BLOCK_LENGTH;
 
     private final Cluster cluster;
     private final NodeStats figures;
