@@ -21,6 +21,12 @@
       <artifactId>aeron-driver</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Whoever opens a session has it. -->
+    <dependency>
+      <groupId>io.aeron</groupId>
+      <artifactId>aeron-cluster</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Servers declare it themselves; users of the SDK do not get it. -->
     <dependency>
       <groupId>io.micrometer</groupId>

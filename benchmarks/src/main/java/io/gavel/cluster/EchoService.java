@@ -71,7 +71,7 @@ final class EchoService implements NodeService
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason)
     {
-        sessions.onClosed(VenueAuthenticator.participantId(session.encodedPrincipal()));
+        sessions.onClosed(session.id(), VenueAuthenticator.participantId(session.encodedPrincipal()));
     }
 
     @Override

@@ -15,9 +15,9 @@ import io.gavel.client.session.OrderInstruments;
 import io.gavel.client.session.ReportFlow;
 import io.gavel.client.session.VenueSession;
 import io.gavel.client.transport.AeronTransport;
-import io.gavel.client.transport.Logon;
 import io.gavel.client.transport.Message;
 import io.gavel.client.transport.Transport;
+import io.gavel.proof.PasswordLogon;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.time.Duration;
@@ -118,7 +118,8 @@ final class ClientCore implements AutoCloseable
         final Listeners listeners = new Listeners(settings);
         final Duration connectTimeout = settings.connectTimeout();
         final AeronTransport transport = new AeronTransport(settings.members(),
-            new Logon(settings.participant(), settings.password()), settings.egressHost(), settings.aeronDirectory(),
+            new PasswordLogon(settings.participant(), settings.password()), settings.egressHost(),
+            settings.aeronDirectory(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,
             listeners::onError);
         return new ClientCore(settings, transport, listeners, openJournal(settings));

@@ -148,7 +148,7 @@ public final class GavelNode implements AutoCloseable
         final OpenSessions sessions = new OpenSessions(
             context.sizes().sessionsMax(), context.sizes().sessionsPerParticipantMax(), sessionTimeoutMs);
         final VenueAuthenticator authenticator = new VenueAuthenticator(
-            credentials, figures.failedLogons(), sessions, sessionTimeoutMs);
+            credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
         driverDirectory = DriverDirectory.of(context.aeronDir());
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
@@ -157,7 +157,7 @@ public final class GavelNode implements AutoCloseable
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         figures.hops().start(contexts.clock()::timeNs,
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
-        statusServer = new NodeMonitor(context, status, figures, sessions, errors).serve();
+        statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors).serve();
         awaitWarmUp(warmUp, out);
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, files.logTo()));

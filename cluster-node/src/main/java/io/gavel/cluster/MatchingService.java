@@ -141,7 +141,7 @@ final class MatchingService implements NodeService
     {
         try
         {
-            sessions.onClosed(VenueAuthenticator.participantId(session.encodedPrincipal()));
+            sessions.onClosed(session.id(), VenueAuthenticator.participantId(session.encodedPrincipal()));
             exchange.onSessionClosed(session.id(), timestamp);
             output.egress().onSessionClosed(session.id());
             applied();

@@ -5,6 +5,7 @@ import io.aeron.cluster.service.Cluster;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.logon.OpenSessions;
+import io.gavel.cluster.logon.Strictness;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.MonitorServer.Page;
@@ -18,7 +19,9 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /** A node's status, health and metrics over HTTP. Reads only, and never waits for the service. */
-record NodeMonitor(NodeContext context, NodeStatus status, NodeStats figures, OpenSessions sessions, NodeErrors errors)
+record NodeMonitor(
+    NodeContext context, NodeStatus status, NodeStats figures, OpenSessions sessions, Strictness strictness,
+    NodeErrors errors)
     implements Monitored
 {
     MonitorServer serve()
@@ -126,6 +129,8 @@ record NodeMonitor(NodeContext context, NodeStatus status, NodeStats figures, Op
             figures::sessionsEndedCount);
         meters.counter("gavel_logons_failed_total", "Wrong names or passwords.", figures.failedLogons()::count);
         meters.counter("gavel_logons_without_place_total", "Logons refused for lack of a place.", sessions::refused);
+        meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
+            strictness::refusedFrames);
         meters.counter("gavel_egress_dropped_total", "Messages that a client did not take in time.",
             figures::egressDroppedCount);
     }

@@ -168,7 +168,8 @@ final class NodeStatus implements AutoCloseable
                 .append('"').append(count.name()).append("\":").append(count.failures());
         }
         return "{\"failedLogons\":" + failedLogons.count() + ",\"failedLogonsByName\":{" + names +
-            "},\"logonsWithoutPlace\":" + sessions.refused() + ",\"sessionsEnded\":" + figures.sessionsEndedCount() +
+            "},\"framesRefused\":" + strictness.refusedFrames() +
+            ",\"logonsWithoutPlace\":" + sessions.refused() + ",\"sessionsEnded\":" + figures.sessionsEndedCount() +
             ",\"egressDropped\":" + figures.egressDroppedCount() + "}";
     }
 

@@ -4,25 +4,25 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.security.CredentialsSupplier;
+import io.gavel.proof.PasswordLogon;
+import io.gavel.proof.ProvedSession;
 import io.gavel.venue.Members;
-import io.gavel.venue.ScramSha256;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** A bare client of the cluster, with a media driver of its own: bytes in and bytes out. */
 final class ClusterClient implements AutoCloseable
 {
     private final MediaDriver driver;
-    private final AeronCluster cluster;
+    private final ProvedSession session;
 
-    private ClusterClient(final MediaDriver driver, final AeronCluster cluster)
+    private ClusterClient(final MediaDriver driver, final ProvedSession session)
     {
         this.driver = driver;
-        this.cluster = cluster;
+        this.session = session;
     }
 
     static ClusterClient connect(
@@ -48,14 +48,16 @@ final class ClusterClient implements AutoCloseable
             .dirDeleteOnShutdown(true));
         try
         {
+            final PasswordLogon logon = new PasswordLogon(name, password.toCharArray());
+            final ProvedSession session = new ProvedSession(listener);
             final AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .ingressChannel("aeron:udp?term-length=" + ingressTermLength)
                 .ingressEndpoints(members.ingressEndpoints())
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=1m")
-                .egressListener(listener)
-                .credentialsSupplier(new Scram(name, password)));
-            return new ClusterClient(driver, cluster);
+                .egressListener(session)
+                .credentialsSupplier(logon));
+            return new ClusterClient(driver, session.open(cluster, logon.keys()));
         }
         catch (final RuntimeException e)
         {
@@ -66,38 +68,26 @@ final class ClusterClient implements AutoCloseable
 
     AeronCluster cluster()
     {
-        return cluster;
+        return session.cluster();
+    }
+
+    /** Takes a message, and sends it now or with a later poll. */
+    boolean offer(final DirectBuffer message, final int length)
+    {
+        final boolean isTaken = session.publisher().flush() && session.publisher().offer(message, 0, length);
+        session.publisher().flush();
+        return isTaken;
+    }
+
+    /** Takes messages of the venue, and keeps the session alive. */
+    int poll()
+    {
+        return session.poll(System.nanoTime());
     }
 
     @Override
     public void close()
     {
-        CloseHelper.closeAll(cluster, driver);
-    }
-
-    /** The client's side of the logon. */
-    private static final class Scram implements CredentialsSupplier
-    {
-        private final String clientFirst;
-        private final String password;
-
-        private Scram(final String name, final String password)
-        {
-            clientFirst = ScramSha256.clientFirst(name, UUID.randomUUID().toString());
-            this.password = password;
-        }
-
-        @Override
-        public byte[] encodedCredentials()
-        {
-            return clientFirst.getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public byte[] onChallenge(final byte[] encodedChallenge)
-        {
-            return ScramSha256.clientFinal(password.toCharArray(), clientFirst,
-                new String(encodedChallenge, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
-        }
+        CloseHelper.closeAll(session, driver);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Publication;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.security.AuthenticationException;
 import io.gavel.engine.session.Session;
@@ -121,17 +122,14 @@ class HostileClientsTest
     }
 
     @Test
-    void shouldDropAMessageThatNoLogHasRoomFor()
+    void shouldTakeNoStreamWhoseTermsAreLongerThanItsOwn()
     {
-        final long errors = cluster.statusLong(0, "errors");
-        try (VenueClient client = operator();
-            ClusterClient large = ClusterClient.connect(cluster.members(), "operator", TestCluster.OPERATOR_PASSWORD,
-                NOT_HEARD, "256m"))
+        final long refused = cluster.statusLong(0, "framesRefused");
+        try (VenueClient client = operator(); Stranger stranger = new Stranger())
         {
-            final UnsafeBuffer bytes = new UnsafeBuffer(new byte[3 * 1024 * 1024]);
-            Awaitility.await().until(() -> large.cluster().offer(bytes, 0, bytes.capacity()) > 0);
-            Awaitility.await().until(
-                () -> cluster.statusLong(0, "errors") > errors);
+            final Publication large = stranger.publication(cluster.members().nodes().get(0), "256m");
+            Awaitility.await().until(() -> cluster.statusLong(0, "framesRefused") > refused);
+            assertFalse(large.isConnected());
             client.hashState();
         }
         assertFalse(cluster.node(0).isTerminated());
@@ -155,7 +153,7 @@ class HostileClientsTest
             {
                 taken.add(ClusterClient.connect(cluster.members(), "victim", "victim-secret", NOT_HEARD, "64k"));
                 // On a busy machine the first would be gone before the last has come.
-                taken.forEach((each) -> each.cluster().sendKeepAlive());
+                taken.forEach((each) -> each.poll());
                 client.keepAlive();
             }
             assertThrows(AuthenticationException.class, () ->
@@ -202,7 +200,7 @@ class HostileClientsTest
                 .wrapAndApplyHeader(query, 0, new MessageHeaderEncoder()).correlationId(1).encodedLength();
             for (int i = 0; i < 50_000; i++)
             {
-                while (deaf.cluster().offer(query, 0, length) < 0)
+                while (!deaf.offerDeaf(query, length))
                 {
                     Thread.onSpinWait();
                 }

@@ -177,7 +177,7 @@ class HostileMarketTest
         {
             for (int i = 0; i < 20_000 && !isOver.get(); i++)
             {
-                if (deaf.cluster().offer(query, 0, length) < 0)
+                if (!deaf.offerDeaf(query, length))
                 {
                     LockSupport.parkNanos(10_000);
                 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.schema.RejectReason;
 import java.io.ByteArrayOutputStream;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class MixedBuildsTest
 {
     private static final Duration BOUND = Duration.ofSeconds(60);
-    private static final NodeBuild NOW = NodeBuild.read();
+    private static final NodeBuild NOW = new NodeBuild("00000009", NodeBuild.read().major(), Behaviour.FIRST);
     private static final int NEW_BEHAVIOUR = NOW.behaviourVersionMax() + 1;
     private static final NodeBuild NEXT = new NodeBuild("0000000a", NOW.major(), NEW_BEHAVIOUR);
     private static final NodeBuild OTHER_MAJOR = new NodeBuild("0000000b", NOW.major() + 1, NEW_BEHAVIOUR);

@@ -30,6 +30,7 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.SetLimitEncoder;
+import io.gavel.schema.SetStrictEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
@@ -82,6 +83,12 @@ final class VenueClient implements AutoCloseable, EgressListener
             client.close();
             throw e;
         }
+    }
+
+    /** Offers a message in version 1, without listening. */
+    boolean offerDeaf(final MutableDirectBuffer message, final int length)
+    {
+        return client.offer(message, SchemaVersion.FIRST.rewrite(message, 0, length));
     }
 
     AeronCluster cluster()
@@ -213,6 +220,13 @@ final class VenueClient implements AutoCloseable, EgressListener
         longestWaitNs = Math.max(longestWaitNs, System.nanoTime() - startNs);
     }
 
+    RejectReason setStrict(final boolean isStrict)
+    {
+        new SetStrictEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder).clientSeq(nextClientSeq)
+            .strict((short)(isStrict ? 1 : 0)).why("test");
+        return answer(SetStrictEncoder.BLOCK_LENGTH);
+    }
+
     private long command(final int blockLength)
     {
         if (RejectReason.NONE != answer(blockLength))
@@ -233,21 +247,20 @@ final class VenueClient implements AutoCloseable, EgressListener
     /** Sends any bytes. */
     void sendRaw(final DirectBuffer bytes, final int length)
     {
-        buffer.putBytes(0, bytes, 0, length);
-        offer(length);
+        await("offer", () -> client.offer(bytes, length));
     }
 
     private void offer(final int length)
     {
-        final int bytes = SchemaVersion.FIRST.rewrite(buffer, 0, length);
-        await("offer", () -> client.cluster().offer(buffer, 0, bytes) > 0);
+        final int bytes = SchemaVersion.rewriteAsOldest(buffer, 0, length);
+        await("offer", () -> client.offer(buffer, bytes));
+        buffer.setMemory(0, length, (byte)0);
     }
 
     /** Tells the venue that this client is there, while the test does something else. */
     void keepAlive()
     {
-        client.cluster().pollEgress();
-        client.cluster().sendKeepAlive();
+        client.poll();
     }
 
     private void await(final String what, final BooleanSupplier condition)

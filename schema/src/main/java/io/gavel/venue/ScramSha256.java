@@ -128,6 +128,23 @@ public final class ScramSha256
      */
     public static String clientFinal(final char[] password, final String clientFirst, final String serverFirst)
     {
+        return clientFinal(clientKey(password, clientFirst, serverFirst), clientFirst, serverFirst);
+    }
+
+    /** The client's answer to a challenge, from its {@link #clientKey}. */
+    public static String clientFinal(final byte[] clientKey, final String clientFirst, final String serverFirst)
+    {
+        return withoutProof(serverFirst) + ",p=" +
+            Base64.getEncoder().encodeToString(proof(clientKey, authMessage(clientFirst, serverFirst)));
+    }
+
+    /**
+     * The ClientKey of RFC 5802. A verifier has only its hash.
+     *
+     * @throws IllegalArgumentException where the challenge is malformed, or not an answer to the first message.
+     */
+    public static byte[] clientKey(final char[] password, final String clientFirst, final String serverFirst)
+    {
         final String nonce = attribute(serverFirst, 'r');
         final String clientNonce = attribute(clientFirst, 'r');
         if (!nonce.startsWith(clientNonce) || nonce.length() == clientNonce.length())
@@ -141,10 +158,38 @@ public final class ScramSha256
         }
         final byte[] salted = saltedPassword(
             password, Base64.getDecoder().decode(attribute(serverFirst, 's')), iterations);
-        final byte[] clientKey = hmac(salted, "Client Key");
-        final String withoutProof = "c=biws,r=" + nonce;
-        final byte[] signature = hmac(sha256(clientKey), clientFirst + "," + serverFirst + "," + withoutProof);
-        return withoutProof + ",p=" + Base64.getEncoder().encodeToString(xor(clientKey, signature));
+        return hmac(salted, "Client Key");
+    }
+
+    /** The AuthMessage of RFC 5802: all that a proof covers. */
+    public static String authMessage(final String clientFirst, final String serverFirst)
+    {
+        return clientFirst + "," + serverFirst + "," + withoutProof(serverFirst);
+    }
+
+    private static String withoutProof(final String serverFirst)
+    {
+        return "c=biws,r=" + attribute(serverFirst, 'r');
+    }
+
+    /** The ClientProof of RFC 5802. */
+    public static byte[] proof(final byte[] clientKey, final String authMessage)
+    {
+        return xor(clientKey, hmac(sha256(clientKey), authMessage));
+    }
+
+    /** The ClientKey that a proof holds; null where the proof is wrong. */
+    public static byte[] provedKey(final byte[] storedKey, final String authMessage, final byte[] proof)
+    {
+        final byte[] clientKey = xor(proof, hmac(storedKey, authMessage));
+        return proof.length == storedKey.length && MessageDigest.isEqual(storedKey, sha256(clientKey)) ?
+            clientKey : null;
+    }
+
+    /** A key that both sides have after a proof. Neither a verifier nor the messages give it. */
+    public static byte[] sessionKey(final byte[] clientKey, final String authMessage)
+    {
+        return hmac(clientKey, "Session Key," + authMessage);
     }
 
     /**
@@ -155,21 +200,21 @@ public final class ScramSha256
     public static boolean verify(
         final byte[] storedKey, final String clientFirst, final String serverFirst, final String clientFinal)
     {
+        return null != provedKey(storedKey, clientFirst, serverFirst, clientFinal);
+    }
+
+    /** The ClientKey that the client's answer holds; null where the answer is wrong or malformed. */
+    public static byte[] provedKey(
+        final byte[] storedKey, final String clientFirst, final String serverFirst, final String clientFinal)
+    {
         try
         {
-            final String withoutProof = "c=biws,r=" + attribute(serverFirst, 'r');
-            if (!clientFinal.startsWith(withoutProof + ",p="))
-            {
-                return false;
-            }
-            final byte[] proof = Base64.getDecoder().decode(attribute(clientFinal, 'p'));
-            final byte[] signature = hmac(storedKey, clientFirst + "," + serverFirst + "," + withoutProof);
-            return proof.length == signature.length &&
-                MessageDigest.isEqual(storedKey, sha256(xor(proof, signature)));
+            return !clientFinal.startsWith(withoutProof(serverFirst) + ",p=") ? null : provedKey(storedKey,
+                authMessage(clientFirst, serverFirst), Base64.getDecoder().decode(attribute(clientFinal, 'p')));
         }
         catch (final IllegalArgumentException e)
         {
-            return false;
+            return null;
         }
     }
 

@@ -4,9 +4,10 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
 import io.gavel.client.transport.LocalDriver;
-import io.gavel.client.transport.Logon;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.proof.PasswordLogon;
+import io.gavel.proof.ProvedSession;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleEncoder;
 import org.HdrHistogram.Histogram;
@@ -27,12 +28,12 @@ final class EchoLoad implements Load, EgressListener
     static final int MESSAGE_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + NewOrderSingleEncoder.stopPriceTicksEncodingOffset() + 8;
 
-    private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int POLLS_MAX = 16;
     private static final String NAME = "operator";
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
     private final LocalDriver driver;
+    private final ProvedSession session = new ProvedSession(this);
     private final AeronCluster cluster;
     private Histogram latencies;
     private String fault;
@@ -41,12 +42,12 @@ final class EchoLoad implements Load, EgressListener
     private long lost;
     // Messages below this one were answered, or given up.
     private long nextSeq;
-    private long nextKeepAliveNs;
 
     /** Connects. */
     EchoLoad(final LocalVenue venue)
     {
         driver = new LocalDriver(null, LocalDriver.LOOPBACK_MTU_LENGTH, error -> fault = error.toString());
+        final PasswordLogon logon = new PasswordLogon(NAME, venue.operatorPassword());
         cluster = AeronCluster.connect(new AeronCluster.Context()
             .aeron(driver.aeron())
             .ownsAeronClient(false)
@@ -56,8 +57,9 @@ final class EchoLoad implements Load, EgressListener
             .ingressChannel("aeron:udp")
             .ingressEndpoints(venue.members().ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=127.0.0.1:0")
-            .egressListener(this)
-            .credentialsSupplier(new Logon(NAME, venue.operatorPassword())));
+            .egressListener(session)
+            .credentialsSupplier(logon));
+        session.open(cluster, logon.keys());
     }
 
     @Override
@@ -65,7 +67,7 @@ final class EchoLoad implements Load, EgressListener
     {
         message.putLong(0, sent);
         message.putLong(Long.BYTES, dueNs);
-        if (cluster.offer(message, 0, MESSAGE_LENGTH) <= 0)
+        if (!session.publisher().offer(message, 0, MESSAGE_LENGTH))
         {
             return false;
         }
@@ -78,17 +80,13 @@ final class EchoLoad implements Load, EgressListener
     {
         latencies = latencyNs;
         final long before = answered;
+        session.publisher().flush();
         driver.poll();
         for (int i = 0; i < POLLS_MAX && cluster.pollEgress() > 0; i++)
         {
             Thread.onSpinWait();
         }
-        final long nowNs = System.nanoTime();
-        if (nowNs - nextKeepAliveNs >= 0)
-        {
-            nextKeepAliveNs = nowNs + KEEP_ALIVE_NS;
-            cluster.sendKeepAlive();
-        }
+        session.publisher().poll(System.nanoTime());
         if (fault != null || cluster.isClosed())
         {
             throw new CommandFailure(fault != null ? fault : "the echo's session was closed");
@@ -152,6 +150,6 @@ final class EchoLoad implements Load, EgressListener
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(cluster, driver);
+        CloseHelper.quietCloseAll(session, driver);
     }
 }

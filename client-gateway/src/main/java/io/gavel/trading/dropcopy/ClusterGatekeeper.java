@@ -7,6 +7,8 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.aeron.security.CredentialsSupplier;
+import io.gavel.proof.ProvedSession;
+import io.gavel.proof.SessionKeys;
 import io.gavel.schema.*;
 import io.gavel.venue.Members;
 import io.gavel.venue.SchemaVersion;
@@ -15,6 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -49,17 +53,19 @@ final class ClusterGatekeeper implements Gatekeeper
     public Reader logOn(final String clientFirst, final Challenge challenge)
     {
         final Conversation conversation = new Conversation();
-        try (AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
-            .aeron(aeron)
-            .ownsAeronClient(false)
-            .messageTimeoutNs(LOGON_TIMEOUT_NS)
-            .ingressChannel("aeron:udp?term-length=64k")
-            .ingressEndpoints(members.ingressEndpoints())
-            .egressChannel("aeron:udp?endpoint=" + localHost() + ":0")
-            .egressListener(conversation)
-            .credentialsSupplier(new Relay(clientFirst, challenge))))
+        final Relay relay = new Relay(clientFirst, challenge);
+        try (ProvedSession session = new ProvedSession(conversation))
         {
-            return conversation.hold(cluster);
+            final AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
+                .aeron(aeron)
+                .ownsAeronClient(false)
+                .messageTimeoutNs(LOGON_TIMEOUT_NS)
+                .ingressChannel("aeron:udp?term-length=64k")
+                .ingressEndpoints(members.ingressEndpoints())
+                .egressChannel("aeron:udp?endpoint=" + localHost() + ":0")
+                .egressListener(session)
+                .credentialsSupplier(relay));
+            return conversation.hold(session.open(cluster, new SessionKeys(relay.sessionKey, null)));
         }
         catch (final AuthenticationException e)
         {
@@ -85,8 +91,21 @@ final class ClusterGatekeeper implements Gatekeeper
         }
     }
 
-    private record Relay(String clientFirst, Challenge challenge) implements CredentialsSupplier
+    /** It never learns the reader's key, so it names one of its own, under which the session may only ask. */
+    private static final class Relay implements CredentialsSupplier
     {
+        private static final int KEY_LENGTH = 32;
+
+        private final String clientFirst;
+        private final Challenge challenge;
+        private byte[] sessionKey;
+
+        Relay(final String clientFirst, final Challenge challenge)
+        {
+            this.clientFirst = clientFirst;
+            this.challenge = challenge;
+        }
+
         @Override
         public byte[] encodedCredentials()
         {
@@ -96,8 +115,15 @@ final class ClusterGatekeeper implements Gatekeeper
         @Override
         public byte[] onChallenge(final byte[] encodedChallenge)
         {
-            return challenge.answer(new String(encodedChallenge, StandardCharsets.UTF_8))
-                .getBytes(StandardCharsets.UTF_8);
+            final String serverFirst = new String(encodedChallenge, StandardCharsets.UTF_8);
+            String answer = challenge.answer(serverFirst);
+            if (serverFirst.contains(SessionKeys.LEADER_MARK + ",s="))
+            {
+                sessionKey = new byte[KEY_LENGTH];
+                new SecureRandom().nextBytes(sessionKey);
+                answer += SessionKeys.RELAY_MARK + Base64.getEncoder().encodeToString(sessionKey);
+            }
+            return answer.getBytes(StandardCharsets.UTF_8);
         }
     }
 
@@ -115,11 +141,11 @@ final class ClusterGatekeeper implements Gatekeeper
         private int nextId;
         private Reader reader;
 
-        Reader hold(final AeronCluster cluster)
+        Reader hold(final ProvedSession session)
         {
             final SelfQueryEncoder self = new SelfQueryEncoder()
                 .wrapAndApplyHeader(buffer, 0, headerEncoder).correlationId(++correlationId);
-            ask(cluster, self.encodedLength());
+            ask(session, self.encodedLength());
             if (null == reader)
             {
                 throw new LogonRefusedException("the venue does not say who you are: it is of an older version");
@@ -129,7 +155,7 @@ final class ClusterGatekeeper implements Gatekeeper
                 final AssetQueryEncoder query = new AssetQueryEncoder()
                     .wrapAndApplyHeader(buffer, 0, headerEncoder).correlationId(++correlationId).afterAssetId(nextId);
                 nextId = 0;
-                ask(cluster, query.encodedLength());
+                ask(session, query.encodedLength());
             }
             while (nextId > 0);
             do
@@ -137,29 +163,29 @@ final class ClusterGatekeeper implements Gatekeeper
                 final InstrumentQueryEncoder query = new InstrumentQueryEncoder().wrapAndApplyHeader(
                     buffer, 0, headerEncoder).correlationId(++correlationId).afterInstrumentId(nextId);
                 nextId = 0;
-                ask(cluster, query.encodedLength());
+                ask(session, query.encodedLength());
             }
             while (nextId > 0);
             return reader;
         }
 
-        private void ask(final AeronCluster cluster, final int length)
+        private void ask(final ProvedSession session, final int length)
         {
             final int bytes = SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
-            await(cluster, () -> cluster.offer(buffer, 0, bytes) > 0);
-            await(cluster, () ->
+            await(session, () -> session.publisher().offer(buffer, 0, bytes));
+            await(session, () ->
             {
-                cluster.pollEgress();
+                session.poll(System.nanoTime());
                 return answeredId == correlationId;
             });
         }
 
-        private void await(final AeronCluster cluster, final BooleanSupplier condition)
+        private void await(final ProvedSession session, final BooleanSupplier condition)
         {
             final long deadlineNs = System.nanoTime() + ANSWER_TIMEOUT_NS;
             while (!condition.getAsBoolean())
             {
-                if (cluster.isClosed() || System.nanoTime() - deadlineNs > 0)
+                if (session.cluster().isClosed() || System.nanoTime() - deadlineNs > 0)
                 {
                     throw new LogonRefusedException("the venue did not say who you are: try again later");
                 }

@@ -152,6 +152,7 @@ public final class VenueSession implements TransportListener
             {
             }
         }
+        transport.flush();
         commands.keep();
         return work;
     }

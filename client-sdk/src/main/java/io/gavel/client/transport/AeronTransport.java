@@ -1,6 +1,5 @@
 package io.gavel.client.transport;
 
-import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
@@ -9,6 +8,8 @@ import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.gavel.client.DisconnectCause;
 import io.gavel.client.NodeAttempt;
+import io.gavel.proof.PasswordLogon;
+import io.gavel.proof.ProvedSession;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -31,9 +32,6 @@ public final class AeronTransport implements Transport, EgressListener
      */
     static final long NEW_LEADER_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /** The cluster closes a session that it has not heard of for ten seconds. */
-    static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
-
     /** A call of Aeron Cluster's client takes this many messages at most, and so there may be more. */
     private static final int MESSAGES_PER_POLL = 10;
 
@@ -41,12 +39,12 @@ public final class AeronTransport implements Transport, EgressListener
     private static final int MESSAGES_PER_CYCLE = 256;
 
     private static final String LOOPBACK = "127.0.0.1";
-    private static final long KEEP_ALIVE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long ATTEMPT_PAUSE_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long ATTEMPT_PAUSE_MAX_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Members members;
-    private final Logon logon;
+    private final PasswordLogon logon;
     private final String egressHost;
     private final String aeronDirectory;
     private final long attemptTimeoutNs;
@@ -54,16 +52,17 @@ public final class AeronTransport implements Transport, EgressListener
     private final NodeProbes probes;
     private LocalDriver driver;
     private AeronCluster.AsyncConnect attempt;
+    // Of the attempt, and then of the cluster's client.
+    private ProvedSession session;
     private AeronCluster cluster;
     private TransportListener listener;
     private int failedAttempts;
     private long nextAttemptNs;
-    private long nextKeepAliveNs;
     private String sessionEvent = "";
 
     public AeronTransport(
         final Members members,
-        final Logon logon,
+        final PasswordLogon logon,
         final String egressHost,
         final String aeronDirectory,
         final Duration attemptTimeout,
@@ -161,10 +160,12 @@ public final class AeronTransport implements Transport, EgressListener
             }
             return 1;
         }
-        if (nowNs - nextKeepAliveNs >= 0)
+        if (session.publisher().isUnproved(nowNs))
         {
-            nextKeepAliveNs = nowNs + (cluster.sendKeepAlive() ? KEEP_ALIVE_INTERVAL_NS : KEEP_ALIVE_RETRY_NS);
+            abandon(DisconnectCause.SESSION_CLOSED, "the new leader did not take the session's proof");
+            return 1;
         }
+        session.publisher().poll(nowNs);
         return work;
     }
 
@@ -176,6 +177,7 @@ public final class AeronTransport implements Transport, EgressListener
             {
                 return 0;
             }
+            session = new ProvedSession(this);
             attempt = AeronCluster.asyncConnect(clusterContext());
             probes.begin(driver.aeron(), nowNs);
         }
@@ -187,7 +189,7 @@ public final class AeronTransport implements Transport, EgressListener
             cluster = connected;
             failedAttempts = 0;
             sessionEvent = "";
-            nextKeepAliveNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
+            session.open(connected, logon.keys());
             listener.onSessionOpened(connected.leaderMemberId());
             return 1;
         }
@@ -204,10 +206,11 @@ public final class AeronTransport implements Transport, EgressListener
             .idleStrategy(NoOpIdleStrategy.INSTANCE)
             .messageTimeoutNs(attemptTimeoutNs)
             .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
-            .ingressChannel("aeron:udp")
+            // Nodes refuse longer terms, which somebody else's driver may have by default.
+            .ingressChannel("aeron:udp?term-length=" + LocalDriver.TERM_LENGTH)
             .ingressEndpoints(members.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + egressHost + ":0")
-            .egressListener(this)
+            .egressListener(session)
             .credentialsSupplier(logon);
     }
 
@@ -240,9 +243,16 @@ public final class AeronTransport implements Transport, EgressListener
     @Override
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {
-        final long result = cluster == null ? Publication.NOT_CONNECTED : cluster.offer(buffer, offset, length);
-        // A term has ended, and the next has room.
-        return result > 0 || result == Publication.ADMIN_ACTION && cluster.offer(buffer, offset, length) > 0;
+        return cluster != null && session.publisher().offer(buffer, offset, length);
+    }
+
+    @Override
+    public void flush()
+    {
+        if (cluster != null)
+        {
+            session.publisher().flush();
+        }
     }
 
     @Override
@@ -285,7 +295,7 @@ public final class AeronTransport implements Transport, EgressListener
 
     private void closeSession()
     {
-        CloseHelper.quietCloseAll(attempt, cluster);
+        CloseHelper.quietCloseAll(attempt, session);
         attempt = null;
         cluster = null;
     }
@@ -305,8 +315,9 @@ public final class AeronTransport implements Transport, EgressListener
     @Override
     public Selector sockets()
     {
-        // A session is opened in steps that go by the clock.
-        return cluster == null || driver.signals() == null ? null : driver.signals().sockets();
+        // A session is opened, and proved to a new leader, in steps that go by the clock.
+        return cluster == null || session.publisher().isProving() || driver.signals() == null ?
+            null : driver.signals().sockets();
     }
 
     @Override
@@ -329,7 +340,7 @@ public final class AeronTransport implements Transport, EgressListener
         if (driver != null && !driver.aeron().isClosed())
         {
             // The close of the session is on its way only once the driver has sent it.
-            final long deadlineNs = System.nanoTime() + KEEP_ALIVE_RETRY_NS;
+            final long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT_NS;
             while (driver.poll() > 0 && System.nanoTime() - deadlineNs < 0)
             {
                 Thread.onSpinWait();

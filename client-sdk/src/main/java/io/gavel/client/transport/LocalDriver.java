@@ -30,7 +30,7 @@ public final class LocalDriver implements AutoCloseable
     /** Within one machine a packet may be large, and each costs two calls of the system. */
     public static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
 
-    private static final int TERM_LENGTH = 1024 * 1024;
+    static final int TERM_LENGTH = 1024 * 1024;
 
     private final MediaDriver driver;
     private final Aeron aeron;

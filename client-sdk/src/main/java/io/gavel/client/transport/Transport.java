@@ -23,6 +23,11 @@ public interface Transport extends AutoCloseable
      */
     boolean send(DirectBuffer buffer, int offset, int length);
 
+    /** The cycle has no more to send: what was gathered leaves. */
+    default void flush()
+    {
+    }
+
     /**
      * What came of each node when it was last looked which of them answer.
      *

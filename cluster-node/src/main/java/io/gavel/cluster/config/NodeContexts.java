@@ -9,16 +9,20 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthorisationService;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
+import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.CredentialDirectory;
+import io.gavel.cluster.logon.IngressGuard;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
@@ -91,7 +95,8 @@ public final class NodeContexts
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
         final Hops hops)
     {
-        final MediaDriver.Context driver = ReceiveBuffers.widen(driver());
+        final MediaDriver.Context driver = ReceiveBuffers.widen(driver())
+            .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
         final Archive.Context archive = archive();
         final ConsensusModule.Context consensus = consensusModule(authenticator);
         if (context.threads().sleeps())
@@ -102,7 +107,10 @@ public final class NodeContexts
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
             .idleStrategySupplier(ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle);
         consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
-        return ClusteredMediaDriver.launch(driver, archive, consensus);
+        final LongSupplier ledTermId = () -> Cluster.Role.LEADER.code() == consensus.clusterNodeRoleCounter().get() ?
+            consensus.leadershipTermIdCounter().get() : -1;
+        return ConsensusModulePatch.launchGuarded((module) -> new IngressGuard(module, authenticator, ledTermId),
+            () -> ClusteredMediaDriver.launch(driver, archive, consensus));
     }
 
     /** Each thread wakes the next ones on a command's path. In an election all go by the clock. */
@@ -147,6 +155,7 @@ public final class NodeContexts
             .mtuLength(context.network().mtuLength())
             // What names no length of its own: the egress of each session, and the little that nodes tell each other.
             .publicationTermBufferLength(context.sizes().egressTermLength())
+            .streamSessionLimit(context.sizes().sessionsMax() + 4 * VenueAuthenticator.LOGONS_MAX)
             .socketSndbufLength(context.network().socketBufferLength())
             .socketRcvbufLength(context.network().socketBufferLength())
             .initialWindowLength(context.network().socketBufferLength())
@@ -183,7 +192,10 @@ public final class NodeContexts
             .appVersion(build.appVersion())
             .epochClock(clock)
             .clusterMembers(clusterMembers(context.members()))
-            .ingressChannel("aeron:udp?term-length=" + context.sizes().ingressTermLength() + "|alias=ingress")
+            // Sparse, as anybody can have them made before a logon.
+            .ingressChannel(
+                "aeron:udp?term-length=" + context.sizes().ingressTermLength() + "|sparse=true|alias=ingress")
+            .egressChannel("aeron:udp?term-length=" + context.sizes().egressTermLength() + "|sparse=true")
             .logChannel("aeron:udp?term-length=" + context.sizes().logTermLength() + "|alias=log")
             .snapshotChannel(snapshotChannel())
             .replicationChannel(UDP + node.host() + ":0")
@@ -198,7 +210,7 @@ public final class NodeContexts
             .electionStatusIntervalNs(Math.min(100_000_000L, context.timeouts().electionNs() / 2))
             .startupCanvassTimeoutNs(context.timeouts().startupCanvassNs())
             .authenticatorSupplier(() -> authenticator)
-            .authorisationServiceSupplier(() -> backupsOnly())
+            .authorisationServiceSupplier(() -> withProofs(backupsOnly()))
             .terminationHook(onTermination)
             .errorHandler(errors);
     }
@@ -253,6 +265,13 @@ public final class NodeContexts
         return (protocolId, actionId, type, encodedPrincipal) ->
             MessageHeaderDecoder.SCHEMA_ID == protocolId && BackupQueryDecoder.TEMPLATE_ID == actionId &&
             Limits.FIRST_OPERATOR_ID == VenueAuthenticator.participantId(encodedPrincipal);
+    }
+
+    // A request without a type does nothing but get an answer. IngressGuard lets it through with a right proof only.
+    private static AuthorisationService withProofs(final AuthorisationService others)
+    {
+        return (protocolId, actionId, type, principal) ->
+            AdminRequestType.NULL_VAL == type || others.isAuthorised(protocolId, actionId, type, principal);
     }
 
     private static String clusterMembers(final Members members)

@@ -1,10 +1,13 @@
 package io.gavel.cluster.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.logbuffer.ControlledFragmentHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -13,8 +16,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Puts {@link MatchedLog} and {@link HeldVote} into Aeron's consensus module, by changing two methods of each of two
- * classes before they are loaded: the module has no setting or port for how it counts a majority and keeps a vote.
+ * Puts {@link MatchedLog}, {@link HeldVote} and a guard of the ingress into Aeron's consensus module, by changing three
+ * classes before they are loaded. The module has no setting or port for how it counts a majority, keeps a vote, and
+ * knows who sent a frame.
  *
  * <p>The classes must be the very ones that the change was written for. Another version of Aeron is refused until
  * somebody has looked whether it still needs the change, and whether the change still fits.
@@ -29,6 +33,12 @@ public final class ConsensusModulePatch
     private static final String RECORDING_LOG = "Lio/aeron/cluster/RecordingLog;";
     // The parameter flags of onAppendPosition(long, long, int, short).
     private static final int FLAGS = 6;
+
+    private static final String INGRESS = "io/aeron/cluster/IngressAdapter";
+    private static final long INGRESS_CRC32 = 1_711_745_719L;
+    private static final String HANDLER = "Lio/aeron/logbuffer/ControlledFragmentHandler;";
+    private static final ThreadLocal<UnaryOperator<ControlledFragmentHandler>> GUARD =
+        ThreadLocal.withInitial(UnaryOperator::identity);
 
     private static boolean isInstalled;
 
@@ -49,6 +59,7 @@ public final class ConsensusModulePatch
             {
                 final MethodHandles.Lookup aeron =
                     MethodHandles.privateLookupIn(ClusterMember.class, MethodHandles.lookup());
+                aeron.defineClass(patched(read(INGRESS, INGRESS_CRC32), (name, method) -> new GuardIngress(method)));
                 aeron.defineClass(patched(read(AGENT, AGENT_CRC32), ConsensusModulePatch::patchedAgent));
                 aeron.defineClass(
                     patched(read(HeldVote.ELECTION, ELECTION_CRC32), ConsensusModulePatch::patchedElection));
@@ -60,6 +71,26 @@ public final class ConsensusModulePatch
             }
             isInstalled = true;
         }
+    }
+
+    /** Launches a consensus module on this thread, whose ingress passes through a guard. */
+    public static <T> T launchGuarded(final UnaryOperator<ControlledFragmentHandler> guard, final Supplier<T> launch)
+    {
+        GUARD.set(guard);
+        try
+        {
+            return launch.get();
+        }
+        finally
+        {
+            GUARD.remove();
+        }
+    }
+
+    /** For the changed class alone, while it is constructed. */
+    public static ControlledFragmentHandler guarded(final ControlledFragmentHandler module)
+    {
+        return GUARD.get().apply(module);
     }
 
     private static byte[] read(final String name, final long expected)
@@ -118,6 +149,27 @@ public final class ConsensusModulePatch
             case "onNewLeadershipTerm" -> new HeldVote.FollowNoOlderTerm(method);
             default -> method;
         };
+    }
+
+    /** Passes the handler of each fragment assembler through {@link #guarded}. */
+    private static final class GuardIngress extends MethodVisitor
+    {
+        GuardIngress(final MethodVisitor method)
+        {
+            super(Opcodes.ASM9, method);
+        }
+
+        @Override
+        public void visitMethodInsn(
+            final int opcode, final String owner, final String name, final String type, final boolean isInterface)
+        {
+            if ("io/aeron/ControlledFragmentAssembler".equals(owner) && "<init>".equals(name))
+            {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, ConsensusModulePatch.class.getName().replace('.', '/'),
+                    "guarded", "(" + HANDLER + ")" + HANDLER, false);
+            }
+            super.visitMethodInsn(opcode, owner, name, type, isInterface);
+        }
     }
 
     /** Has {@link MatchedLog#quorumPosition} called in the place of {@link ClusterMember#quorumPosition}. */

@@ -55,7 +55,7 @@ public final class CredentialDirectory
     /** Looks a name up: null where nobody has it. */
     public ParticipantCredential find(final String name)
     {
-        return byName.get(name);
+        return Limits.FIRST_OPERATOR_NAME.equals(name) ? find(Limits.FIRST_OPERATOR_ID) : byName.get(name);
     }
 
     /** Null where nobody who may log on has the id. */

@@ -19,6 +19,7 @@ public final class OpenSessions
     private final int perParticipantMax;
     private final long timeoutMs;
     private final Map<Integer, Integer> openByParticipant = new ConcurrentHashMap<>();
+    private final Map<Long, Integer> participantBySession = new ConcurrentHashMap<>();
     // Let in, and not yet open in the log. The authenticator adds, the service takes out.
     private final Map<Long, Admission> admitted = new ConcurrentHashMap<>();
     private final AtomicLong refused = new AtomicLong();
@@ -82,16 +83,26 @@ public final class OpenSessions
     /** A session is open, by the log or a snapshot. Called by the service. */
     public void onOpened(final long sessionId, final int participantId)
     {
+        participantBySession.put(sessionId, participantId);
         openByParticipant.merge(participantId, 1, Integer::sum);
         setOpen(open + 1);
         admitted.remove(sessionId);
     }
 
     /** A session is gone, by the log. Called by the service. */
-    public void onClosed(final int participantId)
+    public void onClosed(final long sessionId, final int participantId)
     {
+        participantBySession.remove(sessionId);
         openByParticipant.computeIfPresent(participantId, (id, count) -> count > 1 ? count - 1 : null);
         setOpen(open - 1);
+    }
+
+    /** Whose session it is; -1 where it is neither open nor let in. */
+    int participantOf(final long sessionId)
+    {
+        // In this order, as the service opens it before it takes the admission out.
+        final Admission admission = admitted.get(sessionId);
+        return null != admission ? admission.participantId : participantBySession.getOrDefault(sessionId, -1);
     }
 
     // The service's thread is the only one that writes it.

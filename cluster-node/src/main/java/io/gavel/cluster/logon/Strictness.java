@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,6 +17,7 @@ public final class Strictness
     private static final long REMEMBERED_MS = TimeUnit.MINUTES.toMillis(1);
 
     private final Map<String, Long> lastSeenMs = new ConcurrentHashMap<>();
+    private final AtomicLong refusedFrames = new AtomicLong();
     private final LongSupplier clockMs;
     private volatile boolean isStrict;
 
@@ -52,6 +54,17 @@ public final class Strictness
         {
             lastSeenMs.put(who, nowMs);
         }
+    }
+
+    /** A frame was dropped, as it was forged, replayed or malformed, or its session is gone. */
+    public void onRefusedFrame()
+    {
+        refusedFrames.incrementAndGet();
+    }
+
+    public long refusedFrames()
+    {
+        return refusedFrames.get();
     }
 
     /** The callers without proof of the last minute, sorted; at most 100. */

@@ -3,6 +3,7 @@ package io.gavel.cluster.logon;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.proof.SessionKeys;
 import io.gavel.venue.ScramSha256;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -15,6 +16,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -31,6 +34,7 @@ public final class VenueAuthenticator implements Authenticator
 {
     private static final int LOGON_BYTES_MAX = 1_024;
     private static final int NONCE_BYTES = 18;
+    private static final Pattern RELAY_KEY = Pattern.compile(SessionKeys.RELAY_MARK + "([A-Za-z0-9+/]{43}=)$");
 
     /** Logons under way at one time: beyond it, the oldest one that did not answer its challenge is refused. */
     public static final int LOGONS_MAX = 512;
@@ -44,23 +48,35 @@ public final class VenueAuthenticator implements Authenticator
     private final CredentialDirectory directory;
     private final FailedLogons failedLogons;
     private final OpenSessions sessions;
+    private final Strictness strictness;
+    private final Senders senders;
     private final long timeoutMs;
+    // Where the request that is being handled came from, and in which term.
+    private long imageId = Senders.NO_IMAGE;
+    private long leadershipTermId;
 
     /** A logon under way; challenge is null until it has been sent. */
     private static final class Logon
     {
         private final String clientFirst;
+        private final long imageId;
+        private final long leadershipTermId;
         private String serverFirst;
         private ParticipantCredential credential;
         private byte[] principal;
+        // Null where the client sends no envelopes.
+        private byte[] sessionKey;
+        private boolean isRelayed;
         private long lastMs;
         private long answerMs;
         private int slot;
         private boolean answered;
         private boolean pushedOut;
 
-        private Logon(final String clientFirst, final long lastMs)
+        private Logon(final String clientFirst, final long imageId, final long leadershipTermId, final long lastMs)
         {
+            this.imageId = imageId;
+            this.leadershipTermId = leadershipTermId;
             this.clientFirst = clientFirst;
             this.lastMs = lastMs;
         }
@@ -77,12 +93,54 @@ public final class VenueAuthenticator implements Authenticator
         final CredentialDirectory directory,
         final FailedLogons failedLogons,
         final OpenSessions sessions,
+        final Strictness strictness,
         final long timeoutMs)
     {
+        this.strictness = strictness;
+        senders = new Senders(sessions);
         this.directory = directory;
         this.failedLogons = failedLogons;
         this.sessions = sessions;
         this.timeoutMs = timeoutMs;
+    }
+
+    /** The next connect request comes by this image of the ingress. */
+    void beginRequest(final long ingressImageId, final long termId)
+    {
+        imageId = ingressImageId;
+        leadershipTermId = termId;
+    }
+
+    /** Whether a logon is under way that began on this image. Nobody else may answer its challenge. */
+    boolean isLogonFrom(final long sessionId, final long ingressImageId)
+    {
+        final Logon logon = logons.get(sessionId);
+        return null != logon && ingressImageId == logon.imageId;
+    }
+
+    Senders senders()
+    {
+        return senders;
+    }
+
+    Strictness strictness()
+    {
+        return strictness;
+    }
+
+    /** Null where the session is not open, or its participant may not log on any more. */
+    ParticipantCredential credentialOf(final long sessionId)
+    {
+        return directory.find(sessions.participantOf(sessionId));
+    }
+
+    void onOldSession(final int participantId)
+    {
+        final ParticipantCredential credential = directory.find(participantId);
+        if (null != credential)
+        {
+            strictness.onOldCaller(credential.name());
+        }
     }
 
     @Override
@@ -93,7 +151,7 @@ public final class VenueAuthenticator implements Authenticator
         {
             pushOutOldest();
         }
-        logons.put(sessionId, new Logon(text(encodedCredentials), nowMs));
+        logons.put(sessionId, new Logon(text(encodedCredentials), imageId, leadershipTermId, nowMs));
     }
 
     private void pushOutOldest()
@@ -147,7 +205,8 @@ public final class VenueAuthenticator implements Authenticator
         logon.slot = failedLogons.slot(name);
         final byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
-        logon.serverFirst = ScramSha256.serverFirst(clientNonce, Base64.getEncoder().encodeToString(nonce),
+        logon.serverFirst = ScramSha256.serverFirst(clientNonce,
+            Base64.getEncoder().encodeToString(nonce) + SessionKeys.LEADER_MARK,
             logon.credential.salt(), logon.credential.iterations());
     }
 
@@ -186,16 +245,32 @@ public final class VenueAuthenticator implements Authenticator
         logon.lastMs = nowMs;
         logon.answerMs = nowMs + Math.min(timeoutMs / 2, failedLogons.delayMs(logon.slot, nowMs));
         final String clientFinal = text(encodedCredentials);
-        if (null != clientFinal &&
-            ScramSha256.verify(logon.credential.storedKey(), logon.clientFirst, logon.serverFirst, clientFinal) &&
-            logon.credential.participantId() >= 0)
+        final byte[] clientKey = null == clientFinal ? null :
+            ScramSha256.provedKey(logon.credential.storedKey(), logon.clientFirst, logon.serverFirst, clientFinal);
+        if (null != clientKey && logon.credential.participantId() >= 0)
         {
+            takeSessionKey(logon, clientKey, clientFinal);
             logon.principal = principal(logon.credential.participantId());
         }
         else
         {
             // Counted before it is answered, so that guesses that come side by side slow each other down.
             failedLogons.onWrongProof(logon.slot, nowMs);
+        }
+    }
+
+    private static void takeSessionKey(final Logon logon, final byte[] clientKey, final String clientFinal)
+    {
+        final Matcher relayed = RELAY_KEY.matcher(clientFinal);
+        if (logon.clientFirst.endsWith(SessionKeys.CLIENT_MARK))
+        {
+            logon.sessionKey =
+                ScramSha256.sessionKey(clientKey, ScramSha256.authMessage(logon.clientFirst, logon.serverFirst));
+        }
+        else if (relayed.find())
+        {
+            logon.sessionKey = Base64.getDecoder().decode(relayed.group(1));
+            logon.isRelayed = true;
         }
     }
 
@@ -216,7 +291,14 @@ public final class VenueAuthenticator implements Authenticator
     private void answer(final Logon logon, final SessionProxy sessionProxy, final long nowMs)
     {
         final int participantId = logon.credential.participantId();
-        if (null == logon.principal)
+        final boolean isOfIngress = Senders.NO_IMAGE != logon.imageId;
+        final boolean isOld = isOfIngress && null == logon.sessionKey;
+        if (null != logon.principal && isOld)
+        {
+            onOldSession(participantId);
+        }
+        // The password may have changed, or its owner been disabled, since the challenge.
+        if (null == logon.principal || !isCurrent(logon.credential) || isOld && strictness.isStrict())
         {
             reject(sessionProxy, participantId >= 0 ? logon.credential.name() : null);
         }
@@ -232,9 +314,20 @@ public final class VenueAuthenticator implements Authenticator
         }
         else if (sessionProxy.authenticate(logon.principal))
         {
+            if (isOfIngress)
+            {
+                senders.put(sessionProxy.sessionId(), new Senders.Sender(
+                    participantId, logon.leadershipTermId, logon.sessionKey, logon.imageId, logon.isRelayed));
+            }
             failedLogons.onRightProof(logon.slot);
             logons.remove(sessionProxy.sessionId());
         }
+    }
+
+    private boolean isCurrent(final ParticipantCredential credential)
+    {
+        final ParticipantCredential current = directory.find(credential.participantId());
+        return null != current && Arrays.equals(current.storedKey(), credential.storedKey());
     }
 
     private void reject(final SessionProxy sessionProxy, final String name)

@@ -23,7 +23,8 @@ class VenueAuthenticatorTest
     private final CredentialDirectory directory = new CredentialDirectory(operator);
     private final FailedLogons failed = new FailedLogons();
     private final OpenSessions sessions = new OpenSessions(40, 4, 10_000);
-    private final VenueAuthenticator authenticator = new VenueAuthenticator(directory, failed, sessions, 10_000);
+    private final VenueAuthenticator authenticator =
+        new VenueAuthenticator(directory, failed, sessions, new Strictness(true, () -> 0), 10_000);
     private long nextSessionId = 1;
     private long nowMs = 1_700_000_000_000L;
 
@@ -308,12 +309,12 @@ class VenueAuthenticatorTest
 
         final Attempt patient = answer("alice", "wonder");
         authenticator.onChallengedSession(patient, nowMs + 1_000);
-        sessions.onClosed(7);
+        sessions.onClosed(0, 7);
         authenticator.onChallengedSession(patient, nowMs + 1_001);
         assertArrayEquals(new byte[]{7, 0, 0, 0}, patient.principal);
         sessions.onOpened(patient.sessionId, 7);
 
-        sessions.onClosed(7);
+        sessions.onClosed(0, 7);
         assertArrayEquals(new byte[]{7, 0, 0, 0}, logOn("alice", "wonder").principal);
         assertTrue(logOn("alice", "wonder").rejected);
 
@@ -342,7 +343,7 @@ class VenueAuthenticatorTest
             assertArrayEquals(new byte[]{0, 0, 0, 0}, logOn("operator", "operator-secret").principal);
         }
         assertTrue(logOn("operator", "operator-secret").rejected);
-        sessions.onClosed(1);
+        sessions.onClosed(0, 1);
         assertArrayEquals(new byte[]{0, 0, 0, 0}, knockAfterOneIsForgotten());
     }
 

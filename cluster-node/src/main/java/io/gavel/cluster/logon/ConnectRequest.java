@@ -1,0 +1,58 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
+import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.regex.Pattern;
+
+/** Reduces a stranger's request for a session to what is harmless. Aeron would open its response channel as given. */
+final class ConnectRequest
+{
+    // A host and a port; no multicast group.
+    private static final Pattern ENDPOINT =
+        Pattern.compile("(?!(22[4-9]|23\\d)\\.|\\[[fF]{2})([\\w.-]{1,253}|\\[[\\w:.%]{2,64}]):\\d{1,5}");
+
+    private ConnectRequest()
+    {
+    }
+
+    /** The request with nothing in its response channel but the endpoint; null where it is malformed. */
+    static DirectBuffer cleaned(final DirectBuffer buffer, final int offset, final int length)
+    {
+        try
+        {
+            final SessionConnectRequestDecoder request = new SessionConnectRequestDecoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(buffer, offset, length), 0, new MessageHeaderDecoder());
+            if (Integer.compareUnsigned(request.responseChannelLength(), length) > 0)
+            {
+                return null;
+            }
+            final String endpoint = ChannelUri.parse(request.responseChannel()).get(CommonContext.ENDPOINT_PARAM_NAME);
+            if (null == endpoint || !ENDPOINT.matcher(endpoint).matches() ||
+                Integer.compareUnsigned(request.encodedCredentialsLength(), length) > 0)
+            {
+                return null;
+            }
+            final byte[] credentials = new byte[request.encodedCredentialsLength()];
+            request.getEncodedCredentials(credentials, 0, credentials.length);
+            final SessionConnectRequestEncoder clean = new SessionConnectRequestEncoder()
+                .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
+                .correlationId(request.correlationId()).responseStreamId(request.responseStreamId())
+                .version(request.version()).responseChannel("aeron:udp?endpoint=" + endpoint)
+                .putEncodedCredentials(credentials, 0, credentials.length).clientInfo("");
+            return new UnsafeBuffer(clean.buffer(), 0, clean.limit());
+        }
+        catch (final IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e)
+        {
+            // What codec and parser say to bytes that are no request. The caller counts it.
+            return null;
+        }
+    }
+}

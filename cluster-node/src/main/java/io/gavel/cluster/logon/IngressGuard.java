@@ -1,0 +1,262 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.Image;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.AdminRequestDecoder;
+import io.aeron.cluster.codecs.AdminRequestType;
+import io.aeron.cluster.codecs.ChallengeResponseDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.SessionCloseRequestDecoder;
+import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
+import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
+import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.gavel.cluster.logon.Senders.Sender;
+import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.session.InboundMessage;
+import io.gavel.proof.Envelope;
+import io.gavel.proof.SessionKeys;
+import io.gavel.venue.ScramSha256;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.util.function.LongSupplier;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * Stands between the ingress and Aeron's consensus module, which believes the session id in any frame. It hands on only
+ * what the session's own client sent, each frame once, and counts the rest. It runs in the module's thread, and
+ * allocates nothing for an envelope. docs/adr/session-proofs.md has the protocol.
+ */
+public final class IngressGuard implements ControlledFragmentHandler
+{
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int SESSION_FRAME_MIN = Envelope.SESSION_OFFSET + Long.BYTES;
+    private static final int PROOF_LENGTH = 32;
+    private static final int PROOF_OFFSET =
+        HEADER + AdminRequestDecoder.BLOCK_LENGTH + AdminRequestDecoder.payloadHeaderLength();
+    private static final int ANSWER_OFFSET =
+        HEADER + ChallengeResponseDecoder.BLOCK_LENGTH + ChallengeResponseDecoder.encodedCredentialsHeaderLength();
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MessageHeaderEncoder plainHeader = new MessageHeaderEncoder();
+    private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer(16 * 1024);
+    private final InboundMessage message = new InboundMessage();
+    private final ControlledFragmentHandler module;
+    private final VenueAuthenticator logons;
+    private final LongSupplier ledTermId;
+    // Of the frame that is being handled.
+    private long termId;
+    private long sessionId;
+
+    /**
+     * A guard.
+     *
+     * @param ledTermId the leadership term while this node leads; else -1.
+     */
+    public IngressGuard(
+        final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId)
+    {
+        this.module = module;
+        this.logons = logons;
+        this.ledTermId = ledTermId;
+    }
+
+    @Override
+    public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        if (length < SESSION_FRAME_MIN || MessageHeaderDecoder.SCHEMA_ID != header.wrap(buffer, offset).schemaId())
+        {
+            return refuse();
+        }
+        final int templateId = header.templateId();
+        if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
+        {
+            return onConnect(ConnectRequest.cleaned(buffer, offset, length), frame);
+        }
+        sessionId = buffer.getLong(offset + Envelope.SESSION_OFFSET, LITTLE_ENDIAN);
+        if (ChallengeResponseDecoder.TEMPLATE_ID == templateId)
+        {
+            final boolean isWhole = endsWithData(buffer, offset, length, ANSWER_OFFSET);
+            return isWhole && logons.isLogonFrom(sessionId, imageId(frame)) ?
+                module.onFragment(buffer, offset, length, frame) : refuse();
+        }
+        termId = buffer.getLong(offset + Envelope.TERM_OFFSET, LITTLE_ENDIAN);
+        if (termId < 0 || termId != ledTermId.getAsLong())
+        {
+            // What honest clients send across an election.
+            return Action.CONTINUE;
+        }
+        return switch (templateId)
+        {
+            case Envelope.MESSAGES, Envelope.CLOSE -> onEnvelope(templateId, buffer, offset, length, frame);
+            case AdminRequestDecoder.TEMPLATE_ID -> onProof(buffer, offset, length, frame);
+            case SessionMessageHeaderDecoder.TEMPLATE_ID -> length < AeronCluster.SESSION_HEADER_LENGTH ?
+                refuse() : onPlain(templateId, buffer, offset, length, frame);
+            case SessionKeepAliveDecoder.TEMPLATE_ID, SessionCloseRequestDecoder.TEMPLATE_ID ->
+                onPlain(templateId, buffer, offset, length, frame);
+            default -> refuse();
+        };
+    }
+
+    private Action onConnect(final DirectBuffer request, final Header frame)
+    {
+        if (null == request)
+        {
+            return refuse();
+        }
+        logons.beginRequest(imageId(frame), ledTermId.getAsLong());
+        try
+        {
+            return module.onFragment(request, 0, request.capacity(), frame);
+        }
+        finally
+        {
+            logons.beginRequest(Senders.NO_IMAGE, -1);
+        }
+    }
+
+    private Action onEnvelope(
+        final int templateId, final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        final Sender sender = logons.senders().get(sessionId, termId);
+        if (null == sender || null == sender.envelope)
+        {
+            return refuse();
+        }
+        copy.putBytes(0, buffer, offset, length);
+        if (!sender.envelope.isSealed(copy.byteArray(), length))
+        {
+            return refuse();
+        }
+        final long counter = copy.getLong(Envelope.COUNTER_OFFSET, LITTLE_ENDIAN);
+        final int resumeAt = counter == sender.counter ? sender.resumeAt : 0;
+        if (counter <= sender.counter && 0 == resumeAt)
+        {
+            return refuse();
+        }
+        sender.counter = counter;
+        sender.resumeAt = 0;
+        final int end = length - Envelope.MAC_LENGTH;
+        if (Envelope.CLOSE == templateId || Envelope.HEADER_LENGTH == end)
+        {
+            return handOn(Envelope.CLOSE == templateId ? SessionCloseRequestDecoder.TEMPLATE_ID :
+                SessionKeepAliveDecoder.TEMPLATE_ID, 0, SESSION_FRAME_MIN, 0, frame);
+        }
+        return handOnMessages(sender, Math.max(resumeAt, Envelope.HEADER_LENGTH), end, frame);
+    }
+
+    private Action handOnMessages(final Sender sender, final int from, final int end, final Header frame)
+    {
+        int at = from;
+        while (at < end)
+        {
+            final int length = copy.getInt(at, LITTLE_ENDIAN);
+            final int body = at + Integer.BYTES;
+            if (length < 0 || length > end - body || sender.mayOnlyAsk && !isQuery(body, length))
+            {
+                return refuse();
+            }
+            // Aeron's header overwrites bytes that are done with.
+            if (Action.ABORT == handOn(SessionMessageHeaderDecoder.TEMPLATE_ID,
+                body - AeronCluster.SESSION_HEADER_LENGTH, AeronCluster.SESSION_HEADER_LENGTH, length, frame))
+            {
+                sender.resumeAt = at;
+                return Action.ABORT;
+            }
+            at = body + length;
+        }
+        return Action.CONTINUE;
+    }
+
+    private boolean isQuery(final int offset, final int length)
+    {
+        message.wrap(copy, offset, length);
+        return InboundMessage.Kind.QUERY == message.kind();
+    }
+
+    private Action handOn(
+        final int templateId, final int offset, final int headerLength, final int bodyLength, final Header frame)
+    {
+        plainHeader.wrap(copy, offset).blockLength(headerLength - HEADER).templateId(templateId)
+            .schemaId(MessageHeaderDecoder.SCHEMA_ID).version(MessageHeaderDecoder.SCHEMA_VERSION);
+        copy.putLong(offset + Envelope.TERM_OFFSET, termId, LITTLE_ENDIAN);
+        copy.putLong(offset + Envelope.SESSION_OFFSET, sessionId, LITTLE_ENDIAN);
+        return module.onFragment(copy, offset, headerLength + bodyLength, frame);
+    }
+
+    // A session that an earlier leader opened proves itself. Aeron's answer to the request tells the client so.
+    private Action onProof(final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        final ParticipantCredential credential = logons.credentialOf(sessionId);
+        if (null == credential || PROOF_OFFSET + PROOF_LENGTH != length ||
+            !endsWithData(buffer, offset, length, PROOF_OFFSET) || AdminRequestType.NULL_VAL.value() !=
+            buffer.getInt(offset + HEADER + AdminRequestDecoder.requestTypeEncodingOffset(), LITTLE_ENDIAN))
+        {
+            return refuse();
+        }
+        final byte[] proof = new byte[PROOF_LENGTH];
+        buffer.getBytes(offset + PROOF_OFFSET, proof);
+        final String authMessage = SessionKeys.authMessage(sessionId, termId);
+        final byte[] clientKey = ScramSha256.provedKey(credential.storedKey(), authMessage, proof);
+        if (null == clientKey)
+        {
+            return refuse();
+        }
+        final Sender known = logons.senders().get(sessionId, termId);
+        // A proof that comes again must not set the counter back.
+        if (null == known || null == known.envelope)
+        {
+            logons.senders().put(sessionId, new Sender(credential.participantId(), termId,
+                ScramSha256.sessionKey(clientKey, authMessage), imageId(frame), false));
+        }
+        return module.onFragment(buffer, offset, length, frame);
+    }
+
+    // A client of release 113992e2 proves nothing. Its frames must at least come by one image in each term.
+    private Action onPlain(
+        final int templateId, final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    {
+        if (logons.strictness().isStrict())
+        {
+            return refuse();
+        }
+        Sender sender = logons.senders().get(sessionId, termId);
+        final ParticipantCredential credential = null == sender ? logons.credentialOf(sessionId) : null;
+        if (null != credential)
+        {
+            sender = logons.senders().put(
+                sessionId, new Sender(credential.participantId(), termId, null, imageId(frame), false));
+        }
+        if (null == sender || null != sender.envelope || sender.imageId != imageId(frame))
+        {
+            return refuse();
+        }
+        if (SessionKeepAliveDecoder.TEMPLATE_ID == templateId)
+        {
+            logons.onOldSession(sender.participantId);
+        }
+        return module.onFragment(buffer, offset, length, frame);
+    }
+
+    // Whether the frame has Aeron's own block length, and then one variable field that fills it.
+    private boolean endsWithData(final DirectBuffer buffer, final int offset, final int length, final int dataOffset)
+    {
+        return length >= dataOffset && dataOffset - Integer.BYTES - HEADER == header.blockLength() &&
+            length - dataOffset == buffer.getInt(offset + dataOffset - Integer.BYTES, LITTLE_ENDIAN);
+    }
+
+    private static long imageId(final Header frame)
+    {
+        return ((Image)frame.context()).correlationId();
+    }
+
+    private Action refuse()
+    {
+        logons.strictness().onRefusedFrame();
+        return Action.CONTINUE;
+    }
+}

@@ -1,0 +1,247 @@
+package io.gavel.cluster;
+
+import io.aeron.Publication;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.security.AuthenticationException;
+import io.gavel.engine.Behaviour;
+import io.gavel.proof.IngressPublisher;
+import io.gavel.proof.PasswordLogon;
+import io.gavel.proof.SessionKeys;
+import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ResumeEncoder;
+import io.gavel.schema.SelfQueryEncoder;
+import io.gavel.venue.SchemaVersion;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static io.gavel.cluster.TestCluster.OPERATOR_PASSWORD;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A frame acts only for the client that logged on, and only once. Each test has a venue of its own on the loopback. */
+@Tag("slow")
+@Timeout(120)
+class SessionProofsTest
+{
+    private static final SessionKeys NO_KEYS = new SessionKeys(null, null);
+    private static final long HOUR_NS = 3_600_000_000_000L;
+
+    private final Stranger stranger = new Stranger();
+    private TestCluster venue;
+
+    @AfterEach
+    void close()
+    {
+        stranger.close();
+        venue.close();
+    }
+
+    @Test
+    void shouldTakeNothingFromASocketThatNeverLoggedOnAlsoAfterAnElection()
+    {
+        venue = TestCluster.launch();
+        try (VenueClient operator = operator())
+        {
+            assertForgeriesChangeNothing(operator, NO_KEYS);
+
+            final int gone = venue.leader();
+            venue.stop(gone);
+            await().until(() ->
+            {
+                operator.keepAlive();
+                return gone != operator.cluster().leaderMemberId();
+            });
+
+            assertForgeriesChangeNothing(operator, NO_KEYS);
+        }
+    }
+
+    @Test
+    void shouldTakeNothingFromATraderWhoNamesAnotherSession()
+    {
+        venue = TestCluster.launch(1);
+        try (VenueClient operator = operator())
+        {
+            operator.addParticipant("mallory", "secret");
+            final PasswordLogon logon = new PasswordLogon("mallory", "secret".toCharArray());
+            final AeronCluster own = stranger.logOn(venue.members(), logon, "");
+
+            assertRefused(operator, own.ingressPublication(), forgeries(operator.cluster(), NO_KEYS));
+            assertRefused(operator, own.ingressPublication(), forgeries(operator.cluster(), logon.keys()));
+        }
+    }
+
+    @Test
+    void shouldTakeAnEnvelopeOnceAndKeepItsKeyOutOfTheFiles() throws IOException
+    {
+        venue = TestCluster.launch(1);
+        try (VenueClient operator = operator())
+        {
+            final PasswordLogon logon = new PasswordLogon("operator", OPERATOR_PASSWORD.toCharArray());
+            final AeronCluster own = stranger.logOn(venue.members(), logon, "");
+            final List<DirectBuffer> frames = forgeries(own, logon.keys()).subList(0, 1);
+            final long commands = status("commands");
+            send(own.ingressPublication(), frames);
+            await().until(() -> commands + 1 == status("commands"));
+
+            assertRefused(operator, own.ingressPublication(), frames);
+
+            assertEquals(RejectReason.NONE, operator.takeSnapshot());
+            await().until(() -> 1 == status("snapshotCount"));
+            assertNoFileHas(logon.keys().sessionKey(), logon.keys().clientKey());
+        }
+    }
+
+    @Test
+    void shouldLetARelayedSessionOnlyAsk()
+    {
+        venue = TestCluster.launch(1);
+        try (VenueClient operator = operator())
+        {
+            final SessionKeys keys = new SessionKeys(new byte[32], null);
+            final AeronCluster relayed = stranger.logOn(venue.members(), Stranger.oldLogon("operator",
+                OPERATOR_PASSWORD, SessionKeys.RELAY_MARK + Base64.getEncoder().encodeToString(new byte[32])), "");
+
+            assertRefused(operator, relayed.ingressPublication(), forgeries(relayed, keys).subList(0, 1));
+        }
+    }
+
+    @Test
+    void shouldServeAnOldClientOfAnUpgradedVenueUntilItIsStrict()
+    {
+        venue = TestCluster.launch(new NodeBuild("00000001", 0, Behaviour.FIRST));
+        for (int node = 0; node < 3; node++)
+        {
+            venue.stop(node);
+        }
+        venue.startAll();
+        venue.awaitLeader();
+        try (VenueClient operator = operator())
+        {
+            final AeronCluster old =
+                stranger.logOn(venue.members(), Stranger.oldLogon("operator", OPERATOR_PASSWORD, ""), "");
+            final UnsafeBuffer query = new UnsafeBuffer(new byte[64]);
+            final int length = SchemaVersion.FIRST.rewrite(query, 0,
+                new SelfQueryEncoder().wrapAndApplyHeader(query, 0, new MessageHeaderEncoder()).limit());
+            final long commands = status("commands");
+            await().until(() -> old.offer(query, 0, length) > 0);
+            await().until(() -> commands + 1 == status("commands"));
+            assertTrue(venue.status(venue.leader()).contains("\"strict\":false,\"oldCallers\":[\"operator\"]"));
+            assertForgeriesChangeNothing(operator, NO_KEYS);
+            assertRefused(operator, ingress(), forgeries(old, NO_KEYS));
+
+            assertEquals(RejectReason.NONE, operator.activateBehaviour(Behaviour.SECOND, Behaviour.SECOND));
+            assertEquals(RejectReason.NONE, operator.setStrict(true));
+
+            await().until(() -> venue.status(venue.leader()).contains("\"strict\":true"));
+            assertRefused(operator, old.ingressPublication(), forgeries(old, NO_KEYS));
+            assertThrows(AuthenticationException.class,
+                () -> stranger.logOn(venue.members(), Stranger.oldLogon("operator", OPERATOR_PASSWORD, ""), ""));
+        }
+    }
+
+    @Test
+    void shouldMakeNoBufferOfTheSizeThatARefusedLogonAsksFor() throws IOException
+    {
+        venue = TestCluster.launch(1);
+
+        assertThrows(AuthenticationException.class, () -> stranger.logOn(
+            venue.members(), new PasswordLogon("nobody", "wrong".toCharArray()), "|term-length=64m|sparse=false"));
+
+        try (Stream<Path> buffers = Files.list(Path.of(venue.context(0).conclude().aeronDir(), "publications")))
+        {
+            // The log and the events have terms of 16 MiB.
+            assertEquals(List.of(), buffers.filter((file) -> file.toFile().length() > 3 * (17 << 20)).toList());
+        }
+    }
+
+    private void assertForgeriesChangeNothing(final VenueClient victim, final SessionKeys keys)
+    {
+        victim.hashState();
+        assertRefused(victim, ingress(), forgeries(victim.cluster(), keys));
+    }
+
+    private void assertRefused(final VenueClient operator, final Publication ingress, final List<DirectBuffer> frames)
+    {
+        final long refused = status("framesRefused");
+        final long commands = status("commands");
+
+        send(ingress, frames);
+
+        await().until(() -> status("framesRefused") >= refused + frames.size());
+        operator.hashState();
+        await().untilAsserted(() -> assertEquals(commands + 1, status("commands")));
+        assertFalse(operator.cluster().isClosed());
+    }
+
+    /** A Resume that would take a connection over, a keep-alive and a close, in the name of a session. */
+    private static List<DirectBuffer> forgeries(final AeronCluster session, final SessionKeys keys)
+    {
+        final List<DirectBuffer> frames = new ArrayList<>();
+        final IngressPublisher publisher = new IngressPublisher((frame, offset, length) ->
+        {
+            final byte[] bytes = new byte[length];
+            frame.getBytes(offset, bytes);
+            return frames.add(new UnsafeBuffer(bytes));
+        }, session.clusterSessionId(), session.leadershipTermId(), keys, 0);
+        final UnsafeBuffer resume = new UnsafeBuffer(new byte[64]);
+        publisher.offer(resume, 0, SchemaVersion.FIRST.rewrite(resume, 0,
+            new ResumeEncoder().wrapAndApplyHeader(resume, 0, new MessageHeaderEncoder()).connectionId(9).limit()));
+        publisher.poll(HOUR_NS);
+        publisher.close();
+        assertEquals(3, frames.size());
+        return frames;
+    }
+
+    private static void send(final Publication ingress, final List<DirectBuffer> frames)
+    {
+        frames.forEach((frame) -> await().until(() -> ingress.offer(frame) > 0));
+    }
+
+    private void assertNoFileHas(final byte[]... keys) throws IOException
+    {
+        try (Stream<Path> files = Files.walk(venue.dataDir(0)))
+        {
+            for (final Path file : files.filter((each) -> each.toString().endsWith(".rec")).toList())
+            {
+                final String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+                for (final byte[] key : keys)
+                {
+                    assertFalse(bytes.contains(new String(key, StandardCharsets.ISO_8859_1)), file.toString());
+                }
+            }
+        }
+    }
+
+    private Publication ingress()
+    {
+        return stranger.publication(venue.members().nodes().get(venue.awaitLeader()), "64k");
+    }
+
+    private long status(final String name)
+    {
+        return venue.statusLong(venue.awaitLeader(), name);
+    }
+
+    private VenueClient operator()
+    {
+        return new VenueClient(venue.members(), "operator", OPERATOR_PASSWORD);
+    }
+}

@@ -1,0 +1,141 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.gavel.proof.Envelope;
+import io.gavel.proof.IngressPublisher;
+import io.gavel.proof.SessionKeys;
+import io.gavel.venue.ScramSha256;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class IngressGuardTest
+{
+    private static final long TERM = 4;
+    private static final long SESSION = 7;
+
+    private final Random random = new Random(1);
+    private final Strictness strictness = new Strictness(true, () -> 0);
+    private final VenueAuthenticator logons = new VenueAuthenticator(
+        new CredentialDirectory(ScramSha256.verifier("secret".toCharArray(), new byte[16], 4096)), new FailedLogons(),
+        new OpenSessions(8, 8, 10_000), strictness, 10_000);
+    private final List<String> logged = new ArrayList<>();
+    private final List<DirectBuffer> frames = new ArrayList<>();
+    private final IngressPublisher publisher = new IngressPublisher((frame, offset, length) ->
+    {
+        final byte[] bytes = new byte[length];
+        frame.getBytes(offset, bytes);
+        return frames.add(new UnsafeBuffer(bytes));
+    }, SESSION, TERM, new SessionKeys(new byte[32], null), 0);
+    // The log has no room for every third message.
+    private final IngressGuard guard = new IngressGuard((buffer, offset, length, header) ->
+    {
+        if (0 == random.nextInt(3))
+        {
+            return Action.ABORT;
+        }
+        assertEquals(SESSION, buffer.getLong(offset + Envelope.SESSION_OFFSET));
+        logged.add(buffer.getStringWithoutLengthAscii(
+            offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH));
+        return Action.CONTINUE;
+    }, logons, () -> TERM);
+
+    IngressGuardTest()
+    {
+        logons.senders().put(SESSION, new Senders.Sender(0, TERM, new byte[32], 0, false));
+    }
+
+    @Test
+    void shouldHandOnEachMessageOnceAndInOrderWhenTheLogIsFullAndEnvelopesComeAgain()
+    {
+        final List<String> sent = IntStream.range(0, 2_000).mapToObj((i) -> i + "x".repeat(i % 97 * (i % 7))).toList();
+        sent.forEach(this::offer);
+        publisher.flush();
+
+        for (int i = 0; i < frames.size(); i++)
+        {
+            deliver(frames.get(i));
+            deliver(frames.get(random.nextInt(i + 1)));
+        }
+
+        assertEquals(sent, logged);
+        assertEquals(frames.size(), strictness.refusedFrames());
+    }
+
+    @Test
+    void shouldHandOnNoEnvelopeThatWasChangedOrCut()
+    {
+        offer("deposit");
+        publisher.flush();
+        final byte[] frame = frames.get(0).byteArray();
+
+        for (int at = 0; at < frame.length; at++)
+        {
+            final byte[] changed = frame.clone();
+            changed[at] ^= (byte)(1 << random.nextInt(Byte.SIZE));
+            deliver(new UnsafeBuffer(changed));
+            deliver(new UnsafeBuffer(frame, 0, at));
+        }
+
+        assertEquals(List.of(), logged);
+        deliver(frames.get(0));
+        assertEquals(List.of("deposit"), logged);
+    }
+
+    @Test
+    void shouldKeepOnlyTheEndpointOfAResponseChannelAndSurviveAnyRequest()
+    {
+        final DirectBuffer request = request("aeron:udp?endpoint=127.0.0.1:9|term-length=64m|sparse=false");
+        final DirectBuffer cleaned = ConnectRequest.cleaned(request, 0, request.capacity());
+        final String text = cleaned.getStringWithoutLengthAscii(0, cleaned.capacity());
+        assertTrue(text.contains("aeron:udp?endpoint=127.0.0.1:9") && text.contains("n=ann"), text);
+        assertFalse(text.contains("term-length"), text);
+        for (final String channel : List.of("aeron:ipc", "aeron:udp?endpoint=224.0.1.1:9", "aeron:udp?endpoint=a", "x"))
+        {
+            assertNull(ConnectRequest.cleaned(request(channel), 0, request(channel).capacity()), channel);
+        }
+        for (int i = 0; i < 20_000; i++)
+        {
+            final byte[] bytes = new byte[request.capacity()];
+            request.getBytes(0, bytes);
+            bytes[random.nextInt(bytes.length)] = (byte)random.nextInt();
+            final DirectBuffer result = ConnectRequest.cleaned(new UnsafeBuffer(bytes), 0, bytes.length - i % 3 * 9);
+            assertTrue(null == result || result.capacity() <= bytes.length);
+        }
+    }
+
+    private static DirectBuffer request(final String channel)
+    {
+        final SessionConnectRequestEncoder request = new SessionConnectRequestEncoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(new byte[256]), 0, new MessageHeaderEncoder()).responseChannel(channel)
+            .putEncodedCredentials("n=ann".getBytes(StandardCharsets.US_ASCII), 0, 5).clientInfo("");
+        return new UnsafeBuffer(request.buffer(), 0, request.limit());
+    }
+
+    private void offer(final String text)
+    {
+        assertTrue(publisher.offer(new UnsafeBuffer(text.getBytes(StandardCharsets.US_ASCII)), 0, text.length()));
+    }
+
+    private void deliver(final DirectBuffer frame)
+    {
+        while (Action.ABORT == guard.onFragment(frame, 0, frame.capacity(), null))
+        {
+            Thread.onSpinWait();
+        }
+    }
+}
