@@ -41,7 +41,7 @@ class FrozenRefusalTest
     void shouldRefuseTheFirstReleaseAndNameTheUpgrade(final String folder) throws IOException
     {
         assertRefused(FrozenVenues.unpack(folder, dir).resolve("node0"),
-            "release b0dbf227 wrote it (format version 2). Carry the venue over with ./gavel upgrade");
+            ": release b0dbf227 wrote it (format version 2). Carry the venue over with ./gavel upgrade");
     }
 
     @Test
@@ -53,17 +53,16 @@ class FrozenRefusalTest
         final int newer = SchemaVersion.numberOf(NodeBuild.newestBehaviour() + 1);
         Files.writeString(node.resolve("format"), newer + "\n");
 
-        assertRefused(node, "found format version '" + newer + "', and this build knows version ");
+        assertRefused(node, "/format: found format version '" + newer + "', and this build knows version ");
     }
 
     private void assertRefused(final Path node, final String cause) throws IOException
     {
         final Map<Path, String> before = times(node);
-        final String sentence = "cannot open the node directory in " + node + ": " + cause;
+        final String sentence = "cannot open the node directory in " + node + cause;
         for (final String command : List.of("verify", "audit", "snapshots", "log"))
         {
-            final Run run = "snapshots".equals(command) ? Run.of(command, "--dir", node.toString()) :
-                Run.of(command, node.toString());
+            final Run run = Run.of(command, node.toString());
             assertNotEquals(0, run.status(), command);
             assertTrue(run.err().contains(sentence), command + ": " + run.err() + run.out());
         }
