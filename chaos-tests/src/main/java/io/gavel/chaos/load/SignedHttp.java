@@ -39,10 +39,11 @@ final class SignedHttp
             return status / 100 == 2;
         }
 
-        /** Whether it leaves open what became of the request. */
+        /** Whether to ask again: it leaves open what became of the request, or says that it came too late. */
         boolean isInDoubt()
         {
-            return status == 0 || status == 503 || status == 504;
+            return status == 0 || status == 503 || status == 504 ||
+                "TIME_OUTSIDE_WINDOW".equals(body.path("code").asText());
         }
 
         boolean isUnknownOrder()
