@@ -11,7 +11,9 @@ import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.records.Records;
+import io.gavel.trading.relay.SdkRelay;
 import io.gavel.trading.v1.TradingRoutes;
+import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -26,6 +28,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
     private final TradingService service;
     private final WebServer server;
     private final FixAcceptor fix;
+    private final SdkRelay relay;
     private final Path directory;
 
     /** How a gateway runs. Logon, directory and master key have no default. */
@@ -43,11 +46,15 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public int recordsDays;
         /** Null to serve no FIX. Without a directory of its own, it has "fix" in the gateway's. */
         public FixAcceptor.Settings fix;
+        /** Of the SDK over TLS, which needs a certificate: 0 for any that is free, null to serve none. */
+        public Integer sdkPort;
     }
 
     private ClientGateway(
-        final Path directory, final TradingService service, final FixAcceptor fix, final WebServer server)
+        final Path directory, final TradingService service, final FixAcceptor fix, final SdkRelay relay,
+        final WebServer server)
     {
+        this.relay = relay;
         this.fix = fix;
         this.directory = directory;
         this.service = service;
@@ -80,22 +87,28 @@ public final class ClientGateway implements Monitored, AutoCloseable
         }
         final TradingService service = new TradingService(settings);
         FixAcceptor fix = null;
+        SdkRelay relay = null;
         try
         {
             if (settings.fix != null)
             {
                 fix = FixAcceptor.launch(settings.fix, service, settings.marketData);
             }
-            return new ClientGateway(directory, service, fix, new WebServer(settings, service.keys()::find, requests ->
+            if (settings.sdkPort != null)
+            {
+                relay = new SdkRelay(settings, settings.sdkPort, Members.parse(settings.logon.members()));
+            }
+            final WebServer server = new WebServer(settings, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
                 return List.of(new TradingRoutes(service, requests), alpaca,
                     new BinanceDialect(service, requests, settings.marketData, alpaca::onStream));
-            }));
+            });
+            return new ClientGateway(directory, service, fix, relay, server);
         }
         catch (final IOException | RuntimeException e)
         {
-            CloseHelper.closeAll(fix, service);
+            CloseHelper.closeAll(relay, fix, service);
             throw e;
         }
     }
@@ -110,6 +123,12 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public int fixPort()
     {
         return fix == null ? 0 : fix.port();
+    }
+
+    /** 0 where it does not serve the SDK. */
+    public int sdkPort()
+    {
+        return relay == null ? 0 : relay.port();
     }
 
     /** Completes once a newer build has locked this one out of shared records. The process should end then. */
@@ -138,12 +157,16 @@ public final class ClientGateway implements Monitored, AutoCloseable
         {
             fix.register(meters);
         }
+        if (relay != null)
+        {
+            relay.register(meters);
+        }
         meters.disk(directory.toFile());
     }
 
     @Override
     public void close()
     {
-        CloseHelper.closeAll(fix, server, service);
+        CloseHelper.closeAll(relay, fix, server, service);
     }
 }

@@ -16,6 +16,7 @@ import io.gavel.client.session.ReportFlow;
 import io.gavel.client.session.VenueSession;
 import io.gavel.client.transport.AeronTransport;
 import io.gavel.client.transport.Message;
+import io.gavel.client.transport.TlsTransport;
 import io.gavel.client.transport.Transport;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.venue.Asset;
@@ -112,17 +113,18 @@ final class ClientCore implements AutoCloseable
             () -> CloseHelper.close(journal));
     }
 
-    /** A core over UDP. */
-    static ClientCore overUdp(final ClientSettings settings)
+    /** A core over TLS or UDP, as the settings say. */
+    static ClientCore of(final ClientSettings settings)
     {
         final Listeners listeners = new Listeners(settings);
+        final SessionJournal journal = openJournal(settings);
+        final PasswordLogon logon = new PasswordLogon(settings.participant(), settings.password());
         final Duration connectTimeout = settings.connectTimeout();
-        final AeronTransport transport = new AeronTransport(settings.members(),
-            new PasswordLogon(settings.participant(), settings.password()), settings.egressHost(),
-            settings.aeronDirectory(),
+        final Transport transport = settings.gateways() != null ? new TlsTransport(settings.gateways(), logon) :
+            new AeronTransport(settings.members(), logon, settings.egressHost(), settings.aeronDirectory(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,
             listeners::onError);
-        return new ClientCore(settings, transport, listeners, openJournal(settings));
+        return new ClientCore(settings, transport, listeners, journal);
     }
 
     private static SessionJournal openJournal(final ClientSettings settings)

@@ -4,11 +4,13 @@ import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
+import io.gavel.client.transport.Gateways;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import javax.net.ssl.SSLContext;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -70,7 +72,7 @@ public final class GavelClient implements AutoCloseable
     {
         checkJvm();
         final ClientSettings settings = context.conclude();
-        final ClientCore core = ClientCore.overUdp(settings);
+        final ClientCore core = ClientCore.of(settings);
         core.start();
         return new GavelClient(core, settings.connectionId());
     }
@@ -488,6 +490,7 @@ public final class GavelClient implements AutoCloseable
         public static final long FROM_NOW = -1;
 
         private String members;
+        private SSLContext tls;
         private String participant;
         private char[] password;
         private int connectionId;
@@ -508,7 +511,11 @@ public final class GavelClient implements AutoCloseable
         private Consumer<Throwable> errorHandler = (error) ->
             System.getLogger(GavelClient.class.getName()).log(System.Logger.Level.WARNING, "gavel client", error);
 
-        /** Where the venue is: {@code host:port} of each node, separated by commas, in the order of the node ids. */
+        /**
+         * Where the venue is, separated by commas. From outside the venue: {@code tls://host:port} of one or more
+         * client gateways. From inside: {@code host:port} of each node, in the order of the node ids. Beside a gateway,
+         * a node's address is not called: it only tells a journal that this is the venue at that address.
+         */
         public Context members(final String members)
         {
             this.members = members;
@@ -519,6 +526,23 @@ public final class GavelClient implements AutoCloseable
         public String members()
         {
             return members;
+        }
+
+        /** How gateways are trusted; default: as the JVM trusts. Their certificates must name their hosts. */
+        public Context tls(final SSLContext tls)
+        {
+            this.tls = tls;
+            return this;
+        }
+
+        /**
+         * Trusts only gateways whose certificate is in a PEM file, or was issued by one that is.
+         *
+         * @throws IllegalArgumentException where the file has no certificate.
+         */
+        public Context trust(final Path certificates)
+        {
+            return tls(Gateways.trusting(certificates));
         }
 
         /** Name of the participant who logs on. */
@@ -707,7 +731,11 @@ public final class GavelClient implements AutoCloseable
         /** Checks everything, with a sentence for a person where something is wrong. */
         ClientSettings conclude()
         {
-            return new ClientSettings(Members.parse(members), participant, password, connectionId, egressHost,
+            final Gateways gateways = Gateways.areIn(members) ? Gateways.parse(members, tls) : null;
+            ClientSettings.check(gateways != null || tls == null,
+                "members '" + members + "' would be reached without TLS: expected tls://host:port of a gateway");
+            return new ClientSettings(gateways == null ? Members.parse(members) : gateways.names(), gateways,
+                participant, password, connectionId, egressHost,
                 aeronDirectory, lastReportSeq, queueCapacity, backPressure, backPressureTimeout, connectTimeout,
                 idleMode, executionListener, connectionListener, errorHandler,
                 journal, isJournalForced, recovery, recoveredCommandListener);

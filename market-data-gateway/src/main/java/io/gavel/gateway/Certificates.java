@@ -3,6 +3,7 @@ package io.gavel.gateway;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 
 import java.io.IOException;
@@ -12,15 +13,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 /** What the gateway proves by who it is: the operator's certificate, or one that it makes for itself. */
 public final class Certificates
 {
     /** Name of the file in the data directory that has the self-signed certificate and its key. */
     static final String SELF_SIGNED_FILE_NAME = "self-signed.p12";
+
+    /** Name of the file beside it that has the certificate alone, as PEM, for clients to trust. */
+    public static final String SELF_SIGNED_PEM_FILE_NAME = "self-signed.pem";
 
     // It guards nothing: who can read the file is who may.
     private static final String STORE_PASSWORD = "gateway";
@@ -70,6 +76,9 @@ public final class Certificates
             {
                 store.load(in, STORE_PASSWORD.toCharArray());
             }
+            Files.writeString(directory.resolve(SELF_SIGNED_PEM_FILE_NAME), "-----BEGIN CERTIFICATE-----\n" +
+                Base64.getMimeEncoder(64, new byte[]{ '\n' }).encodeToString(
+                store.getCertificate("gateway").getEncoded()) + "\n-----END CERTIFICATE-----\n");
             final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, STORE_PASSWORD.toCharArray());
             return SslContextBuilder.forServer(keys).sslProvider(SslProvider.JDK).build();
@@ -90,6 +99,14 @@ public final class Certificates
     public static SSLContext forJdk(final SslContext context)
     {
         return ((JdkSslContext)context).context();
+    }
+
+    /** The server's side of TLS for one of Netty's connections. */
+    public static SslHandler serverHandler(final SSLContext certificate)
+    {
+        final SSLEngine engine = certificate.createSSLEngine();
+        engine.setUseClientMode(false);
+        return new SslHandler(engine);
     }
 
     private static void make(final Path file, final String host) throws IOException, InterruptedException

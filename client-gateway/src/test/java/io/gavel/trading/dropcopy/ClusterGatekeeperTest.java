@@ -21,6 +21,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
+import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.gateway.EventNode;
 import io.gavel.schema.AssetQueryDecoder;
 import io.gavel.schema.AssetReplyEncoder;
@@ -51,6 +52,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class ClusterGatekeeperTest
 {
+    static
+    {
+        // Its cluster must not load Aeron's classes unchanged, as later tests of this JVM launch nodes.
+        ConsensusModulePatch.install();
+    }
+
     private static final ScramSha256.Verifier VERIFIER = ScramSha256.verifier(
         "secret".toCharArray(), new byte[ScramSha256.SALT_LENGTH], ScramSha256.ITERATIONS);
 

@@ -7,15 +7,17 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.IdleMode;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.Recovery;
+import io.gavel.client.transport.Gateways;
 import io.gavel.venue.Members;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** What a {@link GavelClient.Context} says, checked. */
+/** What a {@link GavelClient.Context} says, checked. The gateways are null where the nodes are reached directly. */
 public record ClientSettings(
     Members members,
+    Gateways gateways,
     String participant,
     char[] password,
     int connectionId,
@@ -62,8 +64,16 @@ public record ClientSettings(
         check(journal == null || recoveredCommandListener != null, "a journal needs a recoveredCommandListener: " +
             "without one nobody would learn what became of the commands of a process that died");
         password = password.clone();
-        final String localAddress = localAddress(members);
-        egressHost = egressHost != null ? egressHost : localAddress;
+        if (gateways == null)
+        {
+            final String localAddress = localAddress(members);
+            egressHost = egressHost != null ? egressHost : localAddress;
+        }
+        else
+        {
+            check(egressHost == null && aeronDirectory == null,
+                "egressHost and aeronDirectory have no use over TLS: leave them out");
+        }
     }
 
     public static void check(final boolean isRight, final String message)

@@ -18,7 +18,6 @@ import org.agrona.concurrent.NoOpIdleStrategy;
 import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -40,8 +39,6 @@ public final class AeronTransport implements Transport, EgressListener
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long ATTEMPT_PAUSE_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long ATTEMPT_PAUSE_MAX_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Members members;
     private final PasswordLogon logon;
@@ -198,27 +195,33 @@ public final class AeronTransport implements Transport, EgressListener
 
     private AeronCluster.Context clusterContext()
     {
-        return new AeronCluster.Context()
+        return context(members, egressHost, attemptTimeoutNs)
             .aeron(driver.aeron())
-            .ownsAeronClient(false)
             .agentInvoker(driver.invoker())
             .errorHandler(errorHandler::accept)
             .idleStrategy(NoOpIdleStrategy.INSTANCE)
-            .messageTimeoutNs(attemptTimeoutNs)
+            .egressListener(session)
+            .credentialsSupplier(logon);
+    }
+
+    /** The channels and timeouts of a session, for an Aeron client that the caller owns. */
+    public static AeronCluster.Context context(final Members members, final String egressHost, final long timeoutNs)
+    {
+        return new AeronCluster.Context()
+            .ownsAeronClient(false)
+            .messageTimeoutNs(timeoutNs)
             .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
             // Nodes refuse longer terms, which somebody else's driver may have by default.
             .ingressChannel("aeron:udp?term-length=" + LocalDriver.TERM_LENGTH)
             .ingressEndpoints(members.ingressEndpoints())
-            .egressChannel("aeron:udp?endpoint=" + egressHost + ":0")
-            .egressListener(session)
-            .credentialsSupplier(logon);
+            .egressChannel("aeron:udp?endpoint=" + egressHost + ":0");
     }
 
     private void abandon(final DisconnectCause cause, final String reason)
     {
         final boolean wasOpen = cluster != null;
         closeSession();
-        nextAttemptNs = System.nanoTime() + pauseNs();
+        nextAttemptNs = System.nanoTime() + Backoff.pauseNs(failedAttempts);
         if (wasOpen)
         {
             listener.onSessionLost(cause, reason);
@@ -230,14 +233,7 @@ public final class AeronTransport implements Transport, EgressListener
         CloseHelper.quietClose(attempt);
         attempt = null;
         failedAttempts++;
-        nextAttemptNs = nowNs + pauseNs();
-    }
-
-    /** Random, so that the clients of a venue don't come back all at once. */
-    private long pauseNs()
-    {
-        final long ceiling = Math.min(ATTEMPT_PAUSE_MAX_NS, ATTEMPT_PAUSE_MIN_NS << Math.min(failedAttempts, 10));
-        return ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling);
+        nextAttemptNs = nowNs + Backoff.pauseNs(failedAttempts);
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class LocalDriver implements AutoCloseable
         try
         {
             final MediaDriver.Context settings = ReceiveBuffers.widen(new MediaDriver.Context());
-            signals = new DriverSignals(settings);
+            signals = signalsOf(settings);
             launched = MediaDriver.launch(settings
                 .aeronDirectoryName(this.directory.path())
                 .threadingMode(ThreadingMode.INVOKER)
@@ -86,13 +86,28 @@ public final class LocalDriver implements AutoCloseable
         driver = launched;
     }
 
+    // The signals read fields of one version of Aeron. An application that brings another does without them.
+    private static DriverSignals signalsOf(final MediaDriver.Context settings)
+    {
+        try
+        {
+            return new DriverSignals(settings);
+        }
+        catch (final LinkageError e)
+        {
+            System.getLogger(LocalDriver.class.getName()).log(System.Logger.Level.INFO,
+                "this version of Aeron can't be waited for, so an idle client polls: " + e);
+            return null;
+        }
+    }
+
     private record Cycle(AgentInvoker driver, DriverSignals signals) implements Agent
     {
         @Override
         public int doWork()
         {
             final int work = driver.invoke();
-            if (work > 0)
+            if (work > 0 && signals != null)
             {
                 signals.onInvoked();
             }
@@ -106,7 +121,7 @@ public final class LocalDriver implements AutoCloseable
         }
     }
 
-    /** Null where the driver is somebody else's. */
+    /** Null where the driver is somebody else's, or of another version of Aeron. */
     DriverSignals signals()
     {
         return signals;

@@ -6,6 +6,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.trading.fix.FixAcceptor;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.Networks;
+import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -67,13 +68,27 @@ public final class ServerOptions
         try
         {
             settings.trustedProxies = new Networks(trustedProxies);
-            if (isSelfSigned || key != null)
-            {
-                settings.tls = Certificates.forJdk(key != null ? Certificates.ofFiles(certificate, key) :
-                    Certificates.selfSigned(Files.createDirectories(directory), host));
-            }
+            settings.tls = !isSelfSigned ? tls(certificate, key, output) :
+                Certificates.forJdk(Certificates.selfSigned(Files.createDirectories(directory), host));
         }
         catch (final IllegalArgumentException | GatewayConfigurationException e)
+        {
+            throw output.wrongArgument(e.getMessage());
+        }
+    }
+
+    /** Reads the files of --tls-certificate and --tls-key; null where neither is given. */
+    public static SSLContext tls(final Path certificate, final Path key, final Output output)
+    {
+        if (certificate == null != (key == null))
+        {
+            throw output.wrongArgument("expected --tls-certificate together with --tls-key");
+        }
+        try
+        {
+            return key == null ? null : Certificates.forJdk(Certificates.ofFiles(certificate, key));
+        }
+        catch (final GatewayConfigurationException e)
         {
             throw output.wrongArgument(e.getMessage().replace(GatewayContext.TLS_CERTIFICATE, "--tls-certificate")
                 .replace(GatewayContext.TLS_KEY, "--tls-key"));

@@ -68,6 +68,10 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
         description = "Directory of the FIX sessions, which gateways may share (default: fix in --data).")
     private Path fixDirectory;
 
+    @Option(names = "--sdk-port", paramLabel = "PORT",
+        description = "Serve the SDK over TLS on this port; 0 for any that is free. Needs a certificate.")
+    private Integer sdkPort;
+
     @Option(names = "--patience", defaultValue = "10s", paramLabel = "DURATION", converter = DurationConverter.class,
         description = "How long a request waits for the venue (default: ${DEFAULT-VALUE}).")
     private Duration patience;
@@ -86,7 +90,9 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
             gateway.refusal().thenAccept(failures::offer);
             metrics.serveDuring("client-gateway", gateway, output, () ->
             {
-                output.print(Output.object().put("url", gateway.url()).put("fixPort", gateway.fixPort()),
+                output.print(Output.object().put("url", gateway.url()).put("fixPort", gateway.fixPort())
+                    .put("sdkPort", gateway.sdkPort()),
+                    (sdkPort == null ? "" : "SDK on port " + gateway.sdkPort() + System.lineSeparator()) +
                     (fixPort == null ? "" : "FIX on port " + gateway.fixPort() + System.lineSeparator()) +
                     "client gateway listening on " + gateway.url());
                 final RuntimeException failure =
@@ -141,6 +147,15 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
         settings.recordsDays = recordsDays;
         settings.patience = patience;
         server.applyTo(settings, data, output);
+        if (sdkPort != null)
+        {
+            output.checkRange("--sdk-port", sdkPort, 0, 65_535);
+            if (settings.tls == null)
+            {
+                throw output.wrongArgument("expected --sdk-port together with --tls-certificate or --tls-self-signed");
+            }
+            settings.sdkPort = sdkPort;
+        }
         if (fixPort != null)
         {
             output.checkRange("--fix-port", fixPort, 0, 65_535);

@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
+import io.gavel.gateway.Certificates;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.KeyRights;
@@ -65,6 +66,10 @@ public final class LocalClientGateway
             arguments.addAll(List.of("--fix-port=" + fixPort(), "--fix-dir=" + fixDirectory()));
         }
         arguments.addAll(context.clientGatewayOptions);
+        if (hasTls())
+        {
+            arguments.add("--sdk-port=" + sdkPort());
+        }
         Secrets.write(file(".arguments"), String.join("\n", arguments));
         children.setClientGateway(process);
         children.launch(process);
@@ -102,6 +107,24 @@ public final class LocalClientGateway
     public int fixPort()
     {
         return uri.getPort() + 2;
+    }
+
+    /** Whether it has a self-signed certificate, and so serves the SDK. */
+    public boolean hasTls()
+    {
+        return context.clientGatewayOptions.contains("--tls-self-signed");
+    }
+
+    /** Where it serves the SDK over TLS, if it does. */
+    public int sdkPort()
+    {
+        return uri.getPort() + 3;
+    }
+
+    /** Its self-signed certificate as PEM, once it has started. */
+    public Path certificate()
+    {
+        return data().resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
     }
 
     /** Gives a trader a session for orders. Sessions and their stores are kept outside {@link #data()}. */

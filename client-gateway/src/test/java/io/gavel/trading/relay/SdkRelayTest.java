@@ -1,0 +1,215 @@
+package io.gavel.trading.relay;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.ConnectTimeoutException;
+import io.gavel.client.GavelClient;
+import io.gavel.client.LogonRefusedException;
+import io.gavel.client.transport.Gateways;
+import io.gavel.cluster.TestCluster;
+import io.gavel.gateway.Certificates;
+import io.gavel.proof.Envelope;
+import io.gavel.proof.PasswordLogon;
+import io.gavel.proof.RelayFrame;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.dropcopy.DropCopyClient;
+import io.gavel.trading.dropcopy.DropCopyContext;
+import io.gavel.trading.dropcopy.DropCopyServer;
+import io.gavel.trading.http.WebServer;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The SDK and the drop copy over TLS, at a venue of three nodes on the loopback address. */
+@Tag("slow")
+@Timeout(120)
+class SdkRelayTest
+{
+    private static final WebServer.Settings SETTINGS = new WebServer.Settings();
+    private static TestCluster venue;
+    private static SdkRelay relay;
+    private static Path certificate;
+
+    @BeforeAll
+    static void launch() throws IOException
+    {
+        venue = TestCluster.launch();
+        SETTINGS.tls = Certificates.forJdk(Certificates.selfSigned(venue.dir(), "127.0.0.1"));
+        certificate = venue.dir().resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
+        relay = new SdkRelay(SETTINGS, 0, venue.members());
+    }
+
+    @AfterAll
+    static void close()
+    {
+        CloseHelper.closeAll(relay, venue);
+    }
+
+    @Test
+    void shouldExecuteEachCommandOnceThroughTheEndOfALeaderAndOfAGateway() throws IOException
+    {
+        SdkRelay own = new SdkRelay(SETTINGS, 0, venue.members());
+        final int port = own.port();
+        try (GavelClient client = GavelClient.connect(context("127.0.0.1", port)))
+        {
+            client.operator().addAsset("USD", 2).join();
+            final long account = client.operator().addAccount(0).join().resultId();
+            final List<CompletableFuture<AdminReport>> deposits = new ArrayList<>();
+            for (int i = 1; i <= 3_000; i++)
+            {
+                deposits.add(client.operator().deposit(account, "USD", BigDecimal.ONE));
+                if (1_000 == i)
+                {
+                    final int leader = venue.awaitLeader();
+                    venue.stop(leader);
+                    venue.awaitLeader();
+                    venue.start(leader);
+                }
+                else if (2_500 == i)
+                {
+                    own.close();
+                    own = new SdkRelay(SETTINGS, port, venue.members());
+                }
+            }
+
+            deposits.forEach((deposit) -> assertEquals(RejectReason.NONE, deposit.join().rejectReason()));
+            assertEquals(new BigDecimal("3000.00"), client.account(account).join().balance("USD").balance());
+        }
+        finally
+        {
+            own.close();
+        }
+    }
+
+    @Test
+    void shouldRefuseAWrongPassword()
+    {
+        assertThrows(LogonRefusedException.class,
+            () -> GavelClient.connect(context("127.0.0.1", relay.port()).participant("nobody")));
+    }
+
+    @Test
+    void shouldNotLogOnAtAGatewayThatItDoesNotTrustOrThatHasAnotherName() throws IOException
+    {
+        assertTrue(refusal(context("127.0.0.1", relay.port()).tls(null)).contains("PKIX"));
+        final WebServer.Settings elsewhere = new WebServer.Settings();
+        elsewhere.host = "127.0.0.2";
+        elsewhere.tls = SETTINGS.tls;
+        try (SdkRelay other = new SdkRelay(elsewhere, 0, venue.members()))
+        {
+            assertTrue(refusal(context(elsewhere.host, other.port())).contains("No subject alternative names"));
+        }
+    }
+
+    @Test
+    void shouldEndAConnectionThatSendsInAnotherSessionsName() throws IOException
+    {
+        try (Socket socket = socket())
+        {
+            final PasswordLogon logon = new PasswordLogon("operator", venue.operatorPassword());
+            send(socket, RelayFrame.LOGON.ordinal(), logon.encodedCredentials());
+            send(socket, RelayFrame.ANSWER.ordinal(), logon.onChallenge(expect(socket, RelayFrame.CHALLENGE)));
+            final ByteBuffer opened = ByteBuffer.wrap(expect(socket, RelayFrame.OPENED));
+            final long sessionId = opened.getLong();
+
+            send(socket, RelayFrame.INGRESS.ordinal(), ByteBuffer.allocate(48).order(ByteOrder.LITTLE_ENDIAN)
+                .putShort((short)24).putShort((short)Envelope.MESSAGES).putInt(111).putLong(opened.getLong())
+                .putLong(sessionId - 1).array());
+
+            expect(socket, RelayFrame.CLOSED);
+        }
+    }
+
+    @Test
+    void shouldEndConnectionsThatSendGarbageAndServeTheNextClient() throws IOException
+    {
+        final Random random = new Random(1);
+        for (int kind = RelayFrame.CHALLENGE.ordinal(); kind < 20; kind++)
+        {
+            try (Socket socket = socket())
+            {
+                final byte[] body = new byte[random.nextInt(100)];
+                random.nextBytes(body);
+                send(socket, kind, body);
+                expect(socket, RelayFrame.CLOSED);
+            }
+        }
+        try (GavelClient client = GavelClient.connect(context("127.0.0.1", relay.port())))
+        {
+            assertEquals(0, client.participantId());
+        }
+    }
+
+    @Test
+    void shouldServeTheDropCopyOnlyOverTlsWhenItHasACertificate() throws Exception
+    {
+        try (DropCopyServer server =
+            DropCopyServer.launch(new DropCopyContext().members(venue.members()).tls(SETTINGS.tls));
+            DropCopyClient reader = DropCopyClient.connect(
+                URI.create(server.url()), "operator", venue.operatorPassword(), Gateways.trusting(certificate)))
+        {
+            assertEquals("operator", reader.identity().path("name").asText());
+            assertThrows(IOException.class, () -> DropCopyClient.connect(
+                URI.create(server.url().replace("wss:", "ws:")), "operator", venue.operatorPassword()));
+        }
+    }
+
+    private static String refusal(final GavelClient.Context context)
+    {
+        return assertThrows(ConnectTimeoutException.class,
+            () -> GavelClient.connect(context.connectTimeout(Duration.ofSeconds(4)))).getMessage();
+    }
+
+    private static GavelClient.Context context(final String host, final int port)
+    {
+        return new GavelClient.Context().members("tls://" + host + ":" + port).trust(certificate)
+            .participant("operator").password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30));
+    }
+
+    private static Socket socket() throws IOException
+    {
+        return Gateways.trusting(certificate).getSocketFactory().createSocket("127.0.0.1", relay.port());
+    }
+
+    private static void send(final Socket socket, final int kind, final byte[] body) throws IOException
+    {
+        socket.getOutputStream().write(
+            ByteBuffer.allocate(5 + body.length).putInt(1 + body.length).put((byte)kind).put(body).array());
+    }
+
+    private static byte[] expect(final Socket socket, final RelayFrame expected) throws IOException
+    {
+        final DataInputStream in = new DataInputStream(socket.getInputStream());
+        while (true)
+        {
+            final int length = in.readInt();
+            final RelayFrame kind = RelayFrame.of(in.readByte());
+            final byte[] body = in.readNBytes(length - 1);
+            if (RelayFrame.HEARTBEAT != kind)
+            {
+                assertEquals(expected, kind);
+                return body;
+            }
+        }
+    }
+}
