@@ -1,6 +1,8 @@
 package io.gavel.trading.http;
 
 import io.gavel.gateway.http.ClientLimits;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -16,6 +18,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +45,7 @@ final class GuardedConnector extends ServerConnector
         super(server, protocols(http, settings));
         this.settings = settings;
         this.limits = limits;
+        http.addCustomizer((request, headers) -> countForwarded(request));
         setHost(settings.host);
         setPort(settings.port);
         setAcceptQueueSize(BACKLOG);
@@ -111,15 +115,49 @@ final class GuardedConnector extends ServerConnector
         }
     }
 
+    /** A proxy's connection counts against the client whose request it brought last. */
+    private Request countForwarded(final Request request)
+    {
+        EndPoint endPoint = request.getConnectionMetaData().getConnection().getEndPoint();
+        while (endPoint instanceof EndPoint.Wrapper wrapper)
+        {
+            endPoint = wrapper.unwrap();
+        }
+        if (endPoint.getRemoteSocketAddress() instanceof InetSocketAddress from &&
+            settings.trustedProxies.test(from.getAddress()))
+        {
+            release(endPoint);
+            final InetAddress address = ForwardedFor.client(from.getAddress(),
+                request.getHeaders().getValuesList(ForwardedFor.HEADER), settings.trustedProxies::test);
+            if (address != null && !settings.trustedProxies.test(address))
+            {
+                final boolean hasRoom = limits.connect(ClientLimits.client(address));
+                clients.put(endPoint, ClientLimits.client(address));
+                // One that closed meanwhile would count for ever.
+                if (!hasRoom || !endPoint.isOpen())
+                {
+                    release(endPoint);
+                    throw new HttpException.RuntimeException(HttpStatus.TOO_MANY_REQUESTS_429);
+                }
+            }
+        }
+        return request;
+    }
+
     @Override
     protected void onEndPointClosed(final EndPoint endPoint)
+    {
+        release(endPoint);
+        super.onEndPointClosed(endPoint);
+    }
+
+    private void release(final EndPoint endPoint)
     {
         final String client = clients.remove(endPoint);
         if (client != null)
         {
             limits.onDisconnect(client);
         }
-        super.onEndPointClosed(endPoint);
     }
 
     /** A request that is under way may still be executed. Javalin would answer it with 499, which says it was not. */

@@ -35,7 +35,7 @@ public final class Requests
     /** Of a request's body, and of a message on a WebSocket. */
     public static final int BODY_BYTES_MAX = 8 * 1024;
 
-    private static final String FORWARDED_FOR = "X-Forwarded-For";
+    private static final String FORWARDED_FOR = ForwardedFor.HEADER;
 
     private final WebServer.Settings settings;
     private final Function<String, Key> keys;
@@ -75,19 +75,12 @@ public final class Requests
             request.getHeaders().getValuesList(FORWARDED_FOR));
     }
 
-    // Each proxy appends whom it has the request from. What stands before the trusted ones is the client's own word.
     private InetAddress forwarded(final InetAddress remote, final List<String> headers)
     {
-        final String[] hops = headers == null || headers.isEmpty() ? new String[0] :
-            String.join(",", headers).split(",");
-        InetAddress client = remote;
-        for (int i = hops.length - 1; i >= 0 && settings.trustedProxies.test(client); i--)
+        final InetAddress client = ForwardedFor.client(remote, headers, settings.trustedProxies::test);
+        if (client == null)
         {
-            client = NetUtil.createInetAddressFromIpAddressString(hops[i].strip());
-            if (client == null)
-            {
-                throw new ApiException(400, "MALFORMED_REQUEST", FORWARDED_FOR + ": expected addresses");
-            }
+            throw new ApiException(400, "MALFORMED_REQUEST", FORWARDED_FOR + ": expected addresses");
         }
         return client;
     }

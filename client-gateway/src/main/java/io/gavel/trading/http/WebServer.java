@@ -140,7 +140,7 @@ public final class WebServer implements AutoCloseable
             jetty.setHandler(new EagerContentHandler(withMarketData(new BufferedAnswers()),
                 new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
             jetty.setRequestLog((request, response) -> responses.incrementAndGet(response.getStatus() / 100));
-            jetty.setErrorHandler(WebServer::refuseMalformed);
+            jetty.setErrorHandler(this::refuseEarly);
         });
         config.jetty.modifyWebSocketServletFactory(sockets ->
         {
@@ -176,11 +176,13 @@ public final class WebServer implements AutoCloseable
             .refuse(context.header("Cache-Control", "no-store"), error);
     }
 
-    private static boolean refuseMalformed(final Request request, final Response response, final Callback callback)
+    private boolean refuseEarly(final Request request, final Response response, final Callback callback)
     {
         response.getHeaders().put("Content-Type", ApiException.PROBLEM_TYPE);
-        Content.Sink.write(response, true, new ApiException(response.getStatus(), "MALFORMED_REQUEST",
-            "expected HTTP/1.1 with at most " + HEADERS_BYTES_MAX + " bytes of path and headers").problem(), callback);
+        final ApiException error = response.getStatus() == 429 ? limits.tooManyConnections() :
+            new ApiException(response.getStatus(), "MALFORMED_REQUEST",
+            "expected HTTP/1.1 with at most " + HEADERS_BYTES_MAX + " bytes of path and headers");
+        Content.Sink.write(response, true, error.problem(), callback);
         return true;
     }
 

@@ -194,6 +194,31 @@ class WebServerTest
     }
 
     @Test
+    void shouldTakeTheClientsAddressFromAProxyThatAddsItsPort() throws IOException
+    {
+        settings.trustedProxies = new Networks(List.of("127.0.0.1"));
+        start();
+        assertHas("/192.0.2.2 ", get("X-Forwarded-For: 192.0.2.2:50123\r\n"));
+        assertHas("/2001:db8:0:0:0:0:0:1 ", get("X-Forwarded-For: [2001:db8::1]:443\r\n"));
+        assertHas(" 400 ", get("X-Forwarded-For: somebody:80\r\n"));
+    }
+
+    @Test
+    void shouldLimitTheConnectionsOfAClientBehindATrustedProxy() throws Exception
+    {
+        settings.connections = 1;
+        settings.trustedProxies = new Networks(List.of("127.0.0.1"));
+        start();
+        final String client = "X-Forwarded-For: 192.0.2.1\r\n";
+        final Socket first = send(HANDSHAKE.replaceFirst("\r\n", "\r\n" + client));
+        peers.take();
+        assertHas("TOO_MANY_CONNECTIONS", get(client));
+        assertHas("/192.0.2.2 ", get("X-Forwarded-For: 192.0.2.2\r\n"));
+        first.close();
+        Awaitility.await().atMost(LONG).untilAsserted(() -> assertHas("/192.0.2.1 ", get(client)));
+    }
+
+    @Test
     void shouldLimitTheConnectionsOfAnAddressAndNotBelieveItsHeaders() throws Exception
     {
         settings.connections = 1;

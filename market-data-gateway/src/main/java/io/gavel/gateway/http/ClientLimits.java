@@ -78,7 +78,7 @@ public final class ClientLimits
     }
 
     /** What a client gets that connects too often. */
-    ApiException tooManyConnections()
+    public ApiException tooManyConnections()
     {
         refused.incrementAndGet();
         return new ApiException(429, "TOO_MANY_CONNECTIONS", "an address may have " + limits.connections() +
