@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 
 /** Reads a drop copy, one message at a time: what it does not ask for stays at the server. For one thread. */
 public final class DropCopyClient implements AutoCloseable
@@ -36,9 +37,10 @@ public final class DropCopyClient implements AutoCloseable
     {
     }
 
-    private DropCopyClient(final URI uri)
+    private DropCopyClient(final URI uri, final SSLContext tls)
     {
-        socket = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build().newWebSocketBuilder()
+        final HttpClient.Builder http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5));
+        socket = (null == tls ? http : http.sslContext(tls)).build().newWebSocketBuilder()
             .connectTimeout(Duration.ofSeconds(5)).buildAsync(uri, new Inbox()).join();
     }
 
@@ -52,10 +54,17 @@ public final class DropCopyClient implements AutoCloseable
     public static DropCopyClient connect(final URI uri, final String name, final char[] password)
         throws IOException, InterruptedException
     {
+        return connect(uri, name, password, null);
+    }
+
+    /** As {@link #connect(URI, String, char[])}, and trusts as a context says; null to trust as the JVM does. */
+    public static DropCopyClient connect(final URI uri, final String name, final char[] password, final SSLContext tls)
+        throws IOException, InterruptedException
+    {
         final DropCopyClient client;
         try
         {
-            client = new DropCopyClient(uri);
+            client = new DropCopyClient(uri, tls);
         }
         catch (final CompletionException e)
         {

@@ -2,6 +2,7 @@ package io.gavel.trading.dropcopy;
 
 import io.gavel.venue.Members;
 import java.util.Objects;
+import javax.net.ssl.SSLContext;
 
 /** What a drop copy server needs. */
 public final class DropCopyContext
@@ -11,6 +12,7 @@ public final class DropCopyContext
     private int port;
     private int readersMax = 64;
     private int recentMax = 65_536;
+    private SSLContext tls;
     private Gatekeeper gatekeeper;
 
     /** Defaults: on loopback, any free port. */
@@ -25,7 +27,7 @@ public final class DropCopyContext
         return this;
     }
 
-    /** Where to listen; 127.0.0.1 by default. What crosses a network should go through something that does TLS. */
+    /** Where to listen; 127.0.0.1 by default. What crosses a network should have {@link #tls}. */
     public DropCopyContext host(final String address)
     {
         host = address;
@@ -63,6 +65,18 @@ public final class DropCopyContext
     {
         recentMax = count;
         return this;
+    }
+
+    /** Serves only over TLS, with this certificate; without TLS by default. */
+    public DropCopyContext tls(final SSLContext certificate)
+    {
+        tls = certificate;
+        return this;
+    }
+
+    SSLContext tls()
+    {
+        return tls;
     }
 
     /** Who decides about readers, instead of the cluster. */

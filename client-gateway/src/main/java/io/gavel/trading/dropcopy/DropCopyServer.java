@@ -1,6 +1,7 @@
 package io.gavel.trading.dropcopy;
 
 import io.aeron.Aeron;
+import io.gavel.gateway.Certificates;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.FeedCounters;
@@ -160,6 +161,10 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             return;
         }
         connections.add(channel);
+        if (null != context.tls())
+        {
+            channel.pipeline().addLast(Certificates.serverHandler(context.tls()));
+        }
         channel.pipeline().addLast(
             new SilenceHandler(PING_MILLIS, SILENCE_MILLIS),
             new HttpServerCodec(),
@@ -171,10 +176,11 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             new ReaderHandler(channel, desk, gatekeeper, logonThreads));
     }
 
-    /** Where it serves: {@code ws://host:port/path}. */
+    /** Where it serves: {@code ws://host:port/path}, or {@code wss://} with TLS. */
     public String url()
     {
-        return "ws://" + context.host() + ":" + ((InetSocketAddress)server.localAddress()).getPort() + PATH;
+        return (null == context.tls() ? "ws://" : "wss://") + context.host() + ":" +
+            ((InetSocketAddress)server.localAddress()).getPort() + PATH;
     }
 
     @Override

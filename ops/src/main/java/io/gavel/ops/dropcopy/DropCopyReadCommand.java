@@ -2,6 +2,7 @@ package io.gavel.ops.dropcopy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.transport.Gateways;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Output;
@@ -10,6 +11,7 @@ import io.gavel.trading.dropcopy.DropCopyClient;
 import io.gavel.trading.dropcopy.DropCopyServer;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
@@ -49,6 +51,10 @@ public final class DropCopyReadCommand implements Callable<Integer>
         description = "End after this time (default: at Ctrl-C).")
     private Duration duration;
 
+    @Option(names = "--trust", paramLabel = "FILE",
+        description = "PEM certificates to trust for wss:// (default: those that the JVM trusts).")
+    private Path trust;
+
     private long lastSeq;
 
     @Override
@@ -69,7 +75,12 @@ public final class DropCopyReadCommand implements Callable<Integer>
         }
         final String name = venue.participant(output);
         final char[] password = venue.password(output, name);
-        try (DropCopyClient client = DropCopyClient.connect(url, name, password))
+        if (trust != null && !"wss".equals(url.getScheme()))
+        {
+            throw output.wrongArgument("expected --trust together with a --url that begins with wss://");
+        }
+        try (DropCopyClient client =
+            DropCopyClient.connect(url, name, password, trust == null ? null : Gateways.trusting(trust)))
         {
             client.read(from, of);
             follow(client);

@@ -4,6 +4,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -35,13 +37,18 @@ public final class DropCopyServeCommand implements Callable<Integer>
     private MetricsOptions metrics;
 
     @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
-        description = "Address to serve on; from a network only through a proxy that does TLS " +
-        "(default: ${DEFAULT-VALUE}).")
+        description = "Address to serve on; use TLS for any but this machine's own (default: ${DEFAULT-VALUE}).")
     private String host;
 
     @Option(names = "--port", defaultValue = "0", paramLabel = "PORT",
         description = "Port to serve on; 0 for any that is free (default: ${DEFAULT-VALUE}).")
     private int port;
+
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve wss with this PEM chain.")
+    private Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, PKCS #8, without a password.")
+    private Path key;
 
     @Option(names = "--readers", defaultValue = "64", paramLabel = "N",
         description = "Connections at one time (default: ${DEFAULT-VALUE}).")
@@ -89,7 +96,8 @@ public final class DropCopyServeCommand implements Callable<Integer>
         try
         {
             return DropCopyServer.launch(
-                new DropCopyContext().members(members).host(host).port(port).readersMax(readers));
+                new DropCopyContext().members(members).host(host).port(port).readersMax(readers)
+                    .tls(ServerOptions.tls(certificate, key, output)));
         }
         catch (final IOException e)
         {
