@@ -6,6 +6,7 @@ import io.aeron.cluster.RecordingLog;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.RaftLog;
 import io.gavel.cluster.storage.ReadingProgress;
@@ -36,6 +37,7 @@ public final class Restore
     private final ReadingProgress progress;
     private long logRecordingId;
     private long logPosition;
+    private int behaviourVersion;
 
     private Restore(
         final Path from, final long positionMax, final long snapshotPositionMax, final ReadingProgress progress)
@@ -97,6 +99,11 @@ public final class Restore
         {
             RestoreDirectories.copy(
                 staged, directories.staged(i), progress, "copying to " + directories.targets().get(i));
+        }
+        for (int i = 0; i < directories.targets().size(); i++)
+        {
+            // A node has to know before it has replayed its log that the venue may be strict.
+            new NodeFormat(directories.staged(i), NodeBuild.newestBehaviour()).mark(behaviourVersion);
         }
         return result;
     }
@@ -204,6 +211,7 @@ public final class Restore
                 " on and no snapshot to begin with that its events reach: restore from another copy");
         }
         executeLog(storage, replay, begin);
+        behaviourVersion = replay.exchange().venue().behaviour().version();
         if (null != events && eventsStop > replay.eventPosition())
         {
             // Events of what is not in the log: a node refuses to lead that has events which its log did not make.

@@ -48,7 +48,7 @@ public enum NodeSetting
     /** Term length of the replicated log. */
     LOG_TERM_LENGTH("gavel.log.term.length", "a power of two from 64k to 1g", "16m", "64m"),
 
-    /** Term length of a client's ingress; the largest message is an eighth of it. */
+    /** Longest term that a caller's stream may have. */
     INGRESS_TERM_LENGTH("gavel.ingress.term.length", "a power of two from 64k to 1g", "1m", "2m"),
 
     /** Term length of what a session is sent; twice what may wait for a client that does not keep up. */

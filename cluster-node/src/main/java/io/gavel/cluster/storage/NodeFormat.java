@@ -12,8 +12,8 @@ import java.nio.file.Path;
 
 /**
  * The format version of a node's directory or a backup. It follows the behaviour version that is in force, and has the
- * numbers of {@link SchemaVersion}. The file {@code format} names it. A backup executes nothing, and a restored
- * directory has no such file, so the newest snapshot and the first events are asked too.
+ * numbers of {@link SchemaVersion}. The file {@code format} names it. A backup executes nothing, and releases
+ * before it wrote no such file, so the newest snapshot and the first events are asked too.
  */
 public final class NodeFormat
 {
