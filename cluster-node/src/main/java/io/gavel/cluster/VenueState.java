@@ -3,6 +3,7 @@ package io.gavel.cluster;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.participant.Participants;
 import io.gavel.schema.Role;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -38,7 +39,8 @@ final class VenueState implements SnapshotConsumer
 
     private Role roleOf(final int participantId)
     {
-        return exchange.venue().participants().get(participantId).role();
+        final Participants participants = exchange.venue().participants();
+        return participants.isLockedOut(participantId) ? null : participants.get(participantId).role();
     }
 
     ServiceOutput output()

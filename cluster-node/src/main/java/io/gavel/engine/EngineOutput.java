@@ -44,12 +44,15 @@ public interface EngineOutput
     {
     }
 
-    /** A participant's verifier, as it is added and for each that a snapshot holds: the door can check who knocks. */
+    /** A participant's verifier: when it is added or loaded, and whenever its password, role or lock-out changes. */
     default void onCredential(ParticipantCredential credential)
     {
     }
 
-    /** The session has sent too much that can't be decoded, and should be closed; told again with each such message. */
+    /**
+     * The session should be closed: it has sent too much that can't be decoded, or has lost its right to be there. Told
+     * again with each such message.
+     */
     default void onSessionRefused(long sessionId)
     {
     }

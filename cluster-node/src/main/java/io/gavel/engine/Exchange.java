@@ -75,7 +75,7 @@ public final class Exchange
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
-        admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars);
+        admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
@@ -84,6 +84,12 @@ public final class Exchange
     public void onSessionOpened(final long sessionId, final int participantId, final long nowNs)
     {
         onSessionClosed(sessionId, nowNs);
+        if (venue.participants().isLockedOut(participantId))
+        {
+            // Its logon was checked just before it was disabled.
+            output.onSessionRefused(sessionId);
+            return;
+        }
         venue.sessions().open(sessionId, participantId);
     }
 
@@ -108,6 +114,12 @@ public final class Exchange
         frame.wrap(buffer, offset, length, venue.behaviour().schema());
         final boolean isWhole = RejectReason.NONE == frame.reason();
         final Session session = venue.sessions().get(sessionId);
+        if (null == session && venue.behaviour().version() >= Behaviour.SECOND)
+        {
+            // It was ended here, and the cluster has yet to close it. A client that may log on again sends this again.
+            output.onSessionRefused(sessionId);
+            return;
+        }
         if (!isWhole)
         {
             venue.addMalformed();

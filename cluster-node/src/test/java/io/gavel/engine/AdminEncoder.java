@@ -7,6 +7,8 @@ import io.gavel.schema.BustTradeEncoder;
 import io.gavel.schema.CancelOrdersEncoder;
 import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.DayKind;
+import io.gavel.schema.DisableParticipantEncoder;
+import io.gavel.schema.EnableParticipantEncoder;
 import io.gavel.schema.HaltEncoder;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
@@ -14,8 +16,10 @@ import io.gavel.schema.KillEncoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.ReleaseEncoder;
+import io.gavel.schema.ResealApiKeyEncoder;
 import io.gavel.schema.ResumeTradingEncoder;
 import io.gavel.schema.RevokeApiKeyEncoder;
+import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.SetAccountStatusEncoder;
 import io.gavel.schema.SetCalendarEncoder;
@@ -24,10 +28,13 @@ import io.gavel.schema.SetFeeAccountEncoder;
 import io.gavel.schema.SetFeesEncoder;
 import io.gavel.schema.SetInstrumentEncoder;
 import io.gavel.schema.SetLimitEncoder;
+import io.gavel.schema.SetPasswordEncoder;
 import io.gavel.schema.SetPhaseEncoder;
+import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TransferEncoder;
+import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes what an operator sends into the buffer of a {@link CommandEncoder}; each method gives the length. */
@@ -200,5 +207,40 @@ final class AdminEncoder
     {
         return commands.end(new RevokeApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).keyId(keyId)
             .why(commands.why));
+    }
+
+    int setPassword(final long seq, final int participant, final int iterations)
+    {
+        final byte[] key = new byte[32];
+        Arrays.fill(key, (byte)seq);
+        return commands.end(new SetPasswordEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .participantId(participant).iterations(iterations).putSalt(key, 0, 16).putStoredKey(key, 0, 32)
+            .putServerKey(key, 0, 32).why(commands.why));
+    }
+
+    int disable(final long seq, final int participant)
+    {
+        return commands.end(new DisableParticipantEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .participantId(participant).why(commands.why));
+    }
+
+    int enable(final long seq, final int participant)
+    {
+        return commands.end(new EnableParticipantEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .participantId(participant).why(commands.why));
+    }
+
+    int setRole(final long seq, final int participant, final Role role, final int of)
+    {
+        return commands.end(new SetRoleEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .participantId(participant).role(role).ofParticipantId(of).why(commands.why));
+    }
+
+    /** A credential is its first byte, and zeros. */
+    int resealApiKey(final long seq, final String keyId, final int from, final int to)
+    {
+        return commands.end(new ResealApiKeyEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq).keyId(keyId)
+            .putReplaced(Arrays.copyOf(new byte[]{ (byte)from }, 64), 0, 64)
+            .putCredential(Arrays.copyOf(new byte[]{ (byte)to }, 64), 0, 64).why(commands.why));
     }
 }

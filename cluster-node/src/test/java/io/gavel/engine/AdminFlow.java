@@ -71,6 +71,10 @@ final class AdminFlow
     private int any(final long seq)
     {
         final int dice = dice(1_000);
+        if (dice < 50 && flow.exchange.venue().behaviour().version() >= Behaviour.SECOND)
+        {
+            return credential(seq, dice(RandomFlow.PARTICIPANTS + 2) - 1);
+        }
         if (dice < 420)
         {
             return movement(seq);
@@ -191,6 +195,17 @@ final class AdminFlow
         return admin.setCalendar(seq, 0 == dice(3) ? 2 : 1, times, 20_003 + dice(4));
     }
 
+    private int credential(final long seq, final int participant)
+    {
+        return switch (dice(6))
+        {
+            case 0, 1 -> admin.setPassword(seq, participant, 4_090 + dice(60));
+            case 2, 3 -> admin.disable(seq, participant);
+            case 4 -> admin.enable(seq, participant);
+            default -> admin.setRole(seq, participant, 0 == dice(4) ? Role.NULL_VAL : Role.DROP_COPY_READER, dice(11));
+        };
+    }
+
     private int member(final long seq)
     {
         return switch (dice(16))
@@ -216,7 +231,16 @@ final class AdminFlow
         final int trader = 1 + dice(4);
         final int group = dice(2);
         int length = encoder.adjustBalance(seq(), account, 1, 1_000 + dice(200_000));
-        if (venue.killSwitches().isKilled(Scope.MARKET, 0))
+        final int member = 1 + dice(RandomFlow.PARTICIPANTS - 1);
+        if (venue.participants().get(member).isDisabled())
+        {
+            length = admin.enable(seq(), member);
+        }
+        else if (Role.TRADER != venue.participants().get(trader).role())
+        {
+            length = admin.setRole(seq(), trader, Role.TRADER, -1);
+        }
+        else if (venue.killSwitches().isKilled(Scope.MARKET, 0))
         {
             length = admin.release(seq(), Scope.MARKET, 0);
         }

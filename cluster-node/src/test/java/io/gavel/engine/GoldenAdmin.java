@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.LimitType;
+import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.TradingPhase;
 import java.util.List;
@@ -45,6 +46,14 @@ final class GoldenAdmin
             case "add-key" -> encoder.addApiKey(
                 seq, (int)number(named, "participant", 1), plain.get(0), number(named, "expire", 0));
             case "revoke-key" -> encoder.revokeApiKey(seq, plain.get(0));
+            case "reseal-key" -> encoder.resealApiKey(
+                seq, plain.get(0), (int)number(named, "from", 0), (int)number(named, "to", 0));
+            case "password" -> encoder.setPassword(
+                seq, Integer.parseInt(plain.get(0)), (int)number(named, "iterations", 5_000));
+            case "disable" -> encoder.disable(seq, Integer.parseInt(plain.get(0)));
+            case "enable" -> encoder.enable(seq, Integer.parseInt(plain.get(0)));
+            case "role" -> encoder.setRole(
+                seq, Integer.parseInt(plain.get(0)), Role.valueOf(plain.get(1)), (int)number(named, "of", -1));
             default -> money(word, plain, named, seq);
         };
     }

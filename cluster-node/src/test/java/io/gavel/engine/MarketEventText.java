@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.schema.AccountStatusChangedDecoder;
 import io.gavel.schema.ApiKeyAddedDecoder;
+import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.AuctionIndicativeDecoder;
@@ -20,7 +21,11 @@ import io.gavel.schema.KillSwitchSetDecoder;
 import io.gavel.schema.LimitSetDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.schema.ParticipantDisabledDecoder;
+import io.gavel.schema.ParticipantEnabledDecoder;
+import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
@@ -260,6 +265,25 @@ final class MarketEventText
                 e.wrapAndApplyHeader(buffer, offset, header);
                 yield e.eventSeq() + " BehaviourActivated " + e.behaviourVersion();
             }
+            default -> credentialEvent(buffer, offset);
+        };
+    }
+
+    // Each begins as PasswordSet does.
+    private String credentialEvent(final DirectBuffer buffer, final int offset)
+    {
+        final PasswordSetDecoder e = new PasswordSetDecoder()
+            .wrap(buffer, offset + header.encodedLength(), header.blockLength(), header.version());
+        final String of = " P" + e.participantId();
+        return e.eventSeq() + switch (header.templateId())
+        {
+            case PasswordSetDecoder.TEMPLATE_ID -> " PasswordSet" + of;
+            case ParticipantDisabledDecoder.TEMPLATE_ID -> " ParticipantDisabled" + of;
+            case ParticipantEnabledDecoder.TEMPLATE_ID -> " ParticipantEnabled" + of;
+            case RoleSetDecoder.TEMPLATE_ID ->
+                " RoleSet" + of + " " + new RoleSetDecoder().wrapAndApplyHeader(buffer, offset, header).role();
+            case ApiKeyResealedDecoder.TEMPLATE_ID -> " ApiKeyResealed" + of + " " +
+                new ApiKeyResealedDecoder().wrapAndApplyHeader(buffer, offset, header).keyId();
             default -> throw new IllegalStateException("unknown event template " + header.templateId());
         };
     }

@@ -271,7 +271,7 @@ public final class MessageText
                 participants.participants().forEach((row) -> text.append(" [P").append(row.participantId())
                     .append(' ').append(row.role()).append(' ').append(row.name())
                     .append(row.ofParticipantId() < 0 ? "" : " of " + row.ofParticipantId())
-                    .append(0 == row.killed() ? "" : " KILLED").append(']'));
+                    .append(0 == row.killed() ? "" : " KILLED").append(1 == row.disabled() ? " DISABLED]" : "]"));
                 return text.toString();
             default:
                 return new MarketReplyText().reply(buffer, offset);

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.ParticipantDisabledDecoder;
+import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TransferredDecoder;
@@ -113,6 +115,7 @@ class RandomFlowTest
         private final AtomicLong transferred = new AtomicLong();
         private final AtomicLong timedOut = new AtomicLong();
         private final AtomicLong activated = new AtomicLong();
+        private final AtomicLong lockedOut = new AtomicLong();
 
         private void add(final VenueChecks checks)
         {
@@ -127,6 +130,8 @@ class RandomFlowTest
             transferred.addAndGet(checks.count(TransferredDecoder.TEMPLATE_ID));
             timedOut.addAndGet(checks.count(ConnectionTimedOutDecoder.TEMPLATE_ID));
             activated.addAndGet(checks.count(BehaviourActivatedDecoder.TEMPLATE_ID));
+            lockedOut.addAndGet(Math.min(
+                checks.count(ParticipantDisabledDecoder.TEMPLATE_ID), checks.count(PasswordSetDecoder.TEMPLATE_ID)));
         }
 
         @Override
@@ -134,7 +139,8 @@ class RandomFlowTest
         {
             return "accepted " + accepted + ", traded " + traded + ", uncrossed " + uncrossed + ", triggered " +
                 triggered + ", restated " + restated + ", expired " + expired + ", busted " + busted +
-                ", transferred " + transferred + ", timed out " + timedOut + ", activated " + activated;
+                ", transferred " + transferred + ", timed out " + timedOut + ", activated " + activated +
+                ", locked out " + lockedOut;
         }
     }
 
@@ -174,6 +180,7 @@ class RandomFlowTest
         assertTrue(activity.transferred.get() > flows * STEPS / 2_000, activity::toString);
         assertTrue(activity.timedOut.get() > flows * STEPS / 5_000, activity::toString);
         assertTrue(null != only || activity.activated.get() > flows / 10, activity::toString);
+        assertTrue(null != only || activity.lockedOut.get() > flows / 20, activity::toString);
     }
 
     private static void flows(

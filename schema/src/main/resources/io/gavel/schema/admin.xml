@@ -245,4 +245,42 @@
         <field name="strict" id="2" type="uint8" description="1 refuses them, 0 serves them"/>
         <field name="why" id="3" type="Why"/>
     </sbe:message>
+
+    <sbe:message name="SetPassword" id="30" sinceVersion="3" description="One&apos;s own, or anybody&apos;s by an operator; ends the participant&apos;s other sessions">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="iterations" id="3" type="int32"/>
+        <field name="salt" id="4" type="Salt"/>
+        <field name="storedKey" id="5" type="Key"/>
+        <field name="serverKey" id="6" type="Key"/>
+        <field name="why" id="7" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="DisableParticipant" id="31" sinceVersion="3" description="Ends its sessions, revokes its API keys, cancels its orders and refuses its logons">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="EnableParticipant" id="32" sinceVersion="3" description="It may log on again">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetRole" id="33" sinceVersion="3" description="Ends the participant&apos;s other sessions, and what the new role may not have">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="participantId" id="2" type="int32"/>
+        <field name="role" id="3" type="Role"/>
+        <field name="ofParticipantId" id="4" type="int32" description="whose executions a drop copy reader reads; else -1"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="ResealApiKey" id="34" sinceVersion="3" description="The same secret, sealed for another master key">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="keyId" id="2" type="Name"/>
+        <field name="replaced" id="3" type="Credential" description="what the key has now"/>
+        <field name="credential" id="4" type="Credential"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -405,4 +405,37 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="strict" id="3" type="uint8" description="1 where callers that do not prove who they are get refused"/>
     </sbe:message>
+
+    <sbe:message name="PasswordSet" id="74" sinceVersion="3" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="ParticipantDisabled" id="75" sinceVersion="3" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="ParticipantEnabled" id="76" sinceVersion="3" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="RoleSet" id="77" sinceVersion="3" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32"/>
+        <field name="role" id="4" type="Role"/>
+        <field name="ofParticipantId" id="5" type="int32" description="whose executions a drop copy reader reads; else -1"/>
+    </sbe:message>
+
+    <sbe:message name="ApiKeyResealed" id="78" sinceVersion="3" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="participantId" id="3" type="int32" description="whose key it is"/>
+        <field name="keyId" id="4" type="Name"/>
+    </sbe:message>
 </sbe:messageSchema>

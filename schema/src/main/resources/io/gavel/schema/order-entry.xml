@@ -270,6 +270,7 @@
             <field name="ofParticipantId" id="7" type="int32" description="whose executions a drop copy reader reads; else -1"/>
             <field name="killed" id="8" type="uint8"/>
             <field name="connections" id="9" type="uint16" description="bit n is set where a session has connection n"/>
+            <field name="disabled" id="10" type="uint8" sinceVersion="3"/>
         </group>
     </sbe:message>
 

@@ -42,6 +42,8 @@
         <field name="storedKey" id="6" type="Key"/>
         <field name="serverKey" id="7" type="Key"/>
         <field name="ofParticipantId" id="8" type="int32" description="whose executions a drop copy reader reads; else -1"/>
+        <field name="hashSalt" id="9" type="int64" sinceVersion="3" description="made of the verifiers as they were when it was added; 0 where they are still these"/>
+        <field name="disabled" id="10" type="uint8" sinceVersion="3"/>
     </sbe:message>
 
     <sbe:message name="SnapshotClOrdIds" id="5" description="By ascending participant: client order ids that it used today, in the order of their use">

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("frozen")
 class FrozenMessagesTest
 {
+    private static final Set<String> NOT_IN_VERSION_1 = Set.of("NULL_VAL", "PARTICIPANT_DISABLED", "LAST_OPERATOR");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;
@@ -320,7 +322,7 @@ class FrozenMessagesTest
         if (type.isEnum())
         {
             final Object[] frozen = Arrays.stream(type.getEnumConstants())
-                .filter((constant) -> !"NULL_VAL".equals(constant.toString())).toArray();
+                .filter((constant) -> !NOT_IN_VERSION_1.contains(constant.toString())).toArray();
             return frozen[value % frozen.length];
         }
         if (String.class == type)

@@ -34,11 +34,23 @@ public final class CredentialDirectory
         put(operator, Role.OPERATOR);
     }
 
-    /** A participant is known from now on. */
+    /**
+     * A participant is checked by this from now on.
+     *
+     * @param credential with 0 iterations for the first operator, while it has the configured password.
+     * @param role       null where it may not log on.
+     */
     public void put(final ParticipantCredential credential, final Role role)
     {
-        byId.put(credential.participantId(), new Entry(credential, role));
-        byName.put(credential.name(), credential);
+        if (null == role)
+        {
+            byName.remove(credential.name());
+            byId.remove(credential.participantId());
+            return;
+        }
+        final ParticipantCredential current = 0 == credential.iterations() ? operator : credential;
+        byId.put(current.participantId(), new Entry(current, role));
+        byName.put(current.name(), current);
     }
 
     /**
@@ -52,7 +64,7 @@ public final class CredentialDirectory
         return Role.OPERATOR == role || Role.RISK_OFFICER == role;
     }
 
-    /** Looks a name up: null where nobody has it. */
+    /** Looks a name up: null where nobody who may log on has it. */
     public ParticipantCredential find(final String name)
     {
         return byName.get(name);
@@ -72,7 +84,7 @@ public final class CredentialDirectory
         return null == entry ? null : entry.role;
     }
 
-    /** The first operator. */
+    /** The verifier of the configuration, also after the first operator has changed its password or was disabled. */
     ParticipantCredential operator()
     {
         return operator;

@@ -5,7 +5,6 @@ import static io.gavel.schema.RejectReason.*;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
-import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
@@ -27,10 +26,10 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Trading;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
-import io.gavel.engine.participant.Participants;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Answer;
+import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.BusinessHash;
 import io.gavel.engine.snapshot.SnapshotWriter;
@@ -45,9 +44,6 @@ import org.agrona.DirectBuffer;
  */
 public final class AdminAdapter
 {
-    // Iterations of PBKDF2: the least by RFC 7677, the most because a client has to do them at each logon.
-    private static final int ITERATIONS_MIN = 4_096;
-    private static final int ITERATIONS_MAX = 10_000_000;
     // Orders a second, and at once.
     private static final long RATE_MAX = 1_000_000;
     // Longest auction of limited time.
@@ -66,10 +62,11 @@ public final class AdminAdapter
     private final SnapshotWriter snapshotWriter;
     private final LedgerCommands ledger;
     private final KeyCommands keys;
+    private final ParticipantCommands participants;
     // The command that is being executed.
     private InboundMessage frame;
     int participantId;
-    private Connection connection;
+    Connection connection;
     private Answer answer;
     // Holds the reason that the command gives, null where there is none to repeat.
     private DirectBuffer why;
@@ -77,7 +74,7 @@ public final class AdminAdapter
     /** Admin commands over a venue; the output takes credentials, and what is wanted of the cluster. */
     public AdminAdapter(
         final Venue venue, final EngineOutput output, final EventEncoder events, final ReportEncoder reports,
-        final Trading trading, final Phases phases, final Calendars calendars)
+        final Trading trading, final Phases phases, final Calendars calendars, final Connections connections)
     {
         this.venue = venue;
         this.output = output;
@@ -89,6 +86,7 @@ public final class AdminAdapter
         snapshotWriter = new SnapshotWriter(venue, massCancels, phases.indicatives());
         ledger = new LedgerCommands(this);
         keys = new KeyCommands(this);
+        participants = new ParticipantCommands(this, output, connections, keys, massCancels);
     }
 
     /** Executes a command that was found whole. */
@@ -112,6 +110,11 @@ public final class AdminAdapter
         else
         {
             why = buffer;
+            if (SetPasswordDecoder.TEMPLATE_ID != message.templateId() && participants.isBarred(participant))
+            {
+                answer(0, PARTICIPANT_KILLED);
+                return;
+            }
             execute();
         }
     }
@@ -161,7 +164,13 @@ public final class AdminAdapter
             case SetPhaseDecoder.TEMPLATE_ID -> onSetPhase(frame.decode(new SetPhaseDecoder()));
             case HaltDecoder.TEMPLATE_ID -> onHalt(frame.decode(new HaltDecoder()));
             case ResumeTradingDecoder.TEMPLATE_ID -> onResumeTrading(frame.decode(new ResumeTradingDecoder()));
-            case AddParticipantDecoder.TEMPLATE_ID -> onAddParticipant(frame.decode(new AddParticipantDecoder()));
+            case AddParticipantDecoder.TEMPLATE_ID -> participants.onAdd(frame.decode(new AddParticipantDecoder()));
+            case SetPasswordDecoder.TEMPLATE_ID -> participants.onSetPassword(frame.decode(new SetPasswordDecoder()));
+            case DisableParticipantDecoder.TEMPLATE_ID ->
+                participants.onDisable(frame.decode(new DisableParticipantDecoder()));
+            case EnableParticipantDecoder.TEMPLATE_ID ->
+                participants.onEnable(frame.decode(new EnableParticipantDecoder()));
+            case SetRoleDecoder.TEMPLATE_ID -> participants.onSetRole(frame.decode(new SetRoleDecoder()));
             case AddAccountDecoder.TEMPLATE_ID -> onAddAccount(frame.decode(new AddAccountDecoder()));
             case SetAccountStatusDecoder.TEMPLATE_ID -> onSetAccountStatus(frame.decode(new SetAccountStatusDecoder()));
             case SetLimitDecoder.TEMPLATE_ID -> onSetLimit(frame.decode(new SetLimitDecoder()));
@@ -176,6 +185,7 @@ public final class AdminAdapter
             case CorrectTradeDecoder.TEMPLATE_ID -> ledger.onCorrectTrade(frame.decode(new CorrectTradeDecoder()));
             case AddApiKeyDecoder.TEMPLATE_ID -> keys.onAddApiKey(frame.decode(new AddApiKeyDecoder()));
             case RevokeApiKeyDecoder.TEMPLATE_ID -> keys.onRevokeApiKey(frame.decode(new RevokeApiKeyDecoder()));
+            case ResealApiKeyDecoder.TEMPLATE_ID -> keys.onResealApiKey(frame.decode(new ResealApiKeyDecoder()));
             case ActivateBehaviourDecoder.TEMPLATE_ID ->
                 onActivateBehaviour(frame.decode(new ActivateBehaviourDecoder()));
             case SetStrictDecoder.TEMPLATE_ID -> onSetStrict(frame.decode(new SetStrictDecoder()));
@@ -411,38 +421,6 @@ public final class AdminAdapter
         }
     }
 
-    /** Emits AdminReport and ParticipantAdded, and hands the credential out. */
-    private void onAddParticipant(final AddParticipantDecoder command)
-    {
-        final Participants participants = venue.participants();
-        final int nameAt = command.offset() + AddParticipantDecoder.nameEncodingOffset();
-        final int iterations = command.iterations();
-        final Role role = known(Role.values(), command.roleRaw());
-        final boolean isReader = Role.DROP_COPY_READER == role;
-        final RejectReason reason =
-            !Participants.isName(command.buffer(), nameAt) ? INVALID_NAME :
-            participants.hasName(command.name()) ? DUPLICATE_NAME :
-            iterations < ITERATIONS_MIN || iterations > ITERATIONS_MAX ? INVALID_CREDENTIAL :
-            Role.NULL_VAL == role ? INVALID_ROLE :
-            isReader && null == participants.get(command.ofParticipantId()) ? UNKNOWN_PARTICIPANT :
-            participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
-        if (answer(participants.count(), reason))
-        {
-            final byte[] salt = new byte[Participants.SALT_LENGTH];
-            final byte[] storedKey = new byte[Participants.KEY_LENGTH];
-            final byte[] serverKey = new byte[Participants.KEY_LENGTH];
-            command.getSalt(salt, 0, salt.length);
-            command.getStoredKey(storedKey, 0, storedKey.length);
-            command.getServerKey(serverKey, 0, serverKey.length);
-            final ParticipantCredential credential = new ParticipantCredential(
-                participants.count(), command.name(), iterations, salt, storedKey, serverKey);
-            participants.add(credential, role, isReader ? command.ofParticipantId() : Participant.NOBODY);
-            events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId()).role(role)
-                .name(credential.name());
-            output.onCredential(credential);
-        }
-    }
-
     /** Emits AdminReport and AccountAdded, and AccountStatusChanged where it may not trade yet. */
     private void onAddAccount(final AddAccountDecoder command)
     {
@@ -568,7 +546,10 @@ public final class AdminAdapter
         final int after = isEngaged ? before | by : before & ~by;
         final RejectReason owner =
             isOfTrader() ? checkOwnSwitch(scope, ownerId, isEngaged) : checkOwner(scope, ownerId);
-        final RejectReason reason = NONE == owner && before == after ? ALREADY_SO : owner;
+        final RejectReason reason =
+            NONE != owner ? owner :
+            before == after ? ALREADY_SO :
+            isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id) ? LAST_OPERATOR : NONE;
         if (!answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
         {
             return;

@@ -8,6 +8,7 @@ import io.gavel.engine.participant.ApiKeys.ApiKey;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.*;
+import java.util.Arrays;
 
 /** The commands on API keys: an operator's on those of every trader, a trader's on his own. */
 final class KeyCommands
@@ -39,6 +40,7 @@ final class KeyCommands
                 KeyRights.NULL_VAL == AdminAdapter.known(KeyRights.values(), command.rightsRaw()) ?
                 INVALID_CREDENTIAL :
             Role.TRADER != owner.role() ? INVALID_ROLE :
+            owner.isDisabled() ? PARTICIPANT_DISABLED :
             0 != expireTimeNs && expireTimeNs <= venue.timeNs() ? INVALID_EXPIRE_TIME :
             keys.hasRoomFor(owner.participantId()) ? NONE : TOO_MANY;
         if (admin.answer(0, reason))
@@ -63,8 +65,41 @@ final class KeyCommands
         final ApiKey key = keys.get(command.keyId());
         if (admin.answer(0, null != key && isOf(key.participantId()) ? NONE : ALREADY_SO))
         {
-            keys.remove(key);
-            admin.events.begin(new ApiKeyRevokedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+            revoke(key);
+        }
+    }
+
+    /** Emits ApiKeyRevoked for each key of a participant. */
+    void revokeAllOf(final int participantId)
+    {
+        for (int place = keys.count() - 1; place >= 0; place--)
+        {
+            if (participantId == keys.at(place).participantId())
+            {
+                revoke(keys.at(place));
+            }
+        }
+    }
+
+    private void revoke(final ApiKey key)
+    {
+        keys.remove(key);
+        admin.events.begin(new ApiKeyRevokedEncoder()).participantId(key.participantId()).keyId(key.keyId());
+    }
+
+    /** Emits AdminReport and ApiKeyResealed. A key that is gone, or has another credential by now, is left alone. */
+    void onResealApiKey(final ResealApiKeyDecoder command)
+    {
+        final ApiKey key = keys.get(command.keyId());
+        final int length = ResealApiKeyDecoder.replacedLength();
+        final int at = ApiKeys.TERMS_LENGTH - length;
+        final byte[] replaced = new byte[length];
+        command.getReplaced(replaced, 0, length);
+        final boolean isAsRead = null != key && Arrays.equals(key.terms(), at, at + length, replaced, 0, length);
+        if (admin.answer(0, isAsRead ? NONE : ALREADY_SO))
+        {
+            command.getCredential(key.terms(), at, length);
+            admin.events.begin(new ApiKeyResealedEncoder()).participantId(key.participantId()).keyId(key.keyId());
         }
     }
 }

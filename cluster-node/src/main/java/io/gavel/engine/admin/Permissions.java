@@ -12,7 +12,7 @@ public final class Permissions
 
     /**
      * Operators may send every admin command, risk officers those that bound or stop trading, traders those on API
-     * keys, kill switches and transfers, each for what is their own.
+     * keys, kill switches and transfers, each for what is their own. Everybody may change his own password.
      */
     public static boolean mayCommand(final Role role, final int templateId)
     {
@@ -25,6 +25,7 @@ public final class Permissions
                 Role.OPERATOR == role || Role.RISK_OFFICER == role;
             case AddApiKeyDecoder.TEMPLATE_ID, RevokeApiKeyDecoder.TEMPLATE_ID, TransferDecoder.TEMPLATE_ID ->
                 Role.OPERATOR == role || Role.TRADER == role;
+            case SetPasswordDecoder.TEMPLATE_ID -> true;
             default -> Role.OPERATOR == role;
         };
     }
@@ -35,13 +36,14 @@ public final class Permissions
         return Role.TRADER == role || Role.OPERATOR == role || Role.GATEWAY == role;
     }
 
-    /** Whether the sender may act for a participant, null for one who is not there: a gateway may for traders. */
+    /** Whether the sender may act for a participant, null for one who is not there: a gateway, for enabled traders. */
     public static RejectReason checkActingFor(final Participant participant, final Participant sender)
     {
         return participant == sender ? RejectReason.NONE :
             Role.GATEWAY != sender.role() ? RejectReason.NOT_PERMITTED :
             null == participant ? RejectReason.UNKNOWN_PARTICIPANT :
-            Role.TRADER == participant.role() ? RejectReason.NONE : RejectReason.NOT_PERMITTED;
+            Role.TRADER == participant.role() && !participant.isDisabled() ?
+                RejectReason.NONE : RejectReason.NOT_PERMITTED;
     }
 
     /** Whether a role sees every account, order and participant. */

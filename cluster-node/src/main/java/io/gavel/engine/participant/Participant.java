@@ -10,35 +10,60 @@ import org.agrona.collections.MutableInteger;
 /**
  * Who may log on.
  *
- * @param ofParticipantId whose executions it reads: {@link #NOBODY} but for a drop copy reader.
- * @param hashSalt        of the tables that hash what it chooses: the same for as long as it is there, on every node.
- * @param requestKeys     of a trader's own transfers.
- * @param deadMansTimer   that gateways set for a trader; when it is over, all his orders are cancelled.
+ * @param hashSalt      of the tables that hash what it chooses: the same for as long as it is there, on every node.
+ * @param requestKeys   of a trader's own transfers.
+ * @param deadMansTimer that gateways set for a trader; when it is over, all his orders are cancelled.
  */
 public record Participant(
-    ParticipantCredential credential, Role role, int ofParticipantId, long hashSalt, Connection[] connections,
+    int participantId, Access access, long hashSalt, Connection[] connections,
     ClOrdIdHistory clOrdIds, IntArrayList accountIds, MutableInteger openOrderCount, RequestKeys requestKeys,
     ConnectionTimer deadMansTimer)
 {
     /** Of one that reads nobody's executions. */
     public static final int NOBODY = -1;
 
-    Participant(final ParticipantCredential credential, final Role role, final int ofParticipantId, final long hashSalt)
+    /** What commands change of a participant. */
+    public static final class Access
     {
-        this(credential, role, ofParticipantId, hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
+        /** Has 0 iterations while the first operator's password is the one of the nodes' configuration. */
+        public ParticipantCredential credential;
+        public Role role;
+        public int ofParticipantId;
+        public boolean isDisabled;
+    }
+
+    Participant(final int participantId, final long hashSalt)
+    {
+        this(participantId, new Access(), hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
             new ClOrdIdHistory(), new IntArrayList(), new MutableInteger(),
             new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt), new ConnectionTimer());
     }
 
-    public int participantId()
+    public ParticipantCredential credential()
     {
-        return credential.participantId();
+        return access.credential;
+    }
+
+    public Role role()
+    {
+        return access.role;
+    }
+
+    /** Whose executions it reads: {@link #NOBODY} but for a drop copy reader. */
+    public int ofParticipantId()
+    {
+        return access.ofParticipantId;
+    }
+
+    public boolean isDisabled()
+    {
+        return access.isDisabled;
     }
 
     /** Whose accounts and orders it sees: its own id, or that of the participant whose executions it reads. */
     public int seenParticipantId()
     {
-        return Role.DROP_COPY_READER == role ? ofParticipantId : participantId();
+        return Role.DROP_COPY_READER == role() ? ofParticipantId() : participantId;
     }
 
     /** One of its connections, or null where it was never resumed. */
@@ -74,7 +99,7 @@ public record Participant(
     /** Whether open orders may be there that it entered: a gateway's belong to others. */
     public boolean mayHaveEntered()
     {
-        return openOrders() > 0 || Role.GATEWAY == role;
+        return openOrders() > 0 || Role.GATEWAY == role();
     }
 
     public int openOrders()

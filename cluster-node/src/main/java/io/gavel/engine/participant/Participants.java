@@ -9,6 +9,7 @@ import io.gavel.schema.Role;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ObjectHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,9 +25,10 @@ public final class Participants
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
 
     private final ObjectHashSet<String> names = new ObjectHashSet<>();
+    private final ObjectHashSet<String> lowerCaseNames = new ObjectHashSet<>();
     private final List<Participant> participants = new ArrayList<>();
     private final ApiKeys apiKeys = new ApiKeys();
-    // Of the keys of all who were added so far, so that it says nothing to who does not know each of them.
+    // Of the keys of all who were added so far, as they were then: it says nothing to who does not know each of them.
     private long saltChain;
 
     /** The first operator, whose verifier the nodes' configuration has. */
@@ -47,18 +49,39 @@ public final class Participants
         return names.contains(name);
     }
 
+    /** Whether somebody has the name, in whatever case. */
+    public boolean hasNameLike(final String name)
+    {
+        return lowerCaseNames.contains(name.toLowerCase(Locale.ROOT));
+    }
+
     /** Adds a participant, whose id must be the next, and whose name must be free. */
     public Participant add(final ParticipantCredential credential, final Role role, final int ofParticipantId)
+    {
+        return add(credential, role, ofParticipantId, 0);
+    }
+
+    /**
+     * Adds a participant of a snapshot.
+     *
+     * @param hashSalt that it had; 0 where it follows from the verifiers.
+     */
+    public Participant add(
+        final ParticipantCredential credential, final Role role, final int ofParticipantId, final long hashSalt)
     {
         if (credential.participantId() != count() || hasName(credential.name()) || count() >= Limits.PARTICIPANTS_MAX)
         {
             throw new InvariantViolation("participant: expected id " + count() + " and a name that is free, actual " +
                 credential.participantId() + " " + credential.name());
         }
-        saltChain = mix(mix(saltChain, credential.storedKey()), credential.serverKey());
-        final Participant participant = new Participant(credential, role, ofParticipantId, saltChain);
+        saltChain = 0 != hashSalt ? hashSalt : mix(mix(saltChain, credential.storedKey()), credential.serverKey());
+        final Participant participant = new Participant(credential.participantId(), saltChain);
+        participant.access().credential = credential;
+        participant.access().role = role;
+        participant.access().ofParticipantId = ofParticipantId;
         participants.add(participant);
         names.add(credential.name());
+        lowerCaseNames.add(credential.name().toLowerCase(Locale.ROOT));
         return participant;
     }
 
@@ -66,6 +89,13 @@ public final class Participants
     public Participant get(final int participantId)
     {
         return participantId >= 0 && participantId < count() ? participants.get(participantId) : null;
+    }
+
+    /** Whether a participant is disabled, or is the drop copy reader of one who is. */
+    public boolean isLockedOut(final int participantId)
+    {
+        final Participant participant = get(participantId);
+        return null != participant && (participant.isDisabled() || get(participant.seenParticipantId()).isDisabled());
     }
 
     public ApiKeys apiKeys()

@@ -215,7 +215,8 @@ public final class Queries
             final Participant participant = venue.participants().get(id);
             rows.next().participantId(id).role(participant.role()).name(participant.credential().name())
                 .ofParticipantId(participant.ofParticipantId()).connections(participant.connectedBits())
-                .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, id)));
+                .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, id)))
+                .disabled(flag(participant.isDisabled()));
         }
         send(reply);
     }

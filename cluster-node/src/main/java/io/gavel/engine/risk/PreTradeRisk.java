@@ -33,6 +33,7 @@ public final class PreTradeRisk
     {
         return venue.killSwitches().isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
             venue.killSwitches().isKilled(Scope.PARTICIPANT, participantId) ||
+                venue.participants().get(participantId).isDisabled() ||
                 senderId != participantId && venue.killSwitches().isKilled(Scope.PARTICIPANT, senderId) ?
                 RejectReason.PARTICIPANT_KILLED :
             venue.killSwitches().isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED :

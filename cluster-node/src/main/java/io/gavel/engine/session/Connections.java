@@ -13,6 +13,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.*;
+import java.util.function.IntPredicate;
 
 /**
  * Which session owns a connection, and what becomes of its orders when none does. A session owns it by Resume: the
@@ -124,6 +125,30 @@ public final class Connections implements ExpiryQueue.Terms
             connection.owner().set(Connection.NO_SESSION);
             final long graceNs = connection.disconnectTimer().durationNs;
             run(id(connection, false), 0 == graceNs ? 0 : venue.timeNs() + graceNs);
+        }
+    }
+
+    /**
+     * Ends sessions: nothing more of them is executed, and the cluster is asked to close them.
+     *
+     * @param isEnded        by a session's participant.
+     * @param answeredId     a session that still waits for its answer. The cluster closes it at its next message.
+     * @param isAnsweredKept whether that session goes on.
+     */
+    public void endSessions(final IntPredicate isEnded, final long answeredId, final boolean isAnsweredKept)
+    {
+        for (int i = venue.sessions().count() - 1; i >= 0; i--)
+        {
+            final Session session = venue.sessions().at(i);
+            final boolean isAnswered = answeredId == session.sessionId();
+            if (isEnded.test(session.participantId()) && !(isAnswered && isAnsweredKept))
+            {
+                onSessionClosed(session.sessionId());
+                if (!isAnswered)
+                {
+                    output.onSessionRefused(session.sessionId());
+                }
+            }
         }
     }
 

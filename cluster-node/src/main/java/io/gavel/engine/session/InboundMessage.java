@@ -48,7 +48,9 @@ public final class InboundMessage
             new ReleaseDecoder(), new SetAccountStatusDecoder(), new SetFeesDecoder(), new SetFeeAccountDecoder(),
             new BustTradeDecoder(), new CorrectTradeDecoder(), new CancelOrdersDecoder(),
             new ActivateBehaviourDecoder(), new TakeSnapshotDecoder(), new AddApiKeyDecoder(),
-            new RevokeApiKeyDecoder(), new SetStrictDecoder());
+            new RevokeApiKeyDecoder(), new SetStrictDecoder(), new SetPasswordDecoder(),
+            new DisableParticipantDecoder(), new EnableParticipantDecoder(), new SetRoleDecoder(),
+            new ResealApiKeyDecoder());
     }
 
     private DirectBuffer buffer;

@@ -1,5 +1,6 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.InvariantViolation;
@@ -211,11 +212,6 @@ public final class SnapshotLoader
     private void loadParticipant()
     {
         final SnapshotParticipantDecoder from = read(new SnapshotParticipantDecoder());
-        if (Limits.FIRST_OPERATOR_ID == from.participantId())
-        {
-            // Is there from the start.
-            return;
-        }
         final byte[] salt = new byte[Participants.SALT_LENGTH];
         final byte[] storedKey = new byte[Participants.KEY_LENGTH];
         final byte[] serverKey = new byte[Participants.KEY_LENGTH];
@@ -224,8 +220,19 @@ public final class SnapshotLoader
         from.getServerKey(serverKey, 0, serverKey.length);
         final ParticipantCredential credential =
             new ParticipantCredential(from.participantId(), from.name(), from.iterations(), salt, storedKey, serverKey);
-        venue.participants().add(credential, from.role(), from.ofParticipantId());
-        output.onCredential(credential);
+        // The first operator is there from the start.
+        final boolean isFirst = Limits.FIRST_OPERATOR_ID == from.participantId();
+        final long hashSalt = SnapshotParticipantDecoder.hashSaltNullValue() == from.hashSalt() ? 0 : from.hashSalt();
+        final Participant.Access access = (isFirst ? venue.participants().get(Limits.FIRST_OPERATOR_ID) :
+            venue.participants().add(credential, from.role(), from.ofParticipantId(), hashSalt)).access();
+        access.credential = credential;
+        access.role = from.role();
+        access.ofParticipantId = from.ofParticipantId();
+        access.isDisabled = 1 == from.disabled();
+        if (!isFirst || venue.behaviour().version() >= Behaviour.SECOND)
+        {
+            output.onCredential(credential);
+        }
     }
 
     private void loadClOrdIds()

@@ -251,7 +251,8 @@ public final class SnapshotWriter
                 .name(credential.name()).putSalt(credential.salt(), 0, credential.salt().length)
                 .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
                 .putServerKey(credential.serverKey(), 0, credential.serverKey().length)
-                .ofParticipantId(participant.ofParticipantId()));
+                .ofParticipantId(participant.ofParticipantId()).hashSalt(participant.hashSalt())
+                .disabled(flag(participant.isDisabled())));
         }
     }
 

@@ -1,0 +1,246 @@
+package io.gavel.engine.admin;
+
+import static io.gavel.schema.RejectReason.*;
+
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Limits;
+import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.Venue;
+import io.gavel.engine.order.MassCancel;
+import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.Participants;
+import io.gavel.engine.session.Connections;
+import io.gavel.schema.*;
+import org.agrona.DirectBuffer;
+
+/** The commands on who may log on, and as what. They always leave an operator who can act. */
+final class ParticipantCommands
+{
+    // Iterations of PBKDF2: the least by RFC 7677, the most because a client has to do them at each logon.
+    private static final int ITERATIONS_MIN = 4_096;
+    private static final int ITERATIONS_MAX = 10_000_000;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Participants participants;
+    private final EngineOutput output;
+    private final Connections connections;
+    private final KeyCommands keys;
+    private final MassCancels massCancels;
+
+    ParticipantCommands(final AdminAdapter admin, final EngineOutput output, final Connections connections,
+        final KeyCommands keys, final MassCancels massCancels)
+    {
+        this.admin = admin;
+        this.output = output;
+        this.connections = connections;
+        this.keys = keys;
+        this.massCancels = massCancels;
+        venue = admin.venue;
+        participants = venue.participants();
+    }
+
+    /** Emits AdminReport and ParticipantAdded, and hands the credential out. */
+    void onAdd(final AddParticipantDecoder command)
+    {
+        final String name = command.name();
+        final Role role = AdminAdapter.known(Role.values(), command.roleRaw());
+        final RejectReason reason =
+            !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
+                INVALID_NAME :
+            participants.hasName(name) || hasSecondRules() && participants.hasNameLike(name) ? DUPLICATE_NAME :
+            !isIterations(command.iterations()) ? INVALID_CREDENTIAL :
+            NONE != checkRole(role, command.ofParticipantId()) ? checkRole(role, command.ofParticipantId()) :
+            participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
+        if (admin.answer(participants.count(), reason))
+        {
+            final ParticipantCredential credential = credential(participants.count(), name, command.iterations(),
+                command.buffer(), command.offset() + AddParticipantDecoder.saltEncodingOffset());
+            participants.add(credential, role, readsOf(role, command.ofParticipantId()));
+            admin.events.begin(new ParticipantAddedEncoder()).participantId(credential.participantId()).role(role)
+                .name(name);
+            output.onCredential(credential);
+        }
+    }
+
+    /** Emits AdminReport and PasswordSet, and ends the participant's other sessions. */
+    void onSetPassword(final SetPasswordDecoder command)
+    {
+        final int id = command.participantId();
+        final Participant participant = participants.get(id);
+        // Never the trader for whom a gateway acts: an API key must not become a password.
+        final Participant sender = participants.get(admin.connection.participantId());
+        final RejectReason reason =
+            sender != participant && Role.OPERATOR != sender.role() ? NOT_PERMITTED :
+            sender != participant && isBarred(sender) ? PARTICIPANT_KILLED :
+            null == participant ? UNKNOWN_PARTICIPANT :
+            isIterations(command.iterations()) ? NONE : INVALID_CREDENTIAL;
+        if (admin.answer(0, reason))
+        {
+            participant.access().credential = credential(id, participant.credential().name(), command.iterations(),
+                command.buffer(), command.offset() + SetPasswordDecoder.saltEncodingOffset());
+            admin.events.begin(new PasswordSetEncoder()).participantId(id);
+            endOtherSessions(participant);
+        }
+    }
+
+    /** Emits AdminReport, ParticipantDisabled, ApiKeyRevoked for each key, and what comes of cancelling its orders. */
+    void onDisable(final DisableParticipantDecoder command)
+    {
+        final Participant participant = participants.get(command.participantId());
+        final RejectReason reason =
+            null == participant ? UNKNOWN_PARTICIPANT :
+            participant.isDisabled() ? ALREADY_SO :
+            isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
+        if (admin.answer(0, reason))
+        {
+            admin.events.begin(new ParticipantDisabledEncoder()).participantId(participant.participantId());
+            setDisabled(participant, true);
+            connections.endSessions(participants::isLockedOut, admin.connection.ownerSessionId(), false);
+            keys.revokeAllOf(participant.participantId());
+            cancelOrders(participant);
+        }
+    }
+
+    /** Emits AdminReport and ParticipantEnabled. */
+    void onEnable(final EnableParticipantDecoder command)
+    {
+        final Participant participant = participants.get(command.participantId());
+        if (admin.answer(0, null == participant ? UNKNOWN_PARTICIPANT : participant.isDisabled() ? NONE : ALREADY_SO))
+        {
+            admin.events.begin(new ParticipantEnabledEncoder()).participantId(participant.participantId());
+            setDisabled(participant, false);
+        }
+    }
+
+    /** Emits AdminReport, RoleSet, ApiKeyRevoked for each key, and cancels the orders of who may trade no more. */
+    void onSetRole(final SetRoleDecoder command)
+    {
+        final Participant participant = participants.get(command.participantId());
+        final Role role = AdminAdapter.known(Role.values(), command.roleRaw());
+        final int ofParticipantId = readsOf(role, command.ofParticipantId());
+        final RejectReason reason =
+            null == participant ? UNKNOWN_PARTICIPANT :
+            NONE != checkRole(role, ofParticipantId) ? checkRole(role, ofParticipantId) :
+            role == participant.role() && ofParticipantId == participant.ofParticipantId() ? ALREADY_SO :
+            isLastOperator(participant.participantId()) ? LAST_OPERATOR : NONE;
+        if (admin.answer(0, reason))
+        {
+            participant.access().role = role;
+            participant.access().ofParticipantId = ofParticipantId;
+            admin.events.begin(new RoleSetEncoder()).participantId(participant.participantId()).role(role)
+                .ofParticipantId(ofParticipantId);
+            endOtherSessions(participant);
+            // Only traders have keys, and a new trader has none.
+            keys.revokeAllOf(participant.participantId());
+            if (!Permissions.mayTrade(role))
+            {
+                cancelOrders(participant);
+            }
+        }
+    }
+
+    /**
+     * Whether a kill switch keeps an operator or a risk officer from admin commands. Where the first rules have left
+     * every operator killed, none of them is kept from mending that.
+     */
+    boolean isBarred(final Participant sender)
+    {
+        return hasSecondRules() && Permissions.seesAll(sender.role()) && isKilled(sender.participantId()) &&
+            (Role.OPERATOR != sender.role() || hasActingOperatorBeside(sender.participantId()));
+    }
+
+    /** Whether the participant is an enabled operator, and no other one could act in its place. */
+    boolean isLastOperator(final int participantId)
+    {
+        return hasSecondRules() && isEnabledOperator(participantId) && !hasActingOperatorBeside(participantId);
+    }
+
+    private boolean hasActingOperatorBeside(final int participantId)
+    {
+        for (int id = 0; id < participants.count(); id++)
+        {
+            if (id != participantId && isEnabledOperator(id) && !isKilled(id))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isEnabledOperator(final int participantId)
+    {
+        return Role.OPERATOR == participants.get(participantId).role() && !participants.get(participantId).isDisabled();
+    }
+
+    private boolean isKilled(final int participantId)
+    {
+        return venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, participantId);
+    }
+
+    private boolean hasSecondRules()
+    {
+        return venue.behaviour().version() >= Behaviour.SECOND;
+    }
+
+    // Its drop copy readers are locked out with it.
+    private void setDisabled(final Participant participant, final boolean isDisabled)
+    {
+        participant.access().isDisabled = isDisabled;
+        for (int id = 0; id < participants.count(); id++)
+        {
+            final Participant each = participants.get(id);
+            if (each == participant || each.ofParticipantId() == participant.participantId())
+            {
+                output.onCredential(each.credential());
+            }
+        }
+    }
+
+    private void endOtherSessions(final Participant participant)
+    {
+        output.onCredential(participant.credential());
+        connections.endSessions((id) -> id == participant.participantId(), admin.connection.ownerSessionId(),
+            !participants.isLockedOut(participant.participantId()));
+    }
+
+    // Nobody would watch them. What a gateway has entered stays: those orders are its traders'.
+    private void cancelOrders(final Participant participant)
+    {
+        if (participant.openOrders() > 0)
+        {
+            massCancels.beginOrExtend(new MassCancel().participant(participant.participantId())
+                .because(ExecType.CANCELED, CancelReason.KILL_SWITCH));
+        }
+    }
+
+    private RejectReason checkRole(final Role role, final int ofParticipantId)
+    {
+        return Role.NULL_VAL == role ? INVALID_ROLE :
+            Role.DROP_COPY_READER == role && null == participants.get(ofParticipantId) ? UNKNOWN_PARTICIPANT : NONE;
+    }
+
+    private static int readsOf(final Role role, final int ofParticipantId)
+    {
+        return Role.DROP_COPY_READER == role ? ofParticipantId : Participant.NOBODY;
+    }
+
+    private static boolean isIterations(final int iterations)
+    {
+        return iterations >= ITERATIONS_MIN && iterations <= ITERATIONS_MAX;
+    }
+
+    // Salt, stored key and server key follow each other in both commands.
+    private static ParticipantCredential credential(
+        final int participantId, final String name, final int iterations, final DirectBuffer buffer, final int saltAt)
+    {
+        final ParticipantCredential credential = new ParticipantCredential(participantId, name, iterations,
+            new byte[Participants.SALT_LENGTH], new byte[Participants.KEY_LENGTH], new byte[Participants.KEY_LENGTH]);
+        buffer.getBytes(saltAt, credential.salt());
+        buffer.getBytes(saltAt + Participants.SALT_LENGTH, credential.storedKey());
+        buffer.getBytes(saltAt + Participants.SALT_LENGTH + Participants.KEY_LENGTH, credential.serverKey());
+        return credential;
+    }
+}
