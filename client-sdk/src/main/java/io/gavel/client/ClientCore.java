@@ -89,6 +89,8 @@ final class ClientCore implements AutoCloseable
     private final VenueSession session;
     private final ClientAgent agent;
     private int participantId;
+    // Null where the transport needs no password.
+    private Logon logon;
 
     /** Wires a client; {@link #start()} sets it going. The journal is closed with it, and null for none. */
     ClientCore(
@@ -117,11 +119,14 @@ final class ClientCore implements AutoCloseable
     {
         final Listeners listeners = new Listeners(settings);
         final Duration connectTimeout = settings.connectTimeout();
+        final Logon logon = new Logon(settings.participant(), settings.password());
         final AeronTransport transport = new AeronTransport(settings.members(),
-            new Logon(settings.participant(), settings.password()), settings.egressHost(), settings.aeronDirectory(),
+            logon, settings.egressHost(), settings.aeronDirectory(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,
             listeners::onError);
-        return new ClientCore(settings, transport, listeners, openJournal(settings));
+        final ClientCore core = new ClientCore(settings, transport, listeners, openJournal(settings));
+        core.logon = logon;
+        return core;
     }
 
     private static SessionJournal openJournal(final ClientSettings settings)
@@ -167,6 +172,14 @@ final class ClientCore implements AutoCloseable
     int participantId()
     {
         return participantId;
+    }
+
+    void onOwnPasswordSent(final char[] password, final CompletableFuture<AdminReport> answer)
+    {
+        if (logon != null)
+        {
+            logon.changePassword(password.clone(), answer.thenApply((report) -> !report.isRejected()));
+        }
     }
 
     <T> CommandFuture<T> newCommandFuture()

@@ -439,6 +439,15 @@ public final class GavelClient implements AutoCloseable
         return submit(message(new RevokeApiKeyEncoder()).keyId(keyId).why(GavelOperator.UNSPECIFIED), null);
     }
 
+    /**
+     * Changes the password of who is logged on, and ends the participant's other sessions. This client goes on, and
+     * uses the new password when it next logs on. Needs behaviour 2.
+     */
+    public CompletableFuture<AdminReport> changePassword(final char[] password)
+    {
+        return operator().setPassword(core.participantId(), password);
+    }
+
     /** Who is logged on, and as what, asked of the venue. */
     public CompletableFuture<Identity> self()
     {

@@ -180,28 +180,95 @@ public final class GavelOperator
     {
         AdminChecks.check(name != null && name.matches("[A-Za-z0-9._-]{1,32}"),
             "name '" + name + "': expected 1 to 32 of A-Z, a-z, 0-9, '.', '_' and '-'");
-        AdminChecks.check(password != null && password.length > 0, "the password is missing");
+        checkRole(role, ofParticipantId);
+        final ScramSha256.Verifier verifier = verifier(password);
+        return submit(message(new AddParticipantEncoder())
+            .iterations(verifier.iterations()).role(role).name(name).ofParticipantId(ofParticipantId).why(why)
+            .putSalt(verifier.salt(), 0, verifier.salt().length)
+            .putStoredKey(verifier.storedKey(), 0, verifier.storedKey().length)
+            .putServerKey(verifier.serverKey(), 0, verifier.serverKey().length));
+    }
+
+    private static void checkRole(final Role role, final int ofParticipantId)
+    {
         AdminChecks.check(role != null && role != Role.NULL_VAL,
             "role " + role +
             ": expected TRADER, OPERATOR, RISK_OFFICER, GATEWAY, DROP_COPY_READER or MARKET_DATA_READER");
         AdminChecks.check(role == Role.DROP_COPY_READER ? ofParticipantId >= 0 : ofParticipantId == NO_PARTICIPANT,
             "ofParticipantId " + ofParticipantId + ": a DROP_COPY_READER reads what one participant does, and no " +
             "other role takes one");
+    }
+
+    private static ScramSha256.Verifier verifier(final char[] password)
+    {
+        AdminChecks.check(password != null && password.length > 0, "the password is missing");
         final byte[] salt = new byte[ScramSha256.SALT_LENGTH];
         new SecureRandom().nextBytes(salt);
-        final ScramSha256.Verifier verifier = ScramSha256.verifier(password, salt, ScramSha256.ITERATIONS);
-        final AddParticipantEncoder command = message(new AddParticipantEncoder())
-            .iterations(verifier.iterations()).role(role).name(name).ofParticipantId(ofParticipantId).why(why);
-        for (int i = 0; i < verifier.salt().length; i++)
+        return ScramSha256.verifier(password, salt, ScramSha256.ITERATIONS);
+    }
+
+    /**
+     * Gives a participant a new password, and ends its other sessions. Every role may do so for itself: this client
+     * then goes on, and uses the new password when it next logs on. Needs behaviour 2.
+     *
+     * @param password not empty. Only a salted verifier of it leaves this process.
+     */
+    public CompletableFuture<AdminReport> setPassword(final int participantId, final char[] password)
+    {
+        final ScramSha256.Verifier verifier = verifier(password);
+        final CompletableFuture<AdminReport> answer = submit(message(new SetPasswordEncoder())
+            .participantId(participantId).iterations(verifier.iterations()).why(why)
+            .putSalt(verifier.salt(), 0, verifier.salt().length)
+            .putStoredKey(verifier.storedKey(), 0, verifier.storedKey().length)
+            .putServerKey(verifier.serverKey(), 0, verifier.serverKey().length));
+        if (participantId == core.participantId())
         {
-            command.salt(i, (short)(verifier.salt()[i] & 0xFF));
+            core.onOwnPasswordSent(password, answer);
         }
-        for (int i = 0; i < verifier.storedKey().length; i++)
-        {
-            command.storedKey(i, (short)(verifier.storedKey()[i] & 0xFF));
-            command.serverKey(i, (short)(verifier.serverKey()[i] & 0xFF));
-        }
-        return submit(command);
+        return answer;
+    }
+
+    /**
+     * Locks a participant out, and its drop copy readers with it. Its sessions end, its API keys are revoked for good,
+     * and its open orders are cancelled. The last operator is refused as {@code LAST_OPERATOR}. Needs behaviour 2.
+     */
+    public CompletableFuture<AdminReport> disableParticipant(final int participantId)
+    {
+        return submit(message(new DisableParticipantEncoder()).participantId(participantId).why(why));
+    }
+
+    /** Lets a disabled participant log on again, with the password that it has. Needs behaviour 2. */
+    public CompletableFuture<AdminReport> enableParticipant(final int participantId)
+    {
+        return submit(message(new EnableParticipantEncoder()).participantId(participantId).why(why));
+    }
+
+    /**
+     * Gives a participant another role. Its other sessions end, its API keys are revoked, and its open orders are
+     * cancelled where the role may not trade. The last operator is refused as {@code LAST_OPERATOR}. Needs behaviour 2.
+     *
+     * @param ofParticipantId whose executions a {@code DROP_COPY_READER} reads; else {@link #NO_PARTICIPANT}.
+     */
+    public CompletableFuture<AdminReport> setRole(final int participantId, final Role role, final int ofParticipantId)
+    {
+        checkRole(role, ofParticipantId);
+        return submit(message(new SetRoleEncoder())
+            .participantId(participantId).role(role).ofParticipantId(ofParticipantId).why(why));
+    }
+
+    /**
+     * Replaces the credential of an API key by the same secret, sealed for another master key. It is rejected as
+     * {@code ALREADY_SO} where the key is gone, or has changed since it was read. Needs behaviour 2.
+     *
+     * @param key        as the venue gave it.
+     * @param credential of {@link ApiKey#CREDENTIAL_LENGTH} bytes.
+     */
+    public CompletableFuture<AdminReport> resealApiKey(final ApiKey key, final byte[] credential)
+    {
+        AdminChecks.check(key.credential().length == ApiKey.CREDENTIAL_LENGTH &&
+            credential.length == ApiKey.CREDENTIAL_LENGTH, "expected credentials of 64 bytes");
+        return submit(message(new ResealApiKeyEncoder()).keyId(key.keyId()).why(why)
+            .putReplaced(key.credential(), 0, credential.length).putCredential(credential, 0, credential.length));
     }
 
     /**

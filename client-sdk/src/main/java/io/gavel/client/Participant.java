@@ -13,15 +13,25 @@ import java.util.List;
  * @param ofParticipantId whose executions a drop copy reader reads; else -1.
  * @param isKilled        whether a kill switch binds the participant.
  * @param connectionIds   the connections that have a session now, ascending.
+ * @param isDisabled      whether an operator has locked the participant out.
  */
 public record Participant(
-    int participantId, String name, Role role, int ofParticipantId, boolean isKilled, List<Integer> connectionIds)
+    int participantId, String name, Role role, int ofParticipantId, boolean isKilled, List<Integer> connectionIds,
+    boolean isDisabled)
 {
+    /** @deprecated give all components. */
+    @Deprecated
+    public Participant(final int participantId, final String name, final Role role, final int ofParticipantId,
+        final boolean isKilled, final List<Integer> connectionIds)
+    {
+        this(participantId, name, role, ofParticipantId, isKilled, connectionIds, false);
+    }
+
     /** @deprecated give all components. */
     @Deprecated
     public Participant(
         final int participantId, final String name, final Role role, final int ofParticipantId, final boolean isKilled)
     {
-        this(participantId, name, role, ofParticipantId, isKilled, List.of());
+        this(participantId, name, role, ofParticipantId, isKilled, List.of(), false);
     }
 }

@@ -192,6 +192,7 @@ class DeprecatedCallsTest
     {
         assertEquals(new Identity(1, "a", Role.TRADER, -1, 5, 0, false), new Identity(1, "a", Role.TRADER, -1, 5));
         assertEquals(List.of(), new Participant(1, "a", Role.TRADER, -1, true).connectionIds());
+        assertEquals(false, new Participant(1, "a", Role.TRADER, -1, true, List.of(0)).isDisabled());
         assertEquals("41", new RecoveredCommand(1, null, 41, 2, null, null, null, null).clOrdId());
     }
 }

@@ -270,7 +270,7 @@ class GavelClientTest
         assertEquals(0, venue.operator().participantId());
         final List<Participant> participants = get(operator.participants());
         assertEquals(
-            new Participant(0, "operator", Role.OPERATOR, GavelOperator.NO_PARTICIPANT, false, List.of(0)),
+            new Participant(0, "operator", Role.OPERATOR, GavelOperator.NO_PARTICIPANT, false, List.of(0), false),
             participants.get(0));
         assertEquals(Role.TRADER, participants.get(alice.participantId()).role());
         final long eurId = done(operator.addAsset("EUR", 4));

@@ -252,7 +252,8 @@ class QueriesTest
             return HEADER + reply.encodedLength();
         });
         assertEquals(
-            List.of(new Participant(8, "risk", Role.RISK_OFFICER, GavelOperator.NO_PARTICIPANT, true, List.of(0, 15))),
+            List.of(new Participant(
+                8, "risk", Role.RISK_OFFICER, GavelOperator.NO_PARTICIPANT, true, List.of(0, 15), false)),
             client.now(client.client().operator().participants()));
     }
 }

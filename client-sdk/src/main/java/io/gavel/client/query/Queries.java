@@ -212,7 +212,7 @@ public final class Queries
             {
                 reply.participants().forEach((row) -> rows.add(new Participant(row.participantId(), row.name(),
                     WireEnum.ROLE.get(row.roleRaw()), row.ofParticipantId(), row.killed() == 1,
-                    BitSet.valueOf(new long[]{row.connections()}).stream().boxed().toList())));
+                    BitSet.valueOf(new long[]{row.connections()}).stream().boxed().toList(), row.disabled() == 1)));
                 return reply.nextParticipantId();
             },
             List::copyOf);

@@ -4,8 +4,11 @@ import io.aeron.security.CredentialsSupplier;
 import io.gavel.venue.ScramSha256;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** Proves to the venue that this client knows the participant's password, without sending it (SCRAM-SHA-256). */
 public final class Logon implements CredentialsSupplier
@@ -14,13 +17,15 @@ public final class Logon implements CredentialsSupplier
 
     private final SecureRandom random = new SecureRandom();
     private final String participant;
-    private final char[] password;
+    // The one in force comes first. Behind it are those of changes that are not answered yet.
+    private final List<char[]> passwords = new ArrayList<>();
+    private int challenges;
     private String clientFirst;
 
     public Logon(final String participant, final char[] password)
     {
         this.participant = participant;
-        this.password = password;
+        passwords.add(password);
     }
 
     @Override
@@ -33,15 +38,37 @@ public final class Logon implements CredentialsSupplier
     }
 
     @Override
-    public byte[] onChallenge(final byte[] encodedChallenge)
+    public synchronized byte[] onChallenge(final byte[] encodedChallenge)
     {
+        final char[] password = passwords.get(Math.floorMod(challenges++, passwords.size()));
         return ScramSha256.clientFinal(password, clientFirst, new String(encodedChallenge, StandardCharsets.UTF_8))
             .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Forgets the password. */
-    void wipe()
+    /**
+     * Takes a new password over once the venue has. Until that is known, logons try both in turns: the session may be
+     * lost between the change and its answer. Any thread.
+     */
+    public synchronized void changePassword(final char[] next, final CompletionStage<Boolean> isChanged)
     {
-        Arrays.fill(password, '\0');
+        passwords.add(next);
+        isChanged.whenComplete((isSo, failure) ->
+        {
+            synchronized (this)
+            {
+                // After a failure the client has ended, or the caller has given up: either password may hold.
+                if (failure == null)
+                {
+                    passwords.remove(next);
+                    Arrays.fill(isSo ? passwords.set(0, next) : next, '\0');
+                }
+            }
+        });
+    }
+
+    /** Forgets the password. */
+    synchronized void wipe()
+    {
+        passwords.forEach((password) -> Arrays.fill(password, '\0'));
     }
 }
