@@ -37,6 +37,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public Path directory;
         /** The same for all gateways of a venue. */
         public MasterKey masterKey;
+        /** Whether it starts although the master key opens none of the venue's secrets. */
+        public boolean acceptsUnopenedKeys;
         /** A PostgreSQL database that gateways share, as JDBC names it; null for a file in the directory. */
         public String recordsUrl;
         /** How long an order is kept after its end; 0 for ever. */
@@ -58,7 +60,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
      * Logs on, and begins to serve.
      *
      * @throws IOException    where the directory or the port can't be had.
-     * @throws GavelException where the venue does not let the gateway in, or does not answer.
+     * @throws GavelException where the venue refuses the gateway or does not answer, or the master key is wrong.
      * @throws UnknownFormatException where a store has a format version that this build does not read.
      */
     public static ClientGateway launch(final Settings settings) throws IOException

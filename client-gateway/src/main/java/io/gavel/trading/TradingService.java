@@ -77,6 +77,7 @@ public final class TradingService implements AutoCloseable
 
     private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Long> mainAccountIds = new ConcurrentHashMap<>();
+    private final Map<Integer, Long> accessChanges = new ConcurrentHashMap<>();
     private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
     private final long patienceNs;
     private GavelClient client;
@@ -108,8 +109,13 @@ public final class TradingService implements AutoCloseable
                 Records.launch(settings.directory, days, listings::instrument, listings::asset, streams) :
                 Records.launch(settings.recordsUrl, days, listings::instrument, listings::asset, streams);
             driver.feeds(records.sleeper());
-            updates = new Updates(records, keys::refresh);
+            updates = new Updates(records, this::onAccessChanged);
             atStart(keys.refreshAll());
+            if (keys.isMasterKeyWrong() && !settings.acceptsUnopenedKeys)
+            {
+                throw new GavelException("the master key opens none of the venue's " + keys.unopened() + " HMAC " +
+                    "keys: give the one that they were sealed for. If it is lost, start with --accept-unopened-keys");
+            }
         }
         catch (final IOException | RuntimeException e)
         {
@@ -146,6 +152,18 @@ public final class TradingService implements AutoCloseable
         {
             throw new GavelException("the venue does not answer: start again once it does", e.getCause());
         }
+    }
+
+    private void onAccessChanged(final int participantId)
+    {
+        accessChanges.merge(participantId, 1L, Long::sum);
+        keys.refresh(participantId);
+    }
+
+    /** Grows whenever the participant may have lost the right to be served. {@link #identity} then fails. */
+    public long accessChanges(final int participantId)
+    {
+        return accessChanges.getOrDefault(participantId, 0L);
     }
 
     public Keys keys()

@@ -186,7 +186,7 @@ final class ClusterGatekeeper implements Gatekeeper
                 case SelfReplyDecoder.TEMPLATE_ID:
                     selfReply.wrapAndApplyHeader(message, offset, header);
                     reader = new Reader(selfReply.participantId(), selfReply.ofParticipantId(), selfReply.role(),
-                        selfReply.name());
+                        selfReply.name(), selfReply.eventSeq());
                     answeredId = selfReply.correlationId();
                     break;
 

@@ -47,6 +47,7 @@ final class DropCopyDesk implements Agent, EventListener
     private final AssetAddedDecoder assetAdded = new AssetAddedDecoder();
     private final InstrumentAddedDecoder instrumentAdded = new InstrumentAddedDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final EndedLogons endedLogons = new EndedLogons();
     private final Supplier<EventFeed.Context> feeds;
     private final LongFunction<Checkpoint> search;
     private final ExecutorService worker;
@@ -84,16 +85,26 @@ final class DropCopyDesk implements Agent, EventListener
      *
      * @param fromSeq first event that it wants, or {@link ReaderSession#FROM_NOW}.
      */
-    ReaderSession add(final ExecutionSink sink, final int participantId, final long fromSeq)
+    ReaderSession add(final ExecutionSink sink, final Reader logon, final int participantId, final long fromSeq)
     {
-        final ReaderSession reader = new ReaderSession(sink, participantId, fromSeq, instruments);
+        final ReaderSession reader = new ReaderSession(sink, logon, participantId, fromSeq, instruments);
         requests.add(() ->
         {
             readers.add(reader);
             waiting.add(reader);
+            checkLogon(reader);
         });
         sleeper.wake();
         return reader;
+    }
+
+    private void checkLogon(final ReaderSession reader)
+    {
+        if (endedLogons.contains(reader.logon()))
+        {
+            reader.close();
+            reader.sink().fail("LOGON_ENDED", "the participant was disabled, or has another password or role");
+        }
     }
 
     /** Serves a reader no more. Any thread. */
@@ -305,6 +316,10 @@ final class DropCopyDesk implements Agent, EventListener
             instrumentAdded.wrapAndApplyHeader(buffer, offset, header);
             instruments.put(instrumentAdded.instrumentId(), instrumentAdded.symbol(), instrumentAdded.baseAssetId(),
                 instrumentAdded.quoteAssetId(), instrumentAdded.tickSize(), instrumentAdded.lotSize());
+        }
+        else if (endedLogons.onEvent(templateId, buffer, offset, eventSeq))
+        {
+            readers.forEach(this::checkLogon);
         }
     }
 

@@ -6,8 +6,9 @@ import io.gavel.schema.Role;
  * Who logged on, as the cluster says.
  *
  * @param ofParticipantId whose executions a drop copy reader reads; else -1.
+ * @param eventSeq        the newest event when the cluster said so.
  */
-public record Reader(int participantId, int ofParticipantId, Role role, String name)
+public record Reader(int participantId, int ofParticipantId, Role role, String name, long eventSeq)
 {
     /** Where somebody may not read. */
     public static final int NOBODY = -1;

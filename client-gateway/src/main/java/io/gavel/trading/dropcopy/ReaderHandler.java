@@ -174,7 +174,8 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
                 fail("NOT_PERMITTED", "a " + reader.role() + " may not read these executions");
                 return;
             }
-            session = desk.add(this, participantId, isMissing(from) ? ReaderSession.FROM_NOW : from.asLong());
+            session = desk.add(
+                this, reader, participantId, isMissing(from) ? ReaderSession.FROM_NOW : from.asLong());
         }
     }
 

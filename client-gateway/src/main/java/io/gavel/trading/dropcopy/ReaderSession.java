@@ -13,6 +13,7 @@ final class ReaderSession
     private static final int ROUND_MAX = 256;
 
     private final ExecutionSink sink;
+    private final Reader logon;
     private final int participantId;
     private final Instruments instruments;
     private long nextSeq;
@@ -24,12 +25,19 @@ final class ReaderSession
     private boolean isClosed;
 
     ReaderSession(
-        final ExecutionSink sink, final int participantId, final long fromSeq, final Instruments instruments)
+        final ExecutionSink sink, final Reader logon, final int participantId, final long fromSeq,
+        final Instruments instruments)
     {
+        this.logon = logon;
         this.sink = sink;
         this.participantId = participantId;
         this.nextSeq = fromSeq;
         this.instruments = instruments;
+    }
+
+    Reader logon()
+    {
+        return logon;
     }
 
     ExecutionSink sink()

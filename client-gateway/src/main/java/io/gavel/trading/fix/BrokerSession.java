@@ -42,6 +42,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
     private final Reports reports;
     private final TradingStatus status;
     private final MarketData marketData;
+    private final OwnerWatch owner;
     private OrderFlow orders;
     private CompletableFuture<?> renewal = completedFuture(null);
     private long renewNs = System.nanoTime();
@@ -57,11 +58,13 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         reports = new Reports(link.version());
         status = new TradingStatus(link, service);
         marketData = new MarketData(service, upstream, link::publish);
+        owner = new OwnerWatch(service, link.definition().participantId);
     }
 
     @Override
     public Application open()
     {
+        SessionDefinition.expect(!owner.awaitIsLockedOut(), OwnerWatch.LOCKED_OUT);
         if (proof.signedMs() != 0)
         {
             SessionDefinition.expect(
@@ -157,6 +160,10 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             if (key != null && (key.isExpired() || service.keys().find(key.keyId()) != key))
             {
                 link.logOut("the API key has expired, or was revoked");
+            }
+            else if (owner.isLockedOut())
+            {
+                link.logOut(OwnerWatch.LOCKED_OUT);
             }
             renewTimer(nowNs);
             status.watch();

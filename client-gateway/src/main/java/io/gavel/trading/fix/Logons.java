@@ -87,6 +87,7 @@ final class Logons
             return new Proof(null, 0);
         }
         expect(key.participantId() == session.participantId, "the API key is another participant's");
+        expect(!key.isUnopened(), Key.UNOPENED);
         expect(!key.isExpired() && key.allows(address), "the API key has expired, or is not for this address");
         expect(session.isDropCopy || key.rights() == KeyRights.TRADE, "the API key may only read");
         final String secret = password.substring(colon + 1);

@@ -127,6 +127,10 @@ public final class Requests
         {
             throw new ApiException(401, "UNKNOWN_KEY", "there is no such API key, or it was revoked");
         }
+        if (key.isUnopened())
+        {
+            throw new ApiException(503, "WRONG_MASTER_KEY", Key.UNOPENED);
+        }
         if (!proof.test(key))
         {
             throw new ApiException(401, "WRONG_SIGNATURE", "the signature is not that of this request by this key");

@@ -20,6 +20,10 @@ import java.util.function.Predicate;
 /** An API key as a gateway uses it. For any thread. */
 public final class Key
 {
+    /** What the holder of a key {@linkplain #isUnopened() that does not open} is told. */
+    public static final String UNOPENED =
+        "the gateway's master key does not open this API key: tell the venue's operator";
+
     private static final System.Logger LOGGER = System.getLogger(Key.class.getName());
     private static final int ED25519_ENCODED_LENGTH = 44;
 
@@ -28,6 +32,7 @@ public final class Key
     // Both are worked out at the first use. A key that can't be used has no secret, and no address may use it.
     private volatile Predicate<InetAddress> allowed;
     private byte[] secret;
+    private String sealingKey;
 
     public Key(final ApiKey key, final MasterKey masterKey)
     {
@@ -113,6 +118,26 @@ public final class Key
         return secret != null && text != null && MessageDigest.isEqual(secret, MasterKey.bytes(text));
     }
 
+    /** Whether it has a secret that the gateway's master key does not open. */
+    public boolean isUnopened()
+    {
+        return key.kind() == KeyKind.HMAC_SHA256 && sealingKey() == null;
+    }
+
+    /** What its secret was sealed with; null where it has none that opens. */
+    String sealingKey()
+    {
+        open();
+        return sealingKey;
+    }
+
+    /** Whether the other one is this key with its secret sealed anew. */
+    boolean isResealedAs(final Key other)
+    {
+        return sealingKey() != null && other.sealingKey() != null && MessageDigest.isEqual(secret, other.secret) &&
+            hasTermsOf(other.key);
+    }
+
     static Signature verifier(final byte[] publicKey) throws GeneralSecurityException
     {
         final Signature verifier = Signature.getInstance("Ed25519");
@@ -127,7 +152,12 @@ public final class Key
         {
             try
             {
-                secret = key.kind() == KeyKind.ED25519 ? null : MasterKey.bytes(masterKey.open(key));
+                if (key.kind() != KeyKind.ED25519)
+                {
+                    final MasterKey.Opened opened = masterKey.open(key);
+                    secret = MasterKey.bytes(opened.secret());
+                    sealingKey = opened.sealingKey();
+                }
                 allowed = key.addresses().isEmpty() ? address -> true : new Networks(addresses());
             }
             catch (final IllegalArgumentException e)
@@ -141,7 +171,12 @@ public final class Key
     /** An id may be given again after its key was revoked. */
     boolean isSame(final ApiKey other)
     {
-        return Arrays.equals(key.credential(), other.credential()) && other.equals(new ApiKey(key.keyId(),
+        return Arrays.equals(key.credential(), other.credential()) && hasTermsOf(other);
+    }
+
+    private boolean hasTermsOf(final ApiKey other)
+    {
+        return other.equals(new ApiKey(key.keyId(),
             key.participantId(), key.kind(), key.rights(), key.expireTimeNs(), key.addresses(), other.credential()));
     }
 }

@@ -28,11 +28,16 @@ public final class Keys implements AutoCloseable
 
     private final GavelClient client;
     private final MasterKey masterKey;
-    private final Map<String, Key> byId = new ConcurrentHashMap<>();
+    private final Map<String, Entry> byId = new ConcurrentHashMap<>();
     private final Set<Integer> staleOwners = ConcurrentHashMap.newKeySet();
     // One at a time, so that an older answer can't bring a revoked key back.
     private final Coalesced<Void> loads = new Coalesced<>(this::load);
     private volatile boolean isClosed;
+
+    /** A key as callers hold it, and as the venue has it now. They differ after a rotation of the master key. */
+    private record Entry(Key held, Key current)
+    {
+    }
 
     /** Knows none before the first refresh. */
     public Keys(final GavelClient gateway, final MasterKey masterKey)
@@ -45,13 +50,44 @@ public final class Keys implements AutoCloseable
     /** Null where there is none. It is the same object for as long as the key is not revoked. */
     public Key find(final String keyId)
     {
-        return byId.get(keyId);
+        final Entry entry = byId.get(keyId);
+        return entry == null ? null : entry.held;
     }
 
-    /** See {@link MasterKey#sealingKey()}. */
+    /**
+     * What new secrets are sealed with. That is the previous master key until a rotation has begun, as other gateways
+     * may not have the new one before.
+     */
     public String sealingKey()
     {
+        String previous = null;
+        for (final Entry entry : byId.values())
+        {
+            if (masterKey.sealingKey().equals(entry.current.sealingKey()))
+            {
+                return masterKey.sealingKey();
+            }
+            previous = previous == null ? entry.current.sealingKey() : previous;
+        }
+        return previous == null ? masterKey.sealingKey() : previous;
+    }
+
+    /** The public half of the newest master key. */
+    public String newestSealingKey()
+    {
         return masterKey.sealingKey();
+    }
+
+    /** How many keys have a secret that the master key does not open. */
+    public long unopened()
+    {
+        return byId.values().stream().filter(entry -> entry.current.isUnopened()).count();
+    }
+
+    /** Whether there are secrets, and the master key opens none of them. */
+    public boolean isMasterKeyWrong()
+    {
+        return unopened() > 0 && byId.values().stream().allMatch(entry -> entry.current.sealingKey() == null);
     }
 
     /** A trader's keys, asked of the venue. */
@@ -138,14 +174,30 @@ public final class Keys implements AutoCloseable
         }
         owners.forEach(staleOwners::remove);
         final int owner = owners.size() == 1 ? owners.get(0) : EVERYBODY;
-        return (owner == EVERYBODY ? client : client.onBehalfOf(owner)).apiKeys().thenAccept(keys ->
+        // The venue does not answer for who is disabled, or is no trader any more: then all keys are read. Opening
+        // secrets takes too long for the client's thread.
+        return (owner == EVERYBODY ? client : client.onBehalfOf(owner)).apiKeys().exceptionallyCompose(
+            failure -> owner == EVERYBODY ? CompletableFuture.failedFuture(failure) : client.apiKeys())
+            .thenAcceptAsync(keys ->
         {
             final Set<String> ids = keys.stream().map(ApiKey::keyId).collect(Collectors.toSet());
-            byId.values().removeIf(
-                key -> (owner == EVERYBODY || owner == key.participantId()) && !ids.contains(key.keyId()));
-            keys.forEach(key -> byId.compute(
-                key.keyId(), (id, known) -> known != null && known.isSame(key) ? known : new Key(key, masterKey)));
+            byId.values().removeIf(entry ->
+                (owner == EVERYBODY || owner == entry.held.participantId()) && !ids.contains(entry.held.keyId()));
+            keys.forEach(this::put);
         });
+    }
+
+    private void put(final ApiKey key)
+    {
+        final Entry known = byId.get(key.keyId());
+        if (known == null || !known.current.isSame(key))
+        {
+            final Key current = new Key(key, masterKey);
+            // Opens it, so that no request has to.
+            current.sealingKey();
+            byId.put(key.keyId(),
+                new Entry(known != null && known.held.isResealedAs(current) ? known.held : current, current));
+        }
     }
 
     @Override

@@ -26,8 +26,9 @@ import javax.crypto.spec.SecretKeySpec;
  * secret is derived from what that pair agrees on with the sealing key. The venue keeps the pair's public half and a
  * check sum: no log, snapshot or backup gives the secret away.
  *
- * <p>These two fill the credential, so the key's kind names the format: {@code HMAC_SHA256} is version 1. Another way
- * of sealing needs a new kind.
+ * <p>A rotation has to keep the secret, so there it is encrypted, and stands in place of the check sum. The one-time
+ * pair is then derived from the secret, and who opens it derives the pair again to check it (the Fujisaki-Okamoto
+ * transform). The kind {@code HMAC_SHA256} names these two formats; any other way of sealing needs a new kind.
  */
 public final class MasterKey
 {
@@ -36,9 +37,16 @@ public final class MasterKey
 
     private final byte[] privateKey;
     private final String sealingKey;
+    // Opens what this one does not; may be null.
+    private final MasterKey previous;
 
     /** A secret, and what the venue keeps of it. */
     record Sealed(String secret, byte[] credential)
+    {
+    }
+
+    /** A secret, and the public half of the master key that opened it. */
+    record Opened(String secret, String sealingKey)
     {
     }
 
@@ -52,6 +60,31 @@ public final class MasterKey
         }
         privateKey = hmac(bytes(secret), bytes("gavel master key"));
         sealingKey = HexFormat.of().formatHex(agree(privateKey, BASE_POINT));
+        previous = null;
+    }
+
+    private MasterKey(final MasterKey current, final MasterKey previous)
+    {
+        privateKey = current.privateKey;
+        sealingKey = current.sealingKey;
+        this.previous = previous;
+    }
+
+    /**
+     * The key in the first line of a file, without a byte order mark and white space around it. Release 113992e2 took
+     * those for a part of the key, so what it sealed opens too.
+     */
+    public static MasterKey ofLine(final String line)
+    {
+        final MasterKey asWritten = new MasterKey(line);
+        final String clean = line.replaceFirst("^\uFEFF", "").strip();
+        return clean.equals(line) || clean.length() < LENGTH ? asWritten : new MasterKey(clean).after(asWritten);
+    }
+
+    /** This key, which also opens what an older one does. */
+    public MasterKey after(final MasterKey older)
+    {
+        return new MasterKey(this, previous == null ? older : previous.after(older));
     }
 
     /** The public half, in 64 hex digits. */
@@ -77,7 +110,7 @@ public final class MasterKey
      * @throws IllegalArgumentException where it was sealed for another master key, key id or participant, or in an
      *     unknown format.
      */
-    String open(final ApiKey key)
+    Opened open(final ApiKey key)
     {
         if (key.kind() != KeyKind.HMAC_SHA256)
         {
@@ -85,12 +118,56 @@ public final class MasterKey
                 "knows version 1 (HMAC_SHA256). Run the build that made the key, or a newer one");
         }
         final byte[] publicKey = Arrays.copyOf(key.credential(), LENGTH);
-        final Sealed sealed = derive(agree(privateKey, publicKey), publicKey, key.keyId(), key.participantId());
-        if (!MessageDigest.isEqual(sealed.credential, key.credential()))
+        final byte[] shared = agree(privateKey, publicKey);
+        final Sealed sealed = derive(shared, publicKey, key.keyId(), key.participantId());
+        if (MessageDigest.isEqual(sealed.credential, key.credential()))
+        {
+            return new Opened(sealed.secret, sealingKey);
+        }
+        final byte[] secret = masked(Arrays.copyOfRange(key.credential(), LENGTH, 2 * LENGTH), shared, publicKey);
+        if (MessageDigest.isEqual(agree(once(secret, key), BASE_POINT), publicKey))
+        {
+            return new Opened(HexFormat.of().formatHex(secret), sealingKey);
+        }
+        if (previous == null)
         {
             throw new IllegalArgumentException("its secret was not sealed for this gateway's master key");
         }
-        return sealed.secret;
+        return previous.open(key);
+    }
+
+    /**
+     * The credential that holds a key's secret for this master key alone: the one that it has, where that does.
+     *
+     * @throws IllegalArgumentException where neither this master key nor an older one opens it.
+     */
+    public byte[] reseal(final ApiKey key)
+    {
+        final Opened opened = open(key);
+        if (sealingKey.equals(opened.sealingKey))
+        {
+            return key.credential();
+        }
+        final byte[] secret = HexFormat.of().parseHex(opened.secret);
+        final byte[] once = once(secret, key);
+        final byte[] publicKey = agree(once, BASE_POINT);
+        return ByteBuffer.allocate(2 * LENGTH).put(publicKey)
+            .put(masked(secret, agree(once, HexFormat.of().parseHex(sealingKey)), publicKey)).array();
+    }
+
+    private byte[] once(final byte[] secret, final ApiKey key)
+    {
+        return hmac(secret, bytes("pair of " + key.keyId() + " of " + key.participantId() + " for " + sealingKey));
+    }
+
+    private static byte[] masked(final byte[] text, final byte[] shared, final byte[] publicKey)
+    {
+        final byte[] masked = hmac(hmac(publicKey, shared), bytes("mask\1"));
+        for (int i = 0; i < LENGTH; i++)
+        {
+            masked[i] ^= text[i];
+        }
+        return masked;
     }
 
     private static Sealed derive(final byte[] shared, final byte[] publicKey, final String keyId, final int owner)

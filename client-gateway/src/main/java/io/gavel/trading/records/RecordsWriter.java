@@ -10,6 +10,7 @@ import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.ApiKeyAddedDecoder;
+import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.ExecType;
@@ -17,7 +18,9 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
+import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.RoleSetDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
@@ -146,6 +149,12 @@ final class RecordsWriter implements ProjectionWriter
                 onKeyChange(new ApiKeyAddedDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
             case ApiKeyRevokedDecoder.TEMPLATE_ID ->
                 onKeyChange(new ApiKeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
+            case ApiKeyResealedDecoder.TEMPLATE_ID ->
+                onKeyChange(new ApiKeyResealedDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
+            case ParticipantDisabledDecoder.TEMPLATE_ID -> onKeyChange(
+                new ParticipantDisabledDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
+            case RoleSetDecoder.TEMPLATE_ID ->
+                onKeyChange(new RoleSetDecoder().wrapAndApplyHeader(buffer, offset, header).participantId());
             default ->
             {
             }

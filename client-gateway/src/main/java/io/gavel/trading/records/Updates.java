@@ -89,7 +89,7 @@ public final class Updates implements AutoCloseable
     /**
      * Starts the thread.
      *
-     * @param onKeysChanged gets a participant's id after one of his keys was added or revoked; must not block.
+     * @param onKeysChanged gets a participant's id after his keys, or his right to have any, changed; must not block.
      */
     public Updates(final Records records, final IntConsumer onKeysChanged)
     {

@@ -121,7 +121,8 @@ public final class TradingRoutes implements Dialect
             call -> completedFuture(Map.of("sealingKey", service.keys().sealingKey())));
         add(GET, "/v1/health", null, "", call -> service.eventSeq().thenCompose(eventSeq ->
         {
-            final Object health = Documents.of("eventSeq", eventSeq, "recordsEventSeq", service.recordsEventSeq());
+            final Object health = Documents.of("eventSeq", eventSeq, "recordsEventSeq", service.recordsEventSeq(),
+                "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened());
             return service.read(reader -> health);
         }));
         final JsonNode openApi = openApi();

@@ -234,7 +234,7 @@ class ClusterGatekeeperTest
     {
         final Instruments instruments = new Instruments();
         final String clientFirst = ScramSha256.clientFirst("copy", "nonce");
-        assertEquals(new Reader(8, 3, Role.DROP_COPY_READER, "copy"),
+        assertEquals(new Reader(8, 3, Role.DROP_COPY_READER, "copy", 0),
             new ClusterGatekeeper(aeron, members, instruments).logOn(clientFirst, (serverFirst) ->
                 ScramSha256.clientFinal("secret".toCharArray(), clientFirst, serverFirst)));
         assertEquals(new Listing(1, "SYM1", COIN, DOLLAR, 25, 10), instruments.get(1));

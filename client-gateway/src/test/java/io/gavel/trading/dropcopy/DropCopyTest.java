@@ -81,11 +81,11 @@ class DropCopyTest
     {
         server = DropCopyServer.launch(new DropCopyContext().members(members).recentMax(recentMax).readersMax(4)
             .gatekeeper(new PasswordGatekeeper(Map.of(
-                "alice", new Reader(1, -1, Role.TRADER, "alice"),
-                "alice-copy", new Reader(8, 1, Role.DROP_COPY_READER, "alice-copy"),
-                "bob", new Reader(2, -1, Role.TRADER, "bob"),
-                "operator", new Reader(0, -1, Role.OPERATOR, "operator"),
-                "market", new Reader(9, -1, Role.MARKET_DATA_READER, "market")))));
+                "alice", new Reader(1, -1, Role.TRADER, "alice", 0),
+                "alice-copy", new Reader(8, 1, Role.DROP_COPY_READER, "alice-copy", 0),
+                "bob", new Reader(2, -1, Role.TRADER, "bob", 0),
+                "operator", new Reader(0, -1, Role.OPERATOR, "operator", 0),
+                "market", new Reader(9, -1, Role.MARKET_DATA_READER, "market", 0)))));
     }
 
     private DropCopyClient connect(final String name) throws IOException, InterruptedException

@@ -51,7 +51,7 @@ class HostileReadersTest
         node = new EventNode(members.nodes().get(0), directory.resolve("node")).start();
         node.publish(events.execution(1, 5).end());
         server = DropCopyServer.launch(new DropCopyContext().members(members).gatekeeper(
-            new PasswordGatekeeper(Map.of("alice", new Reader(1, -1, Role.TRADER, "alice")))));
+            new PasswordGatekeeper(Map.of("alice", new Reader(1, -1, Role.TRADER, "alice", 0)))));
     }
 
     @AfterEach

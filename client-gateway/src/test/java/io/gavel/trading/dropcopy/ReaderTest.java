@@ -10,7 +10,7 @@ class ReaderTest
 {
     private static int read(final Role role, final int asked)
     {
-        return new Reader(7, Role.DROP_COPY_READER == role ? 3 : -1, role, "x").executionsOf(asked);
+        return new Reader(7, Role.DROP_COPY_READER == role ? 3 : -1, role, "x", 0).executionsOf(asked);
     }
 
     @Test

@@ -345,6 +345,21 @@ class BrokerSessionTest
     }
 
     @Test
+    void shouldEndAndRefuseThePasswordLogonsOfWhoIsDisabled() throws Exception
+    {
+        registry.put(session.password("the session's own"));
+        try (Socket socket = connect())
+        {
+            assertTrue(exchange(socket, "554=the session's own").contains("|35=A|"));
+            done(venue.operator().disableParticipant(trader.participantId()));
+            assertTrue(read(socket).contains(OwnerWatch.LOCKED_OUT));
+        }
+        assertEquals("", answer(connect(), "554=the session's own"));
+        done(venue.operator().enableParticipant(trader.participantId()));
+        await().until(() -> answer(connect(), "554=the session's own").contains("|35=A|"));
+    }
+
+    @Test
     void shouldLogOutWhenTheSessionOrItsKeyChanges() throws Exception
     {
         try (Socket socket = connect())

@@ -31,7 +31,8 @@ class FrozenSecretTest
         FrozenArchive.unpack("113992e2/client-gateway.tar.gz", directory);
         final List<String> lines = Files.readAllLines(directory.resolve("sealed-secret.txt"));
         assertEquals(lines.get(2),
-            new MasterKey(lines.get(0)).open(key(KeyKind.HMAC_SHA256, HexFormat.of().parseHex(lines.get(1)))));
+            new MasterKey(lines.get(0)).open(key(KeyKind.HMAC_SHA256, HexFormat.of().parseHex(lines.get(1))))
+                .secret());
     }
 
     @Test

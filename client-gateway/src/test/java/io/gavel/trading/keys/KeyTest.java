@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.HexFormat;
 import java.util.List;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,6 +42,45 @@ class KeyTest
                 assertFalse(key.isSigned(new byte[1], ""));
             }
         }
+    }
+
+    @Test
+    void shouldKeepTheSecretOfAKeyThatIsSealedAnew()
+    {
+        final MasterKey next = new MasterKey("n".repeat(32));
+        final ApiKey resealed = withCredential(7, next.after(master).reseal(made.key()));
+        assertTrue(new Key(resealed, next).hasSecret(made.secret()));
+        assertTrue(new Key(resealed, master).isUnopened());
+        assertTrue(new Key(withCredential(8, resealed.credential()), next).isUnopened());
+        assertArrayEquals(resealed.credential(), next.reseal(resealed));
+        assertFalse(HexFormat.of().formatHex(resealed.credential()).contains(made.secret().substring(0, 12)));
+
+        final MasterKey third = new MasterKey("t".repeat(32));
+        assertTrue(new Key(withCredential(7, third.after(next).reseal(resealed)), third).hasSecret(made.secret()));
+        for (int i = 0; i < ApiKey.CREDENTIAL_LENGTH; i++)
+        {
+            final byte[] damaged = resealed.credential().clone();
+            damaged[i] ^= 1;
+            assertTrue(new Key(withCredential(7, damaged), next).isUnopened(), "byte " + i);
+        }
+    }
+
+    private ApiKey withCredential(final int owner, final byte[] credential)
+    {
+        return new ApiKey(made.key().keyId(), owner, KeyKind.HMAC_SHA256, KeyRights.TRADE, 0, "", credential);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "%s ", "%s\t", " %s", "\uFEFF%s", "\uFEFF%s  " })
+    void shouldIgnoreWhatAnEditorAddsAndOpenWhatWasSealedWithIt(final String form)
+    {
+        final String line = form.formatted("m".repeat(32));
+        final MasterKey read = MasterKey.ofLine(line);
+        assertEquals(master.sealingKey(), read.sealingKey());
+        assertTrue(new Key(made.key(), read).hasSecret(made.secret()));
+
+        final NewKey asWritten = NewKey.hmac(new MasterKey(line).sealingKey(), 7, KeyRights.TRADE, null, List.of());
+        assertTrue(new Key(asWritten.key(), read).hasSecret(asWritten.secret()));
     }
 
     @ParameterizedTest

@@ -1,0 +1,60 @@
+package io.gavel.trading.fix;
+
+import io.gavel.client.QueryRejectedException;
+import io.gavel.trading.TradingService;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Whether the venue still serves a session's participant. A session that logs on by its own password has no API key
+ * whose end would tell. For the link's thread.
+ */
+final class OwnerWatch
+{
+    static final String LOCKED_OUT = "the participant is disabled, or is no trader";
+
+    private static final long LOGON_PATIENCE_SECONDS = 2;
+
+    private final TradingService service;
+    private final int participantId;
+    private long askedAt = -1;
+    // Null as its value where the venue gave no answer.
+    private CompletableFuture<Boolean> isRefused = CompletableFuture.completedFuture(null);
+
+    OwnerWatch(final TradingService service, final int participantId)
+    {
+        this.service = service;
+        this.participantId = participantId;
+    }
+
+    /** Waits a moment for the venue. One that is away refuses nobody, and is asked again later. */
+    boolean awaitIsLockedOut()
+    {
+        return isLockedOut() || Boolean.TRUE.equals(
+            isRefused.copy().completeOnTimeout(null, LOGON_PATIENCE_SECONDS, TimeUnit.SECONDS).join());
+    }
+
+    /** Does not block. */
+    boolean isLockedOut()
+    {
+        if (!isRefused.isDone())
+        {
+            return false;
+        }
+        final Boolean answer = isRefused.join();
+        if (Boolean.TRUE.equals(answer))
+        {
+            return true;
+        }
+        final long changes = service.accessChanges(participantId);
+        if (answer == null || changes != askedAt)
+        {
+            askedAt = changes;
+            isRefused = CompletableFuture.completedFuture(participantId).thenCompose(service::identity)
+                .handle((identity, failure) -> failure == null ? Boolean.FALSE :
+                    failure.getCause() instanceof QueryRejectedException ? Boolean.TRUE : null);
+        }
+        return false;
+    }
+}
