@@ -53,6 +53,7 @@ import io.gavel.ops.trading.OrderCommand;
 import io.gavel.ops.trading.ParticipantCommand;
 import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
+import io.gavel.ops.upgrade.StrictCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.NodeCommand;
 import io.gavel.ops.watch.BookCommand;
@@ -109,6 +110,7 @@ import java.nio.charset.StandardCharsets;
         LogCommand.class,
         BackupCommand.class,
         ActivateCommand.class,
+        StrictCommand.class,
         UpgradeCommand.class,
         RestoreCommand.class,
         RebuildNodeCommand.class,

@@ -44,6 +44,8 @@ public final class Examples
         log /var/lib/gavel/node0 --from 2026-11-27T14:00:00-05:00 --limit 100
         backup --dir /var/backups/gavel
         activate 2 --why "release 7"
+        strict on --why "all brokers have upgraded"
+        strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2
         rebuild-node --config node1.properties
@@ -75,12 +77,18 @@ public final class Examples
         participant add bob
         participant add alice-copy --role DROP_COPY_READER --of alice
         participant list
+        participant password --participant alice
+        participant password bob --new-password-file bob.password --why "bob forgot it"
+        participant disable ops2 --why "left the firm"
+        participant enable bob --why "dues are paid"
+        participant role rita RISK_OFFICER --why "moved to risk"
         key new
         key new --for bob --rights read --address 10.1.0.0/16 --expires 2030-12-31T21:00:00Z
         key new --ed25519 public.pem
         key list
         key list --participant operator
         key revoke 5f2c9a41d07b43889c1f40aa7e15b2d6 --for bob
+        key rotate-master --from master.key --to new.key --why "yearly rotation"
         asset add USD --decimals 2
         asset list
         instrument add AAPL --tick 0.01

@@ -7,6 +7,7 @@ import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.net.URI;
@@ -92,6 +93,24 @@ public final class VenueOptions
             file = find(output);
         }
         return file;
+    }
+
+    /** The venue that is meant, for a command that does without. One that an option names has to be there. */
+    public Optional<VenueFile> knownVenue(final Output output) throws IOException
+    {
+        final boolean isNamed = venue != null || context != null || members != null;
+        try
+        {
+            return Optional.of(venue(output));
+        }
+        catch (final CommandFailure | ParameterException e)
+        {
+            if (isNamed)
+            {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /** The venue as a person knows it: its context, where it has one, and its nodes. */

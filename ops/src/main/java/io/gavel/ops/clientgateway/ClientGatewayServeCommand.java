@@ -42,6 +42,14 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
             "gateways of a venue.")
     private Path masterKey;
 
+    @Option(names = "--previous-master-key-file", paramLabel = "FILE",
+        description = "During a rotation, the master key that is given up: it still opens secrets.")
+    private Path previousMasterKey;
+
+    @Option(names = "--accept-unopened-keys",
+        description = "Start although the master key opens none of the venue's HMAC keys, as after it was lost.")
+    private boolean acceptsUnopenedKeys;
+
     @Option(names = "--market-data", paramLabel = "URL",
         description = "The market data gateway, whose data and page are then served here too.")
     private URI marketData;
@@ -117,14 +125,13 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
             throw output.wrongArgument("--market-data " + marketData + ": expected http://host:port/");
         }
         final ClientGateway.Settings settings = new ClientGateway.Settings();
-        try
+        settings.masterKey = readMasterKey(masterKey, "--master-key-file", output);
+        if (previousMasterKey != null)
         {
-            settings.masterKey = new MasterKey(new String(Secrets.fromFile(masterKey)));
+            settings.masterKey =
+                settings.masterKey.after(readMasterKey(previousMasterKey, "--previous-master-key-file", output));
         }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument("--master-key-file " + masterKey + ": " + e.getMessage());
-        }
+        settings.acceptsUnopenedKeys = acceptsUnopenedKeys;
         settings.logon = venue.serverContext(output).connectTimeout(Duration.ofSeconds(60))
             .connectionListener(new ConnectionListener()
             {
@@ -153,5 +160,17 @@ public final class ClientGatewayServeCommand implements Callable<Integer>
             throw output.wrongArgument("expected --fix-dir together with --fix-port");
         }
         return settings;
+    }
+
+    static MasterKey readMasterKey(final Path file, final String option, final Output output)
+    {
+        try
+        {
+            return MasterKey.ofLine(new String(Secrets.fromFile(file)));
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw output.wrongArgument(option + " " + file + ": " + e.getMessage());
+        }
     }
 }

@@ -36,11 +36,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "key",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Make, list and revoke API keys.",
+    description = "Make, list and revoke API keys, and rotate the master key.",
     subcommands = {
         KeyCommand.New.class,
         KeyCommand.ListAll.class,
         KeyCommand.Revoke.class,
+        RotateMasterCommand.class,
     })
 public final class KeyCommand extends CommandGroup
 {

@@ -14,7 +14,10 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.schema.ParticipantDisabledDecoder;
+import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.RoleSetDecoder;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
 
@@ -25,8 +28,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -40,6 +45,8 @@ final class AuditAdapter
     private static final Map<Integer, String> NAMING_EVENTS = Map.of(
         ParticipantAddedDecoder.TEMPLATE_ID, "participant", InstrumentAddedDecoder.TEMPLATE_ID, "instrument",
         AssetAddedDecoder.TEMPLATE_ID, "asset");
+    private static final Set<Integer> ACCESS_EVENTS =
+        Set.of(PasswordSetDecoder.TEMPLATE_ID, ParticipantDisabledDecoder.TEMPLATE_ID, RoleSetDecoder.TEMPLATE_ID);
 
     private final MessageSchema events = MessageSchema.load("events.xml");
     private final MessageSchema admin = MessageSchema.load("admin.xml");
@@ -48,6 +55,7 @@ final class AuditAdapter
     private final Map<String, String> newNames = new HashMap<>();
     private final Members members;
     private final AuditTrail audit;
+    private final ObjLongConsumer<String> onAccessChanged;
     // The command whose effects may still follow; else null.
     private Answered open;
     private long lastSeq;
@@ -61,8 +69,10 @@ final class AuditAdapter
         private int effects;
     }
 
-    AuditAdapter(final Members members, final AuditTrail audit)
+    /** The consumer gets the name of who was disabled or given another password or role, and when, in epoch ms. */
+    AuditAdapter(final Members members, final AuditTrail audit, final ObjLongConsumer<String> onAccessChanged)
     {
+        this.onAccessChanged = onAccessChanged;
         this.members = members;
         this.audit = audit;
     }
@@ -80,6 +90,9 @@ final class AuditAdapter
             final RecordedEvents.End end =
                 recorded.read(audit.reached(), 0, patience, this::onEvent, () -> commands.size() > COMMANDS_MAX);
             audit.putNames(newNames);
+            commands.stream().filter(each -> ACCESS_EVENTS.contains(each.effectTemplateId)).forEach(each ->
+                onAccessChanged.accept(name("participant", each.effect.path("participantId")),
+                    TimeUnit.NANOSECONDS.toMillis(each.report.path("timeNs").asLong())));
             audit.add(commands.stream().map(this::entry).toList(), end.place());
             return end.isNewest();
         }

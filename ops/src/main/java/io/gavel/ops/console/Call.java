@@ -66,6 +66,13 @@ final class Call
         return text;
     }
 
+    /** As it was typed, with the spaces around it. */
+    String secret(final String name)
+    {
+        text(name);
+        return arguments.get(name);
+    }
+
     long number(final String name, final long min, final long max)
     {
         final BigInteger number = has(name) && text(name).matches("-?\\d+") ? new BigInteger(text(name)) : null;

@@ -99,7 +99,7 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new OrdersView(members));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
-        final AuditAdapter adapter = new AuditAdapter(members, audit);
+        final AuditAdapter adapter = new AuditAdapter(members, audit, sessions::onAccessChanged);
         views.add(new AuditView(audit, adapter));
         every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }

@@ -70,7 +70,8 @@ final class ConsoleRoutes implements Dialect
 
         String detail()
         {
-            return arguments.entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
+            return arguments.entrySet().stream().filter(each -> !each.getKey().startsWith(Field.PASSWORD))
+                .map(Object::toString).collect(Collectors.joining(", "));
         }
     }
 

@@ -11,6 +11,9 @@ import java.util.List;
  */
 record Field(String name, String label, String hint, List<String> choices)
 {
+    /** A field whose name begins so is hidden as it is typed, and is left out of the audit trail. */
+    static final String PASSWORD = "password";
+
     static Field text(final String name, final String label, final String hint)
     {
         return new Field(name, label, hint, List.of());

@@ -9,6 +9,7 @@ import io.gavel.trading.TradingJson;
 import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -96,6 +97,22 @@ final class KnownPeople
     {
         people.remove(name);
         save();
+    }
+
+    /** Forgets who was let in before his password, role or right to log on changed. */
+    synchronized void forgetBefore(final String name, final long timeMs)
+    {
+        if (people.containsKey(name) && people.get(name).timeMs <= timeMs)
+        {
+            try
+            {
+                forget(name);
+            }
+            catch (final IOException e)
+            {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     private void save() throws IOException

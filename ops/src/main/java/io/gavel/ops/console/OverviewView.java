@@ -1,12 +1,15 @@
 package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.Sample;
 import io.gavel.ops.watch.VenueWatch;
 import io.gavel.ops.watch.Verdict;
+import io.gavel.schema.Role;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,11 +91,35 @@ final class OverviewView implements View
     }
 
     @Override
+    public List<Action> actions()
+    {
+        return List.of(new Action("strict-on", "Make the venue strict", Role.OPERATOR, List.of(),
+            call -> strict(call, true)),
+            new Action("strict-off", "Serve old callers", Role.OPERATOR, List.of(), call -> strict(call, false)));
+    }
+
+    private Action.Plan strict(final Call call, final boolean isStrict)
+    {
+        final OldCallers old = OldCallers.of(freshSample().status());
+        if (!old.isActivated())
+        {
+            throw ApiException.invalidParameter(old.nextStep());
+        }
+        return new Action.Plan(old.plan(isStrict), List.of(), isStrict ? "strict on" : "strict off", () ->
+        {
+            call.done(call.operator().setStrict(isStrict));
+            return isStrict ? "The venue is strict." : OldCallers.HARM;
+        });
+    }
+
+    @Override
     public Page page(final Call call)
     {
         final Sample sample = sample();
         final Page page = withVerdict(new Page(title(), 2), sample);
-        nodes(page.panel("Nodes"), sample);
+        nodes(page.panel("Nodes").buttons(OldCallers.of(sample.status()).areServed() ?
+            Cell.button("Make the venue strict", "strict-on") : Cell.button("Serve old callers", "strict-off")),
+            sample);
         chart(page.panel("Orders, trades and rejects a second"), List.of("Orders", "Trades", "Rejects"), 0,
             Point::rates);
         chart(page.panel("Time to an answer in the leader, ms"), List.of("Median", "99 %", "99.9 %"), 2,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Participants, and one of them with all that is his. */
 final class ParticipantsView implements View
@@ -34,7 +35,7 @@ final class ParticipantsView implements View
     @Override
     public List<Action> actions()
     {
-        return RiskActions.all();
+        return Stream.concat(RiskActions.all().stream(), ParticipantActions.all().stream()).toList();
     }
 
     @Override
@@ -61,7 +62,11 @@ final class ParticipantsView implements View
     {
         final GavelClient client = call.client();
         final List<Long> accounts = RiskActions.accountsOf(client, participant);
-        final Page page = new Page(participant.name(), 10).buttons(killOrRelease(participant));
+        final Page page = new Page(participant.name(), 10).buttons(killOrRelease(participant),
+            Cell.button(participant.isDisabled() ? "Enable" : "Disable",
+                participant.isDisabled() ? "enable" : "disable", "participant", participant.name()),
+            Cell.button("Change the password", "password", "participant", participant.name()),
+            Cell.button("Change the role", "role", "participant", participant.name(), "role", participant.role()));
         page.panel("Participant").fact("Status", status(participant)).fact("Id", participant.participantId())
             .fact("Role", participant.role()).fact("Sessions", sessions(participant))
             .fact("Accounts (" + accounts.size() + ")", accounts.stream().limit(ROWS)
@@ -140,7 +145,8 @@ final class ParticipantsView implements View
 
     private static Cell status(final Participant participant)
     {
-        return participant.isKilled() ? Cell.badge("Killed", Tone.BAD) : Cell.badge("Active", Tone.GOOD);
+        return participant.isDisabled() ? Cell.badge("Disabled", Tone.BAD) :
+            participant.isKilled() ? Cell.badge("Killed", Tone.BAD) : Cell.badge("Active", Tone.GOOD);
     }
 
     private static String sessions(final Participant participant)

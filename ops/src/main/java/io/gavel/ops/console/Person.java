@@ -25,6 +25,7 @@ final class Person implements AutoCloseable, ConnectionListener
     private volatile GavelClient client;
     private volatile boolean isConnected;
     private volatile boolean isEnded;
+    private volatile boolean isRevoked;
 
     /** The role is the one that he had last, or null. It counts until the venue answers. */
     Person(final String name, final Role role, final GavelClient.Context context)
@@ -60,7 +61,7 @@ final class Person implements AutoCloseable, ConnectionListener
         catch (final LogonRefusedException e)
         {
             role = null;
-            isEnded = true;
+            revoke();
         }
         catch (final GavelException | CompletionException e)
         {
@@ -92,6 +93,18 @@ final class Person implements AutoCloseable, ConnectionListener
         return isEnded;
     }
 
+    /** The password or the role that he logged on with does not hold any more. */
+    void revoke()
+    {
+        isRevoked = true;
+        isEnded = true;
+    }
+
+    boolean isRevoked()
+    {
+        return isRevoked;
+    }
+
     GavelClient client()
     {
         if (!isConnected())
@@ -110,6 +123,17 @@ final class Person implements AutoCloseable, ConnectionListener
     public void onConnected(final Connected connected)
     {
         isConnected = true;
+        // The venue ends the sessions of who gets another role, and the SDK logs on again.
+        if (client != null)
+        {
+            client.self().thenAccept(self ->
+            {
+                if (self.role() != role)
+                {
+                    revoke();
+                }
+            });
+        }
     }
 
     @Override
@@ -121,7 +145,7 @@ final class Person implements AutoCloseable, ConnectionListener
     @Override
     public void onLogonRefused(final ConnectAttempt attempt)
     {
-        isEnded = true;
+        revoke();
     }
 
     @Override

@@ -80,7 +80,12 @@ final class RiskActions
     /** The one whom the call names, asked anew. */
     static Participant participant(final Call call)
     {
-        final String name = call.text("participant");
+        return participant(call, "participant");
+    }
+
+    static Participant participant(final Call call, final String argument)
+    {
+        final String name = call.text(argument);
         return Call.await(call.client().operator().participants()).stream().filter(each -> each.name().equals(name))
             .findAny().orElseThrow(() -> new ApiException(404, "UNKNOWN_PARTICIPANT", "nobody is named " + name));
     }

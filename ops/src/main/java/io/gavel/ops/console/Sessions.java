@@ -184,8 +184,22 @@ final class Sessions implements AutoCloseable
     /** Ends what is over, and connects those who logged on while the venue was away. For one thread. */
     void tend()
     {
+        // Unless he has logged on anew since.
+        sessions.values().stream().filter(each -> each.person.isRevoked()).forEach(each ->
+        {
+            if (people().stream().noneMatch(other -> other.name().equals(each.person.name()) && !other.isEnded()))
+            {
+                onAccessChanged(each.person.name(), settings.clock.millis());
+            }
+        });
         sessions.values().stream().filter(this::isOver).forEach(this::end);
         people().forEach(Person::connect);
+    }
+
+    /** What the console knew of somebody before this time no longer lets him in while the venue is away. */
+    void onAccessChanged(final String name, final long timeMs)
+    {
+        known.forgetBefore(name, timeMs);
     }
 
     private List<Person> people()

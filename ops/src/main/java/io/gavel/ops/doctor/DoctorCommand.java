@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Colour;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +22,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /** Says whether this machine is fit for a node. */
-@Command(name = "doctor", description = "Check this machine and a node's configuration, and name each mend.",
+@Command(name = "doctor", description = "Check this machine, a node's configuration and a running venue, and name " +
+    "each mend.",
     footer = {"", "Run it as the user of the node. It changes nothing. The exit status is 1 where it finds a PROBLEM."})
 public final class DoctorCommand implements Callable<Integer>
 {
@@ -27,6 +31,9 @@ public final class DoctorCommand implements Callable<Integer>
 
     @Mixin
     private Output output;
+
+    @Mixin
+    private VenueOptions venue;
 
     @Option(names = "--config", paramLabel = "FILE",
         description = "A node's configuration: its settings, ports, disk, buffers and CPUs are checked too.")
@@ -54,6 +61,7 @@ public final class DoctorCommand implements Callable<Integer>
             List.of(MachineChecks.loopback(), machine.sharedMemory(""),
             MachineChecks.disk(Path.of(System.getProperty("java.io.tmpdir")), DEMO_DISK_BYTES)));
         ports.forEach(port -> findings.add(MachineChecks.port(port)));
+        checkVenue(findings);
         // The worst comes last, next to the prompt.
         findings.sort(Comparator.comparing(Finding::level));
 
@@ -66,6 +74,19 @@ public final class DoctorCommand implements Callable<Integer>
         output.print(document, findings.stream().map(this::text).collect(Collectors.joining()) +
             "problems: " + problems + ", warnings: " + warnings);
         return problems > 0 || isStrict && warnings > 0 ? Errors.FAILED : 0;
+    }
+
+    private void checkVenue(final List<Finding> findings) throws IOException, InterruptedException
+    {
+        final VenueFile file = venue.knownVenue(output).orElse(null);
+        if (file != null && config == null)
+        {
+            findings.addAll(VenueChecks.strictness(Members.parse(file.members())));
+        }
+        if (file != null && file.clientGateway() != null)
+        {
+            findings.addAll(VenueChecks.masterKey(file.clientGateway()));
+        }
     }
 
     private String text(final Finding finding)

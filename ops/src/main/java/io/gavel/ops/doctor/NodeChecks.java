@@ -48,6 +48,7 @@ record NodeChecks(MachineChecks machine, Path file)
             MachineChecks.fileSystem(data), machine.sharedMemory(node.aeronDir()),
             machine.socketBuffers("receive buffers", "rmem_max", bufferBytes),
             machine.socketBuffers("send buffers", "wmem_max", bufferBytes), cpus(node), pinning(node.pinning())));
+        findings.addAll(VenueChecks.strictness(node.members()));
         if (node.profile() == NodeProfile.PRODUCTION)
         {
             findings.addAll(List.of(members(node.members()), machine.governor(), machine.swap()));

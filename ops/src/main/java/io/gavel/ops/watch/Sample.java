@@ -60,7 +60,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
      * @param state LIVE, UNREACHABLE, STALLED, or what else it says of itself.
      * @param lagMs for how long, at least, a node has had an event that it lacks.
      */
-    public record Gateway(String name, String state, long eventSeq, long lagEvents, long lagMs)
+    public record Gateway(String name, String state, long eventSeq, long lagEvents, long lagMs, long unopenedKeys)
     {
         /** The state of one that follows the events. */
         public static final String LIVE = "LIVE";

@@ -103,11 +103,11 @@ public final class VenueWatch
             answer.map(told -> told.path("state").asText(Sample.Gateway.LIVE)).orElse(Sample.Gateway.UNREACHABLE);
         if (answer.isEmpty() || Sample.Gateway.STALLED.equals(state))
         {
-            return new Sample.Gateway(name, state, 0, 0, 0);
+            return new Sample.Gateway(name, state, 0, 0, 0, 0);
         }
         final long eventSeq = answer.get().path(eventSeqField).asLong();
         return new Sample.Gateway(name, state, eventSeq, Math.max(0, highest(status, NodeStatus::eventSeq) - eventSeq),
-            lagMs(timeMs, NodeStatus::eventSeq, eventSeq));
+            lagMs(timeMs, NodeStatus::eventSeq, eventSeq), answer.get().path("unopenedKeys").asLong());
     }
 
     private Sample.Rates rates(final long timeMs, final VenueStatus status)

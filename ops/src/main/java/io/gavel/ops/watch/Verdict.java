@@ -17,6 +17,10 @@ import java.util.stream.Stream;
  */
 public record Verdict(Level level, String sentence, List<String> reasons, String nextStep)
 {
+    /** What to do about API keys that a client gateway can't open. */
+    public static final String MASTER_KEY_MEND =
+        "Restart it with the right --master-key-file, or end those keys by ./gavel key revoke.";
+
     private static final double DISK_FREE_SHARE_MIN = 0.05;
     private static final long DISK_FULL_IN_MS_MIN = TimeUnit.HOURS.toMillis(2);
 
@@ -35,7 +39,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     {
         // In the order of their urgency.
         final List<Verdict> findings = Stream.of(divergence(sample), leadership(sample), deadNodes(sample),
-            disks(sample), lags(sample), gateways(sample), errors(sample), builds(sample))
+            disks(sample), lags(sample), gateways(sample), masterKey(sample), errors(sample), builds(sample),
+            strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
@@ -138,6 +143,22 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 subject + " is " + gateway.state() + ", " + gateway.lagEvents() + " events behind.",
                 "Let it catch up. If its lag grows, check its load and its network; restarting it is safe.");
         };
+    }
+
+    private static Stream<Verdict> masterKey(final Sample sample)
+    {
+        return sample.gateways().stream().filter(gateway -> gateway.unopenedKeys() > 0).map(gateway -> warning(
+            "The " + gateway.name() + " refuses API keys that its master key does not open.",
+            "Its master key does not open " + gateway.unopenedKeys() + " HMAC keys; its log names them.",
+            MASTER_KEY_MEND));
+    }
+
+    private static Stream<Verdict> strictness(final Sample sample)
+    {
+        final OldCallers old = OldCallers.of(sample.status());
+        // Below a worse finding, only the reason is shown.
+        return !old.areServed() ? Stream.empty() :
+            Stream.of(warning(OldCallers.HARM, "Strict is off. " + old.who(), old.nextStep()));
     }
 
     private static Stream<Verdict> errors(final Sample sample)

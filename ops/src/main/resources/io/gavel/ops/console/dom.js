@@ -17,8 +17,9 @@ export function words(constant)
 
 export function field({name, label, hint, choices}, value)
 {
+    const type = name.startsWith('password') ? 'password' : 'text';
     return element('label', {}, label, choices.length === 0 ?
-        element('input', {name, value, placeholder: hint, autocomplete: 'off', spellcheck: 'false'}) :
+        element('input', {name, type, value, placeholder: hint, autocomplete: 'off', spellcheck: 'false'}) :
         element('select', {name},
             choices.map(choice => element('option', {value: choice, selected: choice === value}, words(choice)))));
 }

@@ -1,0 +1,148 @@
+package io.gavel.ops.clientgateway;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AdminReport;
+import io.gavel.client.ApiKey;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.OperatorCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.schema.KeyKind;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.keys.MasterKey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Seals the secret of each HMAC key for a new master key. Each key is one command, so it may be ended at any time. */
+@Command(name = "rotate-master", description = "Seal all HMAC keys for a new master key. Traders keep their secrets.",
+    footer = {"", "First restart each client gateway with --master-key-file NEW --previous-master-key-file OLD. If " +
+        "this command is interrupted, run it again."})
+final class RotateMasterCommand extends OperatorCommand
+{
+    private static final int PASSES_MAX = 5;
+    private static final int NAMED_MAX = 10;
+
+    @Option(names = "--from", required = true, paramLabel = "FILE", description = "The master key that is given up.")
+    private Path from;
+
+    @Option(names = "--to", required = true, paramLabel = "FILE", description = "The new master key.")
+    private Path to;
+
+    @Option(names = "--url", split = ",", paramLabel = "URL",
+        description = "Every client gateway, to see that it has the new key (default: that of the venue's file).")
+    private List<URI> urls = new ArrayList<>();
+
+    private final Set<String> unopened = new TreeSet<>();
+    private MasterKey masterKey;
+    private int opened;
+
+    @Override
+    protected void check() throws IOException, InterruptedException
+    {
+        masterKey = ClientGatewayServeCommand.readMasterKey(to, "--to", output())
+            .after(ClientGatewayServeCommand.readMasterKey(from, "--from", output()));
+        final URI known = venue().venue(output()).clientGateway();
+        if (urls.isEmpty() && known == null)
+        {
+            throw output().wrongArgument("name the client gateways by --url https://host:port");
+        }
+        for (final URI url : urls.isEmpty() ? List.of(known) : urls)
+        {
+            checkGateway(url);
+        }
+    }
+
+    private void checkGateway(final URI url) throws InterruptedException
+    {
+        if (url.getHost() == null || !url.toString().matches("https?:.*"))
+        {
+            throw output().wrongArgument("--url " + url + ": expected https://host:port");
+        }
+        final String told = NodeStatus.json(url.resolve("/v1/health")).orElseThrow(() -> new CommandFailure(
+            "no answer from the client gateway at " + url + ": start it first, nothing was changed"))
+            .path("newestSealingKey").asText();
+        if (!masterKey.sealingKey().equals(told))
+        {
+            throw new CommandFailure("the client gateway at " + url + " lacks the new key: restart it with " +
+                "--master-key-file " + to + " --previous-master-key-file " + from + " first, nothing was changed");
+        }
+    }
+
+    @Override
+    protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+    {
+        int resealed = 0;
+        // Traders go on making keys. Only a pass that finds nothing to do shows that none was missed.
+        for (int pass = 1, count; (count = resealAll(client, operator)) > 0; pass++)
+        {
+            resealed += count;
+            if (pass == PASSES_MAX)
+            {
+                throw new CommandFailure("keys are still being sealed for the old master key: see that every " +
+                    "client gateway has the new one, and run this again");
+            }
+        }
+        final String named = String.join(", ", unopened.stream().limit(NAMED_MAX).toList());
+        if (opened == 0 && !unopened.isEmpty())
+        {
+            throw new CommandFailure("neither master key opens any of the venue's " + unopened.size() + " HMAC keys (" +
+                named + "): check --from, nothing was changed");
+        }
+        final ObjectNode document = Output.object().put("resealed", resealed).put("keys", opened);
+        unopened.forEach(document.putArray("unopened")::add);
+        done(document, "resealed " + resealed + "; the new master key opens " + opened + " HMAC keys\n" +
+            (unopened.isEmpty() ? "Leave --previous-master-key-file out from each gateway's next start on." :
+            "Neither master key opens " + unopened.size() + " (" + named + "): find theirs, or revoke them."));
+    }
+
+    private int resealAll(final GavelClient client, final GavelOperator operator) throws InterruptedException
+    {
+        int count = 0;
+        opened = 0;
+        unopened.clear();
+        for (final ApiKey key : VenueOptions.await(client.apiKeys()))
+        {
+            final byte[] credential = key.kind() == KeyKind.HMAC_SHA256 ? resealed(key) : key.credential();
+            if (!Arrays.equals(credential, key.credential()))
+            {
+                final CompletableFuture<AdminReport> answer = operator.resealApiKey(key, credential);
+                // Revoked meanwhile, or sealed by another run of this command.
+                if (VenueOptions.await(answer).rejectReason() != RejectReason.ALREADY_SO)
+                {
+                    AdminReports.resultOf(answer);
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    private byte[] resealed(final ApiKey key)
+    {
+        try
+        {
+            final byte[] credential = masterKey.reseal(key);
+            opened++;
+            return credential;
+        }
+        catch (final IllegalArgumentException e)
+        {
+            unopened.add(key.keyId());
+            return key.credential();
+        }
+    }
+}

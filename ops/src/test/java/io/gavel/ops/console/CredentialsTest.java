@@ -1,0 +1,201 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.LogonRefusedException;
+import io.gavel.client.Participant;
+import io.gavel.ops.Run;
+import io.gavel.ops.watch.OldCallers;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import io.gavel.trading.SigningClient;
+import io.gavel.trading.TradedVenue;
+import io.gavel.trading.dropcopy.DropCopyClient;
+import io.gavel.trading.dropcopy.DropCopyContext;
+import io.gavel.trading.dropcopy.DropCopyServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
+import static io.gavel.trading.TradedVenue.done;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Passwords, lock-outs, roles and strictness at a running venue, by command line and console. */
+@Tag("slow")
+class CredentialsTest
+{
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    private static ConsoleVenue site;
+    private static TradedVenue venue;
+    private static Visitor olga;
+
+    @BeforeAll
+    static void launch() throws IOException
+    {
+        site = new ConsoleVenue();
+        venue = site.venue;
+        olga = new Visitor(site.console).logOn("olga");
+    }
+
+    @AfterAll
+    static void close()
+    {
+        site.close();
+    }
+
+    @Test
+    void shouldEndAllThatADisabledTraderHas() throws Exception
+    {
+        final TradedVenue.Trader trader = venue.trader();
+        final String name = ConsoleVenue.name(trader);
+        done(venue.operator()
+            .addParticipant("copy", PASSWORD.toCharArray(), Role.DROP_COPY_READER, trader.participantId()));
+        ConsoleVenue.place(trader, "a", Side.BUY, 1, "1");
+        try (GavelClient session = GavelClient.connect(venue.context(name));
+            DropCopyServer server = DropCopyServer.launch(new DropCopyContext().members(venue.cluster().members()));
+            DropCopyClient own = reading(server, name);
+            DropCopyClient copy = reading(server, "copy"))
+        {
+            assertEquals(List.of(0), find(session.participantId()).connectionIds());
+            assertTrue(run("participant disable " + name + " --why left").path("disabled").asBoolean());
+            assertEquals(List.of(), find(session.participantId()).connectionIds());
+            await().until(() -> venue.cluster().statusLong(0, "sessionsEnded") > 0);
+            for (final DropCopyClient reader : List.of(own, copy))
+            {
+                final IOException end = assertThrows(IOException.class, () -> drain(reader));
+                assertTrue(end.getMessage().contains("disabled"), end::getMessage);
+            }
+        }
+        await().until(() -> 401 ==
+            new SigningClient(venue.url(), trader.keyId(), trader.secret()).send("GET", "/v1/keys", "").status());
+        assertRefused(name, PASSWORD);
+        assertRefused("copy", PASSWORD);
+        assertTrue(run("participant list").at("/participants/" + trader.participantId() + "/disabled").asBoolean());
+
+        olga.carryOut("enable", Map.of("participant", name), "back");
+        try (GavelClient session = GavelClient.connect(venue.context(name)))
+        {
+            assertEquals(List.of(), session.openOrders(trader.accountId()).join());
+        }
+        assertTrue(olga.audited("left").contains("olga|Disable participant|Done"), olga.audited("left")::toString);
+    }
+
+    @Test
+    void shouldLogOffWhoIsDisabledOrGetsAnotherPasswordOrRole() throws Exception
+    {
+        for (final String change : List.of("disable", "password", "role"))
+        {
+            final String name = "ops-" + change;
+            done(venue.operator().addParticipant(name, PASSWORD.toCharArray(), Role.OPERATOR));
+            final Visitor person = new Visitor(site.console).logOn(name);
+            olga.carryOut(change, Map.of("participant", name, "role", "RISK_OFFICER",
+                "password", "never shown", "password-again", "never shown"), "a change");
+            await().atMost(LONG).until(() -> 401 == person.get("/api/views/overview").statusCode());
+        }
+        assertFalse(olga.get("/api/views/audit").body().contains("never shown"));
+        assertEquals(200, new Visitor(site.console).tryLogOn("ops-password", "never shown").statusCode());
+        assertEquals("TRADER", run("participant role ops-role trader --why moved").path("role").asText());
+    }
+
+    @Test
+    void shouldWarnWhileTheVenueIsNotStrict() throws IOException
+    {
+        assertFalse(run("strict off --why test").path("strict").asBoolean(true));
+        for (final String command : List.of("status", "doctor"))
+        {
+            await().until(() -> run(command).toString().contains(OldCallers.HARM));
+        }
+        await().until(() -> olga.get("/api/views/overview").body().contains(OldCallers.HARM));
+        olga.carryOut("strict-on", Map.of(), "test");
+        await().until(() -> !run("status").toString().contains(OldCallers.HARM));
+    }
+
+    @Test
+    void shouldKeepTheFirstOperatorsNewPasswordAndLockOutOverARestart() throws Exception
+    {
+        try (TradedVenue other = new TradedVenue())
+        {
+            final Path file = Files.writeString(other.cluster().dir().resolve("new"), "new one");
+            done(other.operator().addParticipant("ops2", PASSWORD.toCharArray(), Role.OPERATOR));
+            done(other.operator().setPassword(0, "new one".toCharArray()));
+            final GavelClient.Context first = other.context("operator").connectionId(1);
+            assertThrows(LogonRefusedException.class,
+                () -> GavelClient.connect(first.password(other.cluster().operatorPassword())));
+            restartFromASnapshot(other, other.operator());
+            // The client that changed it has logged on again.
+            assertEquals("operator", other.operator().participants().join().get(0).name());
+
+            final String logon = " --members " + other.cluster().membersText() + " --password-file " + file;
+            assertEquals(0, Run.of(Run.words("participant disable operator --why test" + logon)).status());
+            try (GavelClient ops2 = GavelClient.connect(other.context("ops2")))
+            {
+                restartFromASnapshot(other, ops2.operator());
+                assertTrue(ops2.operator().participants().join().get(0).isDisabled());
+                assertThrows(LogonRefusedException.class,
+                    () -> GavelClient.connect(first.password("new one".toCharArray())));
+                done(ops2.changePassword("new one".toCharArray()));
+            }
+            assertEquals(0, Run.of(Run.words(
+                "participant password --participant ops2 --new-password-file " + file + logon)).status());
+            assertTrue(Run.of(Run.words("participant disable ops2 --participant ops2 --why test" + logon)).err()
+                .contains("no other operator"));
+        }
+    }
+
+    private static void restartFromASnapshot(final TradedVenue of, final GavelOperator operator)
+    {
+        done(operator.takeSnapshot());
+        await().until(() -> of.cluster().statusLong(0, "snapshotCount") > 0);
+        of.cluster().stop(0);
+        of.cluster().start(0);
+    }
+
+    private static DropCopyClient reading(final DropCopyServer server, final String name) throws Exception
+    {
+        final DropCopyClient client = DropCopyClient.connect(URI.create(server.url()), name, PASSWORD.toCharArray());
+        client.read(null, null);
+        assertEquals("live", client.next(LONG).path("type").asText());
+        return client;
+    }
+
+    private static void drain(final DropCopyClient reader) throws IOException, InterruptedException
+    {
+        while (reader.next(LONG) != null)
+        {
+            Thread.onSpinWait();
+        }
+    }
+
+    private static Participant find(final int participantId)
+    {
+        return venue.operator().participants().join().get(participantId);
+    }
+
+    private static void assertRefused(final String name, final String password)
+    {
+        assertThrows(LogonRefusedException.class,
+            () -> GavelClient.connect(venue.context(name).password(password.toCharArray())));
+    }
+
+    private static JsonNode run(final String line) throws IOException
+    {
+        return Run.of(Run.words(line + " --json --participant olga --members " + venue.cluster().membersText() +
+            " --password-file " + Files.writeString(venue.cluster().dir().resolve("password"), PASSWORD))).json();
+    }
+}
