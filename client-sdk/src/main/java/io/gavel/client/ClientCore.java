@@ -15,9 +15,9 @@ import io.gavel.client.session.OrderInstruments;
 import io.gavel.client.session.ReportFlow;
 import io.gavel.client.session.VenueSession;
 import io.gavel.client.transport.AeronTransport;
-import io.gavel.client.transport.Logon;
 import io.gavel.client.transport.Message;
 import io.gavel.client.transport.Transport;
+import io.gavel.proof.PasswordLogon;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.time.Duration;
@@ -90,7 +90,7 @@ final class ClientCore implements AutoCloseable
     private final ClientAgent agent;
     private int participantId;
     // Null where the transport needs no password.
-    private Logon logon;
+    private PasswordLogon logon;
 
     /** Wires a client; {@link #start()} sets it going. The journal is closed with it, and null for none. */
     ClientCore(
@@ -119,7 +119,7 @@ final class ClientCore implements AutoCloseable
     {
         final Listeners listeners = new Listeners(settings);
         final Duration connectTimeout = settings.connectTimeout();
-        final Logon logon = new Logon(settings.participant(), settings.password());
+        final PasswordLogon logon = new PasswordLogon(settings.participant(), settings.password());
         final AeronTransport transport = new AeronTransport(settings.members(),
             logon, settings.egressHost(), settings.aeronDirectory(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,

@@ -1,7 +1,8 @@
-package io.gavel.client.transport;
+package io.gavel.proof;
 
 import io.aeron.security.CredentialsSupplier;
 import io.gavel.venue.ScramSha256;
+
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Proves to the venue that this client knows the participant's password, without sending it (SCRAM-SHA-256). */
-public final class Logon implements CredentialsSupplier
+public final class PasswordLogon implements CredentialsSupplier
 {
     private static final int NONCE_LENGTH = 18;
 
@@ -21,8 +22,10 @@ public final class Logon implements CredentialsSupplier
     private final List<char[]> passwords = new ArrayList<>();
     private int challenges;
     private String clientFirst;
+    private SessionKeys keys;
 
-    public Logon(final String participant, final char[] password)
+    /** Keeps the array of the password, and wipes it in {@link #wipe()}. */
+    public PasswordLogon(final String participant, final char[] password)
     {
         this.participant = participant;
         passwords.add(password);
@@ -33,7 +36,8 @@ public final class Logon implements CredentialsSupplier
     {
         final byte[] nonce = new byte[NONCE_LENGTH];
         random.nextBytes(nonce);
-        clientFirst = ScramSha256.clientFirst(participant, Base64.getEncoder().encodeToString(nonce));
+        clientFirst =
+            ScramSha256.clientFirst(participant, Base64.getEncoder().encodeToString(nonce)) + SessionKeys.CLIENT_MARK;
         return clientFirst.getBytes(StandardCharsets.UTF_8);
     }
 
@@ -41,8 +45,19 @@ public final class Logon implements CredentialsSupplier
     public synchronized byte[] onChallenge(final byte[] encodedChallenge)
     {
         final char[] password = passwords.get(Math.floorMod(challenges++, passwords.size()));
-        return ScramSha256.clientFinal(password, clientFirst, new String(encodedChallenge, StandardCharsets.UTF_8))
-            .getBytes(StandardCharsets.UTF_8);
+        final String serverFirst = new String(encodedChallenge, StandardCharsets.UTF_8);
+        final byte[] clientKey = ScramSha256.clientKey(password, clientFirst, serverFirst);
+        final boolean isOpened = ScramSha256.attribute(serverFirst, 'r').endsWith(SessionKeys.LEADER_MARK);
+        keys = new SessionKeys(
+            isOpened ? ScramSha256.sessionKey(clientKey, ScramSha256.authMessage(clientFirst, serverFirst)) : null,
+            clientKey);
+        return ScramSha256.clientFinal(clientKey, clientFirst, serverFirst).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Of the challenge that was answered last. */
+    public SessionKeys keys()
+    {
+        return keys;
     }
 
     /**
@@ -67,8 +82,9 @@ public final class Logon implements CredentialsSupplier
     }
 
     /** Forgets the password. */
-    synchronized void wipe()
+    public synchronized void wipe()
     {
         passwords.forEach((password) -> Arrays.fill(password, '\0'));
+        keys = null;
     }
 }
