@@ -65,7 +65,7 @@ class PublicEventsTest
         final Exchange exchange = new Exchange(output, BehaviourTest.NEXT);
         final RandomFlow flow = new RandomFlow(2, new DirectInput(exchange), exchange, output);
         flow.setUp();
-        for (int i = 0; i < 5_000; i++)
+        for (int i = 0; i < 5_000 || i < 50_000 && !known.equals(seen); i++)
         {
             flow.step();
         }

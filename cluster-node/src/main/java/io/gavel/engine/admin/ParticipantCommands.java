@@ -98,7 +98,7 @@ final class ParticipantCommands
         {
             admin.events.begin(new ParticipantDisabledEncoder()).participantId(participant.participantId());
             setDisabled(participant, true);
-            connections.endSessions(participants::isLockedOut, admin.connection.ownerSessionId(), false);
+            connections.endSessions((id) -> participants.isLockedOut(id), admin.connection.ownerSessionId(), false);
             keys.revokeAllOf(participant.participantId());
             cancelOrders(participant);
         }

@@ -9,7 +9,6 @@ import io.gavel.schema.Role;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ObjectHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -52,7 +51,7 @@ public final class Participants
     /** Whether somebody has the name, in whatever case. */
     public boolean hasNameLike(final String name)
     {
-        return lowerCaseNames.contains(name.toLowerCase(Locale.ROOT));
+        return lowerCaseNames.contains(lowerCase(name));
     }
 
     /** Adds a participant, whose id must be the next, and whose name must be free. */
@@ -81,7 +80,7 @@ public final class Participants
         participant.access().ofParticipantId = ofParticipantId;
         participants.add(participant);
         names.add(credential.name());
-        lowerCaseNames.add(credential.name().toLowerCase(Locale.ROOT));
+        lowerCaseNames.add(lowerCase(credential.name()));
         return participant;
     }
 
@@ -112,6 +111,17 @@ public final class Participants
     public int count()
     {
         return participants.size();
+    }
+
+    // The same on every node, whatever its locale.
+    private static String lowerCase(final String name)
+    {
+        final char[] letters = name.toCharArray();
+        for (int i = 0; i < letters.length; i++)
+        {
+            letters[i] = Character.toLowerCase(letters[i]);
+        }
+        return new String(letters);
     }
 
     private static long mix(final long chain, final byte[] key)

@@ -148,8 +148,9 @@ class ConsoleTest
     @Test
     void shouldRefuseAndAuditEveryActionWithoutItsRole()
     {
-        final Set<String> ofRiskOfficers =
-            Set.of("halt", "resume", "halt-market", "resume-market", "kill", "release", "account-status", "limit");
+        final Set<String> ofRiskOfficers = Set.of(
+            "halt", "resume", "halt-market", "resume-market", "kill", "release", "account-status", "limit",
+            "password");
         final long before = eventSeq();
         final Visitor stranger = new Visitor(rig.console);
         final List<String> expected = new ArrayList<>();
