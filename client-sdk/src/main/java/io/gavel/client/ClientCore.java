@@ -90,6 +90,8 @@ final class ClientCore implements AutoCloseable
     private final VenueSession session;
     private final ClientAgent agent;
     private int participantId;
+    // Null where the transport needs no password.
+    private PasswordLogon logon;
 
     /** Wires a client; {@link #start()} sets it going. The journal is closed with it, and null for none. */
     ClientCore(
@@ -124,7 +126,9 @@ final class ClientCore implements AutoCloseable
             new AeronTransport(settings.members(), logon, settings.egressHost(), settings.aeronDirectory(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,
             listeners::onError);
-        return new ClientCore(settings, transport, listeners, journal);
+        final ClientCore core = new ClientCore(settings, transport, listeners, journal);
+        core.logon = logon;
+        return core;
     }
 
     private static SessionJournal openJournal(final ClientSettings settings)
@@ -170,6 +174,14 @@ final class ClientCore implements AutoCloseable
     int participantId()
     {
         return participantId;
+    }
+
+    void onOwnPasswordSent(final char[] password, final CompletableFuture<AdminReport> answer)
+    {
+        if (logon != null)
+        {
+            logon.changePassword(password.clone(), answer.thenApply((report) -> !report.isRejected()));
+        }
     }
 
     <T> CommandFuture<T> newCommandFuture()

@@ -26,6 +26,7 @@ import io.gavel.schema.ResumeAckEncoder;
 import io.gavel.schema.ResumeDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -142,7 +143,7 @@ public final class ScriptedVenue implements VenueSide
         final UnsafeBuffer buffer = new UnsafeBuffer(Arrays.copyOf(message, message.length + decoder.sbeBlockLength()));
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
         if (header.templateId() != decoder.sbeTemplateId() || header.schemaId() != decoder.sbeSchemaId() ||
-            header.version() != decoder.sbeSchemaVersion())
+            null == SchemaVersion.of(header.version()))
         {
             throw new AssertionError("expected a message of " + decoder.getClass().getSimpleName() + ", actual " +
                 header);
