@@ -25,26 +25,18 @@ public final class NodePorts
      */
     public static void check(final Members.Node node)
     {
-        final InetAddress address;
-        try
-        {
-            address = InetAddress.getByName(node.host());
-        }
-        catch (final IOException e)
-        {
-            throw new NodeException("host " + node.host() + " of node " + node.nodeId() +
-                " has no address: correct it in " + NodeSetting.MEMBERS.key(), e);
-        }
+        final InetAddress address = resolve(node, node.host());
         for (int i = 0; i < UDP_USES.length; i++)
         {
             final int port = node.basePort() + i;
-            try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(address, port)))
+            final String host = 0 == i ? node.ingressHost() : node.host();
+            try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(resolve(node, host), port)))
             {
                 socket.getLocalPort();
             }
             catch (final IOException e)
             {
-                throw inUse(node, "UDP", port, UDP_USES[i], e);
+                throw inUse(node, host, "UDP", port, UDP_USES[i], e);
             }
         }
         try (ServerSocket socket = new ServerSocket())
@@ -54,15 +46,28 @@ public final class NodePorts
         }
         catch (final IOException e)
         {
-            throw inUse(node, "TCP", node.statusPort(), "status", e);
+            throw inUse(node, node.host(), "TCP", node.statusPort(), "status", e);
         }
     }
 
-    private static NodeException inUse(
-        final Members.Node node, final String protocol, final int port, final String use, final IOException e)
+    private static InetAddress resolve(final Members.Node node, final String host)
+    {
+        try
+        {
+            return InetAddress.getByName(host);
+        }
+        catch (final IOException e)
+        {
+            throw new NodeException("host " + host + " of node " + node.nodeId() +
+                " has no address: correct it in " + NodeSetting.MEMBERS.key(), e);
+        }
+    }
+
+    private static NodeException inUse(final Members.Node node, final String host, final String protocol,
+        final int port, final String use, final IOException e)
     {
         return new NodeException(protocol + " port " + port + " (" + use + " of node " + node.nodeId() + ") on " +
-            node.host() + " cannot be bound (" + e.getMessage() + "): stop what uses it, or change " +
+            host + " cannot be bound (" + e.getMessage() + "): stop what uses it, or change " +
             NodeSetting.MEMBERS.key(), e);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 /**
  * The nodes of a venue, and the ports that each one uses. A venue is named by one string everywhere: {@code host:base}
  * for each node, separated by commas, in the order of the node ids from 0. A node takes the ten ports from its base on.
+ * One whose ingress has an address of its own is {@code host:base/ingressHost}.
  */
 public record Members(List<Node> nodes)
 {
@@ -19,12 +20,19 @@ public record Members(List<Node> nodes)
     /**
      * One node's address.
      *
-     * @param nodeId   from 0, contiguous.
-     * @param host     name or IPv4 address, as other processes reach it.
-     * @param basePort 1024..65526; the first of {@link #PORTS_PER_NODE}.
+     * @param nodeId      from 0, contiguous.
+     * @param host        name or IPv4 address, as other processes reach it.
+     * @param basePort    1024..65526; the first of {@link #PORTS_PER_NODE}.
+     * @param ingressHost where it takes the commands of clients. All its other ports are on the host.
      */
-    public record Node(int nodeId, String host, int basePort)
+    public record Node(int nodeId, String host, int basePort, String ingressHost)
     {
+        /** A node with one address. */
+        public Node(final int nodeId, final String host, final int basePort)
+        {
+            this(nodeId, host, basePort, host);
+        }
+
         /**
          * Where clients send commands (UDP).
          *
@@ -32,7 +40,7 @@ public record Members(List<Node> nodes)
          */
         public String ingressEndpoint()
         {
-            return endpoint(0);
+            return ingressHost + ":" + basePort;
         }
 
         /**
@@ -131,10 +139,17 @@ public record Members(List<Node> nodes)
         {
             throw new IllegalArgumentException("member '" + part + "': expected host:port");
         }
+        final String[] portAndIngress = part.substring(colon + 1).split("/", 2);
+        final String host = part.substring(0, colon);
+        final String ingressHost = 1 == portAndIngress.length ? host : portAndIngress[1];
+        if (ingressHost.isEmpty() || part.lastIndexOf('/', colon) >= 0)
+        {
+            throw new IllegalArgumentException("member '" + part + "': expected host:port or host:port/ingressHost");
+        }
         final int port;
         try
         {
-            port = Integer.parseInt(part.substring(colon + 1));
+            port = Integer.parseInt(portAndIngress[0]);
         }
         catch (final NumberFormatException e)
         {
@@ -145,7 +160,7 @@ public record Members(List<Node> nodes)
             throw new IllegalArgumentException("member '" + part + "': expected a port from 1024 to " +
                 (65536 - PORTS_PER_NODE) + ", as a node takes " + PORTS_PER_NODE + " from it on");
         }
-        return new Node(nodeId, part.substring(0, colon), port);
+        return new Node(nodeId, host, port, ingressHost);
     }
 
     private static void checkPorts(final List<Node> nodes)
@@ -217,6 +232,7 @@ public record Members(List<Node> nodes)
         for (final Node node : nodes)
         {
             text.append(text.length() == 0 ? "" : ",").append(node.host()).append(':').append(node.basePort());
+            text.append(node.ingressHost().equals(node.host()) ? "" : "/" + node.ingressHost());
         }
         return text.toString();
     }
