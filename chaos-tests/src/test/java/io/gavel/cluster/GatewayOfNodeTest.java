@@ -42,7 +42,7 @@ class GatewayOfNodeTest
             new MediaDriver.Context().threadingMode(ThreadingMode.SHARED));
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())))
         {
-            final EventFeed feed = new EventFeed(new EventFeed.Context()
+            final EventFeed feed = new EventFeed(new EventFeed.Context().credentials(TestCluster.FOLLOWER)
                 .aeron(aeron).members(cluster.members()).listener(gateway).beginWithSnapshot(0));
             feed.onStart();
             Awaitility.await().atMost(Duration.ofSeconds(60)).pollInSameThread().until(() ->

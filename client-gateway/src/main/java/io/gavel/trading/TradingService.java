@@ -101,8 +101,8 @@ public final class TradingService implements AutoCloseable
             listings = new Listings(client, settings.patience);
             keys = new Keys(client, settings.masterKey);
             driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
-            final BiFunction<Checkpoint, EventListener, Projection.Stream> streams =
-                Projection.Stream.of(driver.aeron(), Members.parse(settings.logon.members()));
+            final BiFunction<Checkpoint, EventListener, Projection.Stream> streams = Projection.Stream.of(
+                driver.aeron(), Members.parse(settings.logon.members()), settings.logon.archiveCredentials());
             final int days = settings.recordsDays;
             records = settings.recordsUrl == null ?
                 Records.launch(settings.directory, days, listings::instrument, listings::asset, streams) :

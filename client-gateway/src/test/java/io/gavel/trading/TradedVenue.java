@@ -71,6 +71,7 @@ public final class TradedVenue implements AutoCloseable
     private Gateway launchMarketData(final int port)
     {
         return Gateway.launch(new GatewayContext().set(GatewayContext.MEMBERS, cluster.membersText())
+            .set(GatewayContext.FOLLOWER_KEY, TestCluster.FOLLOWER_KEY)
             .set(GatewayContext.HTTP_PORT, Integer.toString(port)).set(GatewayContext.REQUESTS_PER_SECOND, "0")
             .set(GatewayContext.DATA_DIR, cluster.dir().resolve("market-data").toString()).conclude());
     }

@@ -6,6 +6,7 @@ import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
@@ -538,6 +539,12 @@ public final class GavelClient implements AutoCloseable
         {
             this.password = password == null ? null : password.clone();
             return this;
+        }
+
+        /** The participant's credentials for the nodes' archives, which only the venue's own servers may read. */
+        public ArchiveCredentials archiveCredentials()
+        {
+            return ArchiveCredentials.ofParticipant(participant, password);
         }
 
         /**

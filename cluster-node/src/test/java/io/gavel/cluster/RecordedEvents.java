@@ -54,6 +54,7 @@ public record RecordedEvents(long lastEventSeq, long position, String sha256)
             AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
                 .aeron(aeron)
                 .ownsAeronClient(false)
+                .credentialsSupplier(TestCluster.FOLLOWER)
                 .controlRequestChannel("aeron:udp?endpoint=" + archiveEndpoint)
                 .controlResponseChannel("aeron:udp?endpoint=127.0.0.1:0")))
         {

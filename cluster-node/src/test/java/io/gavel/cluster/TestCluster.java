@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 import java.io.IOException;
@@ -24,6 +25,15 @@ public final class TestCluster implements AutoCloseable
 {
     /** Password of the first operator. */
     public static final String OPERATOR_PASSWORD = "operator-secret";
+
+    private static final ScramSha256.Verifier VERIFIER = ScramSha256.verifier(
+        OPERATOR_PASSWORD.toCharArray(), new byte[ScramSha256.SALT_LENGTH], ScramSha256.ITERATIONS);
+
+    /** The key by which a gateway follows the events of every test cluster. */
+    public static final String FOLLOWER_KEY = ArchiveCredentials.followerKey(VERIFIER);
+
+    /** The same for a feed. */
+    public static final ArchiveCredentials FOLLOWER = ArchiveCredentials.ofFollower(FOLLOWER_KEY);
 
     private static final int BASE_PORT_MIN = 20_000;
     private static final int BASE_PORT_MAX = 32_000;
@@ -49,8 +59,7 @@ public final class TestCluster implements AutoCloseable
         }
         members = freeMembers(size);
         statusClient = new StatusClient(members);
-        verifier = ScramSha256.verifier(OPERATOR_PASSWORD.toCharArray(), new byte[ScramSha256.SALT_LENGTH],
-            ScramSha256.ITERATIONS).format();
+        verifier = VERIFIER.format();
         nodes = new GavelNode[size];
     }
 

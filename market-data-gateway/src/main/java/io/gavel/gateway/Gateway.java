@@ -109,7 +109,7 @@ public final class Gateway implements Monitored, AutoCloseable
         }
         final EventFeed feed = new EventFeed(new EventFeed.Context()
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
-            .beginWithSnapshot(REPLAY_MAX_BYTES));
+            .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES));
         counters = feed.counters();
         runner = new AgentRunner(driver.feeds(republisher.sleeper()),
             (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
@@ -184,7 +184,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private History openHistory()
     {
         final BiFunction<Checkpoint, EventListener, History.Stream> streams =
-            History.Stream.of(driver.aeron(), context.members());
+            History.Stream.of(driver.aeron(), context.members(), context.credentials());
         try
         {
             return context.historyUrl().isEmpty() ?

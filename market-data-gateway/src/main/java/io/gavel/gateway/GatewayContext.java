@@ -6,6 +6,7 @@ import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.netty.handler.ssl.SslContext;
 
@@ -32,6 +33,9 @@ public final class GatewayContext
 {
     /** The venue: {@code host:port,...} of its nodes. Required. */
     public static final String MEMBERS = "gavel.members";
+
+    /** The key by which it follows the events; by default that of the environment. */
+    public static final String FOLLOWER_KEY = "gavel.follower.key";
 
     /** Address to serve HTTP on. */
     public static final String HTTP_HOST = "gavel.gateway.http.host";
@@ -97,10 +101,11 @@ public final class GatewayContext
     private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT);
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, FOLLOWER_KEY);
 
     private final Properties properties = new Properties();
     private Members members;
+    private ArchiveCredentials credentials;
     private HttpSettings http;
     private InetSocketAddress metricsAddress;
     private int historyDays;
@@ -221,7 +226,27 @@ public final class GatewayContext
         http = httpSettings();
         alertsMax = number(ALERTS_MAX, 1_000_000, 100_000_000, "1 to 100000000");
         users = users();
+        credentials = followerCredentials();
         return this;
+    }
+
+    private ArchiveCredentials followerCredentials()
+    {
+        try
+        {
+            return ArchiveCredentials.ofFollower(
+                properties.getProperty(FOLLOWER_KEY, System.getenv(ArchiveCredentials.FOLLOWER_KEY_VARIABLE)));
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new GatewayConfigurationException(
+                FOLLOWER_KEY + " or " + ArchiveCredentials.FOLLOWER_KEY_VARIABLE + ": " + e.getMessage(), e);
+        }
+    }
+
+    ArchiveCredentials credentials()
+    {
+        return credentials;
     }
 
     private HttpSettings httpSettings()

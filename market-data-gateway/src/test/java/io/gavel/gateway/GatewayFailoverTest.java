@@ -43,6 +43,7 @@ class GatewayFailoverTest
         try (TestCluster cluster = TestCluster.launch();
             Gateway gateway = Gateway.launch(new GatewayContext()
                 .set(GatewayContext.MEMBERS, cluster.membersText())
+                .set(GatewayContext.FOLLOWER_KEY, TestCluster.FOLLOWER_KEY)
                 .set(GatewayContext.DATA_DIR, directory.resolve("data").toString())
                 .conclude()))
         {

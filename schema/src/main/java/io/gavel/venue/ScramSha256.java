@@ -204,7 +204,8 @@ public final class ScramSha256
         }
     }
 
-    private static byte[] hmac(final byte[] key, final String text)
+    /** HMAC-SHA-256 of a text in UTF-8. */
+    public static byte[] hmac(final byte[] key, final String text)
     {
         try
         {

@@ -7,6 +7,7 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,14 +27,16 @@ final class NodeRecordings implements AutoCloseable
 
     private final MediaDriver driver;
     private final Aeron aeron;
+    private final ArchiveCredentials credentials;
 
     /**
      * Starts a media driver of its own.
      *
      * @param directory for the driver's files; deleted with it.
      */
-    NodeRecordings(final Path directory)
+    NodeRecordings(final Path directory, final ArchiveCredentials credentials)
     {
+        this.credentials = credentials;
         // That a check follows a node's stream is no news to a person.
         FEED_LOG.setLevel(Level.WARNING);
         driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
@@ -69,7 +72,7 @@ final class NodeRecordings implements AutoCloseable
         final Members alone = new Members(List.of(new Members.Node(0, node.host(), node.basePort())));
         final UpTo upTo = new UpTo(eventSeq, consumer);
         final EventFeed feed = new EventFeed(
-            new EventFeed.Context().aeron(aeron).members(alone).from(from).listener(upTo));
+            new EventFeed.Context().aeron(aeron).members(alone).credentials(credentials).from(from).listener(upTo));
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         feed.onStart();
         try

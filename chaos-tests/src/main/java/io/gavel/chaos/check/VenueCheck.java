@@ -42,7 +42,7 @@ public final class VenueCheck implements AutoCloseable
     {
         this.venue = venue;
         this.load = load;
-        recordings = new NodeRecordings(directory);
+        recordings = new NodeRecordings(directory, venue.follower());
         venue.members().nodes().forEach(node -> checkpoints.add(Checkpoint.BEGINNING));
     }
 

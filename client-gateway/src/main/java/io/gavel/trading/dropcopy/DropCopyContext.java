@@ -1,5 +1,6 @@
 package io.gavel.trading.dropcopy;
 
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import java.util.Objects;
 
@@ -10,6 +11,7 @@ public final class DropCopyContext
     private String host = "127.0.0.1";
     private int port;
     private int readersMax = 64;
+    private ArchiveCredentials credentials = ArchiveCredentials.NONE;
     private int recentMax = 65_536;
     private Gatekeeper gatekeeper;
 
@@ -23,6 +25,18 @@ public final class DropCopyContext
     {
         members = nodes;
         return this;
+    }
+
+    /** By what it reads the events. A strict venue needs them. */
+    public DropCopyContext credentials(final ArchiveCredentials follower)
+    {
+        credentials = follower;
+        return this;
+    }
+
+    ArchiveCredentials credentials()
+    {
+        return credentials;
     }
 
     /** Where to listen; 127.0.0.1 by default. What crosses a network should go through something that does TLS. */

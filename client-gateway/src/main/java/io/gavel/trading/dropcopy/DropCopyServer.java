@@ -111,9 +111,11 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         worker = Executors.newSingleThreadExecutor(new DefaultThreadFactory("drop-copy-archive", true));
         logonThreads = new ThreadPoolExecutor(0, LOGONS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
             new DefaultThreadFactory("drop-copy-logon", true));
-        final EventSearch search = new EventSearch(aeron, context.members(), ARCHIVE_TIMEOUT_NS, () -> !isClosed);
+        final EventSearch search =
+            new EventSearch(aeron, context.members(), context.credentials(), ARCHIVE_TIMEOUT_NS, () -> !isClosed);
         desk = new DropCopyDesk(
-            () -> new EventFeed.Context().aeron(aeron).members(context.members()).messageTimeoutNs(ARCHIVE_TIMEOUT_NS),
+            () -> new EventFeed.Context().aeron(aeron).members(context.members()).messageTimeoutNs(ARCHIVE_TIMEOUT_NS)
+                .credentials(context.credentials()),
             search::find, worker, instruments, context.recentMax());
         runner = new AgentRunner(
             driver.feeds(desk.sleeper), (error) -> LOGGER.log(Level.ERROR, "drop copy", error), null, desk);

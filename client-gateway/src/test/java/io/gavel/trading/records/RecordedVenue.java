@@ -68,7 +68,8 @@ final class RecordedVenue implements AutoCloseable
     {
         final Listing listing = trader.instrument(SYMBOL);
         try (Records records = Records.launch(database, 0, id -> listing,
-            id -> 1 == id ? listing.quote() : listing.base(), Projection.Stream.of(driver.aeron(), cluster.members())))
+            id -> 1 == id ? listing.quote() : listing.base(),
+            Projection.Stream.of(driver.aeron(), cluster.members(), TestCluster.FOLLOWER)))
         {
             return records.askBehind(trader.self().join().eventSeq(), TimeUnit.MINUTES.toNanos(2), question).join();
         }

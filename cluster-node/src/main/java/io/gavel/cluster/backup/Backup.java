@@ -112,7 +112,7 @@ public final class Backup implements AutoCloseable
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDir).errorHandler(this::onError));
         readPositions();
         events = new EventCopy(localArchive().aeron(aeron).ownsAeronClient(false), idle(), context.members(),
-            progress::followedNode, context.host(), progress::fail);
+            context.credentials(), progress::followedNode, context.host(), progress::fail);
         eventsRunner = new AgentRunner(idle(), this::onEventsError, null, events);
         AgentRunner.startOnThread(eventsRunner);
     }
@@ -137,7 +137,8 @@ public final class Backup implements AutoCloseable
             .aeronDirectoryName(aeronDir)
             .archiveDir(directory.archive())
             .controlChannelEnabled(false)
-            .archiveClientContext(new AeronArchive.Context().controlResponseChannel(anyPort))
+            .archiveClientContext(
+                new AeronArchive.Context().credentialsSupplier(context.credentials()).controlResponseChannel(anyPort))
             .replicationChannel(anyPort)
             .recordingEventsEnabled(false)
             .recordChecksum(Checksums.crc32c())
@@ -162,6 +163,7 @@ public final class Backup implements AutoCloseable
             .catchupEndpoint(context.host() + ANY_PORT)
             .archiveContext(localArchive())
             .clusterArchiveContext(new AeronArchive.Context()
+                .credentialsSupplier(context.credentials())
                 .controlRequestChannel("aeron:udp")
                 .controlResponseChannel("aeron:udp?endpoint=" + context.host() + ANY_PORT))
             .sourceType(context.followsAnyNode() ? ClusterBackup.SourceType.ANY : ClusterBackup.SourceType.FOLLOWER)
@@ -170,7 +172,7 @@ public final class Backup implements AutoCloseable
             .clusterBackupCoolDownIntervalNs(COOL_DOWN_NS)
             .clusterBackupResponseTimeoutNs(RESPONSE_TIMEOUT_NS)
             .clusterBackupProgressTimeoutNs(PROGRESS_TIMEOUT_NS)
-            .credentialsSupplier(new OperatorLogon(context.operatorPassword()))
+            .credentialsSupplier(new OperatorLogon(context.operator(), context.operatorPassword()))
             .eventsListener(progress)
             .idleStrategySupplier(Backup::idle)
             .terminationHook(() -> onEnd(null))

@@ -1,5 +1,7 @@
 package io.gavel.cluster.backup;
 
+import io.gavel.engine.Limits;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +15,7 @@ public final class BackupContext
 {
     private Members members;
     private File dir;
+    private String operator = Limits.FIRST_OPERATOR_NAME;
     private char[] operatorPassword;
     private String host;
     private int port;
@@ -31,6 +34,13 @@ public final class BackupContext
     public BackupContext dir(final File directory)
     {
         dir = directory.getAbsoluteFile();
+        return this;
+    }
+
+    /** The operator who takes the copy; by default the first one. */
+    public BackupContext operator(final String name)
+    {
+        operator = name;
         return this;
     }
 
@@ -121,6 +131,16 @@ public final class BackupContext
     File dir()
     {
         return dir;
+    }
+
+    String operator()
+    {
+        return operator;
+    }
+
+    ArchiveCredentials credentials()
+    {
+        return ArchiveCredentials.ofParticipant(operator, operatorPassword);
     }
 
     char[] operatorPassword()

@@ -5,10 +5,12 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
@@ -41,6 +43,7 @@ public final class NodeArchives implements AutoCloseable
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final String host;
+    private final ArchiveCredentials credentials;
     private final DriverDirectory directory;
     private final MediaDriver driver;
     private final Aeron aeron;
@@ -50,8 +53,9 @@ public final class NodeArchives implements AutoCloseable
      *
      * @throws BackupException where no address of this machine reaches them.
      */
-    public NodeArchives(final Members members)
+    public NodeArchives(final Members members, final ArchiveCredentials credentials)
     {
+        this.credentials = credentials;
         host = new BackupContext().members(members).conclude().host();
         directory = DriverDirectory.create();
         MediaDriver launched = null;
@@ -150,7 +154,7 @@ public final class NodeArchives implements AutoCloseable
         catch (final AeronException e)
         {
             throw new BackupException("the archive of node " + node.nodeId() + " at " + node.archiveEndpoint() +
-                " (UDP) can't be read: " + e.getMessage(), e);
+                " (UDP) can't be read: " + reason(node, e), e);
         }
     }
 
@@ -195,15 +199,27 @@ public final class NodeArchives implements AutoCloseable
             .aeron(aeron)
             .ownsAeronClient(false)
             .messageTimeoutNs(TIMEOUT_NS)
+            .credentialsSupplier(credentials)
             .controlRequestChannel("aeron:udp?endpoint=" + node.archiveEndpoint())
             .controlResponseChannel("aeron:udp?endpoint=" + host + ":0"));
     }
 
-    private static BackupException failed(final Members.Node node, final AeronException e)
+    private String reason(final Members.Node node, final AeronException e)
+    {
+        final int code = e instanceof ArchiveException refusal ? refusal.errorCode() : ArchiveException.GENERIC;
+        return switch (code)
+        {
+            case ArchiveException.AUTHENTICATION_REJECTED -> credentials.refusal(node.nodeId());
+            case ArchiveException.UNAUTHORISED_ACTION -> "only an operator may do that";
+            default -> e.getMessage();
+        };
+    }
+
+    private BackupException failed(final Members.Node node, final AeronException e)
     {
         return new BackupException("node " + node.nodeId() + " (" + node.host() + ":" + node.basePort() +
-            ") did not purge its log: " + e.getMessage() + "; where a node or a backup is reading it, try again later",
-            e);
+            ") did not purge its log: " + reason(node, e) +
+            "; where a node or a backup is reading it, try again later", e);
     }
 
     @Override

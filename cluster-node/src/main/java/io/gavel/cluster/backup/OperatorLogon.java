@@ -6,18 +6,19 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** Proves to a node that this process knows the operator's password, each time that it asks where the log is. */
+/** Proves to a node that this process knows an operator's password, each time that it asks where the log is. */
 final class OperatorLogon implements CredentialsSupplier
 {
-    private static final String OPERATOR = "operator";
     private static final int NONCE_LENGTH = 18;
 
     private final SecureRandom random = new SecureRandom();
+    private final String name;
     private final char[] password;
     private String clientFirst;
 
-    OperatorLogon(final char[] password)
+    OperatorLogon(final String name, final char[] password)
     {
+        this.name = name;
         this.password = password.clone();
     }
 
@@ -26,7 +27,7 @@ final class OperatorLogon implements CredentialsSupplier
     {
         final byte[] nonce = new byte[NONCE_LENGTH];
         random.nextBytes(nonce);
-        clientFirst = ScramSha256.clientFirst(OPERATOR, Base64.getEncoder().encodeToString(nonce));
+        clientFirst = ScramSha256.clientFirst(name, Base64.getEncoder().encodeToString(nonce));
         return clientFirst.getBytes(StandardCharsets.UTF_8);
     }
 

@@ -18,11 +18,13 @@ import io.aeron.security.AuthorisationService;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
 import io.gavel.cluster.events.EventPeers;
+import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
-import io.gavel.engine.Limits;
+import io.gavel.schema.Role;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.DriverSignals;
 import io.gavel.venue.Members;
 import io.gavel.venue.ReceiveBuffers;
@@ -99,8 +101,11 @@ public final class NodeContexts
             letSleep(new DriverSignals(driver), consensus);
         }
         final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
+        final Runnable guard = ArchiveGuard.install(archive, context.operatorVerifier(), credentials, strictness);
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
-            .idleStrategySupplier(ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle);
+            .idleStrategySupplier(AfterWork.always(
+                ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard));
+        consensus.authorisationServiceSupplier(() -> backupsOnly(credentials));
         consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
         return ClusteredMediaDriver.launch(driver, archive, consensus);
     }
@@ -198,7 +203,6 @@ public final class NodeContexts
             .electionStatusIntervalNs(Math.min(100_000_000L, context.timeouts().electionNs() / 2))
             .startupCanvassTimeoutNs(context.timeouts().startupCanvassNs())
             .authenticatorSupplier(() -> authenticator)
-            .authorisationServiceSupplier(() -> backupsOnly())
             .terminationHook(onTermination)
             .errorHandler(errors);
     }
@@ -240,19 +244,20 @@ public final class NodeContexts
             }
         }
         return new EventPeers(channels, AeronArchive.Configuration.controlStreamId(),
-            UDP + context.node().host() + ":0", context.timeouts().eventRefillNs());
+            UDP + context.node().host() + ":0", context.timeouts().eventRefillNs(),
+            ArchiveCredentials.ofNode(context.operatorVerifier()));
     }
 
     /**
-     * Who may ask the cluster itself for something: the first operator, where a backup finds log and snapshots. Nobody
+     * Who may ask the cluster itself for something: an operator, where a backup finds log and snapshots. Nobody
      * may ask for anything else: a leader does not know who the sessions are that logged on at the leader before it, so
      * what depends on who asks is a command of the venue's own.
      */
-    static AuthorisationService backupsOnly()
+    static AuthorisationService backupsOnly(final CredentialDirectory credentials)
     {
         return (protocolId, actionId, type, encodedPrincipal) ->
             MessageHeaderDecoder.SCHEMA_ID == protocolId && BackupQueryDecoder.TEMPLATE_ID == actionId &&
-            Limits.FIRST_OPERATOR_ID == VenueAuthenticator.participantId(encodedPrincipal);
+            Role.OPERATOR == credentials.roleOf(VenueAuthenticator.participantId(encodedPrincipal));
     }
 
     private static String clusterMembers(final Members members)

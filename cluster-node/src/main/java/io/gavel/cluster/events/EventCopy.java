@@ -6,6 +6,7 @@ import io.aeron.archive.client.ReplicationParams;
 import io.aeron.archive.codecs.RecordingSignal;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.exceptions.AeronException;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,6 +29,7 @@ public final class EventCopy implements Agent
     private final AeronArchive.Context localContext;
     private final IdleStrategy idle;
     private final Members members;
+    private final ArchiveCredentials credentials;
     private final IntSupplier preferredNode;
     private final String responseChannel;
     private final Consumer<String> onFailure;
@@ -52,6 +54,7 @@ public final class EventCopy implements Agent
         final AeronArchive.Context localContext,
         final IdleStrategy idle,
         final Members members,
+        final ArchiveCredentials credentials,
         final IntSupplier preferredNode,
         final String host,
         final Consumer<String> onFailure)
@@ -59,6 +62,7 @@ public final class EventCopy implements Agent
         this.localContext = localContext;
         this.idle = idle;
         this.members = members;
+        this.credentials = credentials;
         this.preferredNode = preferredNode;
         this.responseChannel = "aeron:udp?endpoint=" + host + ":0";
         this.onFailure = onFailure;
@@ -118,6 +122,7 @@ public final class EventCopy implements Agent
             .aeron(localContext.aeron())
             .ownsAeronClient(false)
             .messageTimeoutNs(PEER_TIMEOUT_NS)
+            .credentialsSupplier(credentials)
             .controlRequestChannel(channel)
             .controlRequestStreamId(streamId)
             .controlResponseChannel(responseChannel)))

@@ -1,5 +1,7 @@
 package io.gavel.cluster.events;
 
+import io.gavel.venue.ArchiveCredentials;
+
 import java.util.List;
 
 /**
@@ -10,6 +12,7 @@ import java.util.List;
  * @param refillTimeoutNs how long to look for one that has what is missing.
  */
 public record EventPeers(
-    List<String> archiveChannels, int archiveStreamId, String responseChannel, long refillTimeoutNs)
+    List<String> archiveChannels, int archiveStreamId, String responseChannel, long refillTimeoutNs,
+    ArchiveCredentials credentials)
 {
 }

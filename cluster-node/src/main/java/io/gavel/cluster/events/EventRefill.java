@@ -71,6 +71,7 @@ final class EventRefill
             .aeron(local.archive().context().aeron())
             .ownsAeronClient(false)
             .messageTimeoutNs(PEER_CONNECT_TIMEOUT_NS)
+            .credentialsSupplier(peers.credentials())
             .controlRequestChannel(channel)
             .controlRequestStreamId(peers.archiveStreamId())
             .controlResponseChannel(peers.responseChannel())))

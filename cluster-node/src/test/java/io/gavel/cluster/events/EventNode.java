@@ -11,6 +11,7 @@ import io.aeron.driver.ThreadingMode;
 import io.gavel.cluster.RecordedEvents;
 import io.gavel.schema.InstrumentAddedEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import java.io.File;
 import java.nio.file.Path;
@@ -80,8 +81,8 @@ final class EventNode implements AutoCloseable
         final List<String> channels = java.util.Arrays.stream(peerEndpoints)
             .map((peer) -> "aeron:udp?endpoint=" + peer).toList();
         publisher = EventPublisher.open(aeron, archiveContext(), idle, new EventPeers(channels,
-            AeronArchive.Configuration.controlStreamId(), "aeron:udp?endpoint=127.0.0.1:0", 5_000_000_000L),
-            snapshotSeq, snapshotPosition);
+            AeronArchive.Configuration.controlStreamId(), "aeron:udp?endpoint=127.0.0.1:0", 5_000_000_000L,
+            ArchiveCredentials.NONE), snapshotSeq, snapshotPosition);
         return publisher;
     }
 

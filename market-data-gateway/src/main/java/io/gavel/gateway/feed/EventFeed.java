@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import io.gavel.venue.PackedEvents;
@@ -79,6 +80,7 @@ public final class EventFeed implements Agent
     {
         private Aeron aeron;
         private Members members;
+        private ArchiveCredentials credentials = ArchiveCredentials.NONE;
         private EventListener listener;
         private Checkpoint from = Checkpoint.BEGINNING;
         private long messageTimeoutNs = TimeUnit.SECONDS.toNanos(2);
@@ -99,6 +101,13 @@ public final class EventFeed implements Agent
         public Context members(final Members nodes)
         {
             this.members = nodes;
+            return this;
+        }
+
+        /** Who follows. A strict venue refuses a feed without credentials. */
+        public Context credentials(final ArchiveCredentials follower)
+        {
+            this.credentials = follower;
             return this;
         }
 
@@ -164,6 +173,11 @@ public final class EventFeed implements Agent
         Aeron aeron()
         {
             return aeron;
+        }
+
+        ArchiveCredentials credentials()
+        {
+            return credentials;
         }
 
         Members members()

@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import io.gavel.gateway.feed.ReplayConnector.FirstEvent;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
@@ -38,11 +39,11 @@ public final class EventSearch
      * @param aeron     to replay with, owned by the caller.
      * @param timeoutNs of each answer of an archive.
      */
-    public EventSearch(
-        final Aeron aeron, final Members members, final long timeoutNs, final BooleanSupplier running)
+    public EventSearch(final Aeron aeron, final Members members, final ArchiveCredentials credentials,
+        final long timeoutNs, final BooleanSupplier running)
     {
         this.members = members;
-        connector = new ReplayConnector(aeron, timeoutNs, running);
+        connector = new ReplayConnector(aeron, credentials, timeoutNs, running);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import io.gavel.venue.PackedEvents;
@@ -44,11 +45,14 @@ final class ReplayConnector
     private static final long PARK_NS = 200_000;
 
     private final Aeron aeron;
+    private final ArchiveCredentials credentials;
     private final long timeoutNs;
     private final BooleanSupplier running;
 
-    ReplayConnector(final Aeron aeron, final long timeoutNs, final BooleanSupplier running)
+    ReplayConnector(
+        final Aeron aeron, final ArchiveCredentials credentials, final long timeoutNs, final BooleanSupplier running)
     {
+        this.credentials = credentials;
         this.aeron = aeron;
         this.timeoutNs = timeoutNs;
         this.running = running;
@@ -70,6 +74,7 @@ final class ReplayConnector
             .aeron(aeron)
             .ownsAeronClient(false)
             .messageTimeoutNs(timeoutNs)
+            .credentialsSupplier(credentials)
             .controlRequestChannel("aeron:udp?endpoint=" + node.archiveEndpoint())
             .controlResponseChannel("aeron:udp?endpoint=" + localHost(node.host()) + ":0");
         final AeronArchive.AsyncConnect connect = AeronArchive.asyncConnect(context);
@@ -85,6 +90,14 @@ final class ReplayConnector
                 LockSupport.parkNanos(PARK_NS);
             }
             return null;
+        }
+        catch (final ArchiveException e)
+        {
+            if (ArchiveException.AUTHENTICATION_REJECTED == e.errorCode())
+            {
+                throw new SourceUnavailableException(credentials.refusal(node.nodeId()), false);
+            }
+            throw e;
         }
         finally
         {

@@ -60,7 +60,8 @@ final class SourceSelector implements Runnable, AutoCloseable
     {
         this.members = context.members();
         this.counters = counters;
-        this.connector = new ReplayConnector(context.aeron(), context.messageTimeoutNs(), () -> running);
+        this.connector =
+            new ReplayConnector(context.aeron(), context.credentials(), context.messageTimeoutNs(), () -> running);
         final int size = members.nodes().size();
         this.lastComplaint = new String[size];
         this.avoidUntilNs = new long[size];

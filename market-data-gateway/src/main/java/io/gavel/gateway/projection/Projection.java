@@ -7,6 +7,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.monitoring.Meters;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
@@ -82,9 +83,10 @@ public abstract class Projection<R> implements AutoCloseable
         void close();
 
         /** Begins streams from a venue's recordings, one node at a time. */
-        static BiFunction<Checkpoint, EventListener, Stream> of(final Aeron aeron, final Members members)
+        static BiFunction<Checkpoint, EventListener, Stream> of(
+            final Aeron aeron, final Members members, final ArchiveCredentials credentials)
         {
-            return (from, listener) -> of(new EventFeed(new EventFeed.Context()
+            return (from, listener) -> of(new EventFeed(new EventFeed.Context().credentials(credentials)
                 .aeron(aeron).members(members).listener(listener).from(from).skipPurged().nodesMax(1)));
         }
 

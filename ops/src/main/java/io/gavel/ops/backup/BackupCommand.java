@@ -9,7 +9,6 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
@@ -90,7 +89,8 @@ public final class BackupCommand implements Callable<Integer>
         final BackupContext context = new BackupContext()
             .members(members)
             .dir(dir.toFile())
-            .operatorPassword(venue.password(output, VenueFile.OPERATOR))
+            .operator(venue.operatorName(output))
+            .operatorPassword(venue.password(output, venue.operatorName(output)))
             .host(host)
             .port(port)
             .followsAnyNode(followsAnyNode)

@@ -128,12 +128,13 @@ public final class PurgeCommand implements Callable<Integer>
 
     private void purge(
         final Members members, final List<NodeStatus> nodes, final PurgePlan plan, final boolean isDryRun)
+        throws IOException
     {
         final ObjectNode document = Output.object().put("dryRun", isDryRun)
             .put("neededFrom", plan.position()).put("reason", plan.reason());
         final ArrayNode rows = document.putArray("nodes");
         final Table table = new Table(">NODE", ">LOG BEGAN AT", ">BEGINS AT", isDryRun ? ">WOULD FREE" : ">FREED");
-        try (NodeArchives archives = new NodeArchives(members))
+        try (NodeArchives archives = new NodeArchives(members, venue.operatorCredentials(output)))
         {
             for (int i = 0; i < nodes.size(); i++)
             {

@@ -129,10 +129,12 @@ public final class RebuildNodeCommand implements Callable<Integer>
         final long events = answers.stream().mapToLong(
             answer -> answer.document().path("eventRecordedPosition").asLong()).max().orElseThrow();
         final boolean hasSnapshot = answers.stream().anyMatch(answer -> answer.snapshotLogPosition() >= 0);
+        final String operator = venue.participantOr(VenueFile.OPERATOR);
         final BackupContext context = new BackupContext()
             .members(peers)
             .dir(dir.toFile())
-            .operatorPassword(venue.password(output, VenueFile.OPERATOR))
+            .operator(operator)
+            .operatorPassword(venue.password(output, operator))
             .host(host)
             .followsAnyNode(true)
             .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));

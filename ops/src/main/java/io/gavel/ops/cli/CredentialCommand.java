@@ -1,10 +1,15 @@
 package io.gavel.ops.cli;
 
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,9 +32,17 @@ public final class CredentialCommand implements Callable<Integer>
         description = "Its first line is the password (default: asked for, or standard input).")
     private Path newPasswordFile;
 
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "With the NAME follower: print the follower key of the venue that has this node's configuration.")
+    private Path config;
+
     @Override
     public Integer call() throws IOException
     {
+        if (config != null)
+        {
+            return printFollowerKey();
+        }
         final char[] password = newPasswordFile == null ? Secrets.ask(name) : Secrets.fromFile(newPasswordFile);
         final byte[] salt = new byte[ScramSha256.SALT_LENGTH];
         new SecureRandom().nextBytes(salt);
@@ -38,5 +51,27 @@ public final class CredentialCommand implements Callable<Integer>
         output.print(Output.object().put("name", name).put("verifier", verifier),
             "gavel.operator.verifier=" + verifier);
         return 0;
+    }
+
+    private int printFollowerKey()
+    {
+        if (!"follower".equals(name) || newPasswordFile != null)
+        {
+            throw output.wrongArgument("--config goes with one NAME: ./gavel credential follower --config FILE");
+        }
+        final Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(config))
+        {
+            properties.load(reader);
+            final String key = ArchiveCredentials.followerKey(
+                ScramSha256.Verifier.parse(properties.getProperty(NodeSetting.OPERATOR_VERIFIER.key(), "")));
+            output.print(Output.object().put("followerKey", key), ArchiveCredentials.FOLLOWER_KEY_VARIABLE + "=" + key);
+            return 0;
+        }
+        catch (final IOException | IllegalArgumentException e)
+        {
+            throw output.wrongArgument("--config " + config + " gives no " + NodeSetting.OPERATOR_VERIFIER.key() +
+                ": " + Errors.describe(e));
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Option;
 
@@ -263,9 +264,47 @@ public final class VenueOptions
     /** Logs on as an operator, unless {@code --participant} names somebody else. */
     public GavelClient connectOperator(final Output output) throws IOException
     {
-        return connect(output, participant == null ? operator(venue(output)) : participant, report ->
+        return connect(output, operatorName(output), report ->
         {
         });
+    }
+
+    /** Who acts as an operator: {@code --participant}, or else the one that the venue's file has. */
+    public String operatorName(final Output output) throws IOException
+    {
+        return participant == null ? operator(venue(output)) : participant;
+    }
+
+    /** That of {@code --participant}, or else the given name. It needs no venue. */
+    public String participantOr(final String otherwise)
+    {
+        return participant == null ? otherwise : participant;
+    }
+
+    /** An operator's credentials for the archives; none where no password is known, which a strict venue refuses. */
+    public ArchiveCredentials operatorCredentials(final Output output) throws IOException
+    {
+        final String name = operatorName(output);
+        return isPasswordGiven() || venue(output).passwords().containsKey(name) ?
+            ArchiveCredentials.ofParticipant(name, password(output, name)) : ArchiveCredentials.NONE;
+    }
+
+    /** By what a server follows the events: the environment's follower key, or else as an operator's command does. */
+    public ArchiveCredentials followerCredentials(final Output output) throws IOException
+    {
+        final String key = System.getenv().getOrDefault(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, "");
+        if (key.isBlank())
+        {
+            return operatorCredentials(output);
+        }
+        try
+        {
+            return ArchiveCredentials.ofFollower(key);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw output.wrongArgument(ArchiveCredentials.FOLLOWER_KEY_VARIABLE + ": " + e.getMessage());
+        }
     }
 
     // The context of a risk officer, or of a second operator, has that participant's password only.

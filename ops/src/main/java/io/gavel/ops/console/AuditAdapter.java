@@ -15,6 +15,7 @@ import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.schema.RejectReason;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
 
@@ -47,6 +48,7 @@ final class AuditAdapter
     private final List<Answered> commands = new ArrayList<>();
     private final Map<String, String> newNames = new HashMap<>();
     private final Members members;
+    private final ArchiveCredentials credentials;
     private final AuditTrail audit;
     // The command whose effects may still follow; else null.
     private Answered open;
@@ -61,9 +63,10 @@ final class AuditAdapter
         private int effects;
     }
 
-    AuditAdapter(final Members members, final AuditTrail audit)
+    AuditAdapter(final Members members, final ArchiveCredentials credentials, final AuditTrail audit)
     {
         this.members = members;
+        this.credentials = credentials;
         this.audit = audit;
     }
 
@@ -74,7 +77,7 @@ final class AuditAdapter
         {
             return false;
         }
-        try (RecordedEvents recorded = new RecordedEvents(members))
+        try (RecordedEvents recorded = new RecordedEvents(members, credentials))
         {
             lastSeq = audit.reached().eventSeq();
             final RecordedEvents.End end =

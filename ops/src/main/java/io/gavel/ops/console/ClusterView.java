@@ -9,6 +9,7 @@ import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.storage.LiveStorage;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.Sample;
+import io.gavel.schema.Role;
 
 import java.io.IOException;
 import java.net.URI;
@@ -90,7 +91,7 @@ final class ClusterView implements View
         }
         if (call.has("snapshot"))
         {
-            return snapshot(call.number("snapshot", 0, Long.MAX_VALUE));
+            return snapshot(call, call.number("snapshot", 0, Long.MAX_VALUE));
         }
         final Sample sample = overview.sample();
         final Page page = OverviewView.withVerdict(new Page(title(), 1), sample);
@@ -176,7 +177,7 @@ final class ClusterView implements View
         return copies;
     }
 
-    private Page snapshot(final long position)
+    private Page snapshot(final Call call, final long position)
     {
         final Sample sample = overview.sample();
         final Copy copy = copies(sample).getOrDefault(position, List.of()).stream().filter(Copy::isWhole)
@@ -184,8 +185,8 @@ final class ClusterView implements View
             .orElseThrow(() -> new ApiException(404, "NOT_FOUND", "no node that answers has this snapshot whole"));
         final Page page = new Page("Snapshot at log position " + Units.count(position), 0);
         final Page.Panel sections = page.panel("What it holds").half().columns("Section", "#Rows");
-        replay(() -> LiveStorage.describe(
-            sample.status().members(), copy.node.status(), copy.snapshot.path("recordingId").asLong(-1)))
+        replay(() -> LiveStorage.describe(sample.status().members(), call.person().credentials(),
+            copy.node.status(), copy.snapshot.path("recordingId").asLong(-1)))
             .forEach((section, rows) -> sections.row(section, Units.count(rows)));
         page.panel("Snapshot").half().fact("Time (UTC)", copy.time())
             .fact("Term", copy.snapshot.path("leadershipTermId").asLong()).fact("Size", copy.size())
@@ -196,13 +197,17 @@ final class ClusterView implements View
 
     private Page log(final Call call)
     {
+        if (Role.OPERATOR != call.person().role())
+        {
+            throw new ApiException(403, "FORBIDDEN", "only an operator may read the log");
+        }
         final int limit = (int)call.number("entries", 1, ENTRIES_MAX);
         final String words = call.has("words") ? call.text("words") : "";
         final Sample sample = overview.freshSample();
         final Sample.Node node = sample.nodes().stream().filter(Sample.Node::isReachable).min(bestToRead(sample))
             .orElseThrow(Person::venueAway);
-        final LiveStorage.Tail tail =
-            replay(() -> LiveStorage.tail(sample.status().members(), node.status(), words, limit));
+        final LiveStorage.Tail tail = replay(() -> LiveStorage.tail(
+            sample.status().members(), call.person().credentials(), node.status(), words, limit));
         final Page page = new Page("The newest commands", 0);
         logSearch(page).listing(String.join("\n", tail.lines())).note(tail.lines().size() + " of the last " +
             Units.count(tail.searched()) + " entries of node " + node.nodeId() + ", newest first. The participant " +

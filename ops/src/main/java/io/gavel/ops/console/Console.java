@@ -6,6 +6,7 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.Supervisor;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.trading.http.WebServer;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
@@ -38,6 +39,9 @@ public final class Console implements Monitored, AutoCloseable
     public static final class Settings extends WebServer.Settings
     {
         public VenueFile venue;
+
+        /** By what the audit trail reads the events. A strict venue needs them. */
+        public ArchiveCredentials follower = ArchiveCredentials.NONE;
         /** Of the audit trail; made where it is not there. */
         public Path directory;
         /** The connection that the console takes of each person who logs on. */
@@ -99,7 +103,7 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new OrdersView(members));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
-        final AuditAdapter adapter = new AuditAdapter(members, audit);
+        final AuditAdapter adapter = new AuditAdapter(members, settings.follower, audit);
         views.add(new AuditView(audit, adapter));
         every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }

@@ -73,6 +73,7 @@ public final class ConsoleCommand implements Callable<Integer>
     {
         final Console.Settings settings = new Console.Settings();
         settings.venue = venue.venue(output);
+        settings.follower = venue.followerCredentials(output);
         settings.directory = data != null ? data : Path.of(System.getProperty("user.home"), ".local", "state", "gavel",
             "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
         settings.connectionId = venue.connectionId(output, settings.connectionId);

@@ -204,7 +204,7 @@ final class OrdersView implements View
         searches.acquire();
         try
         {
-            return new OrderSearch(call.client(), members, PATIENCE).find(wanted);
+            return new OrderSearch(call.client(), members, call.person().credentials(), PATIENCE).find(wanted);
         }
         finally
         {

@@ -10,6 +10,7 @@ import io.gavel.client.LogonRefusedException;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.Role;
+import io.gavel.venue.ArchiveCredentials;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.CompletionException;
@@ -69,6 +70,12 @@ final class Person implements AutoCloseable, ConnectionListener
             return false;
         }
         return true;
+    }
+
+    /** By what he reads the nodes' archives. */
+    ArchiveCredentials credentials()
+    {
+        return context.archiveCredentials();
     }
 
     String name()

@@ -88,8 +88,8 @@ public final class DropCopyServeCommand implements Callable<Integer>
     {
         try
         {
-            return DropCopyServer.launch(
-                new DropCopyContext().members(members).host(host).port(port).readersMax(readers));
+            return DropCopyServer.launch(new DropCopyContext().credentials(venue.followerCredentials(output))
+                .members(members).host(host).port(port).readersMax(readers));
         }
         catch (final IOException e)
         {

@@ -5,6 +5,7 @@ import io.gavel.cluster.storage.LogAdapter;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.SnapshotEventPositionDecoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import org.agrona.BitUtil;
 
@@ -42,14 +43,15 @@ public final class LiveStorage
      *
      * @param search words that a line must all have, in any case. Without any, all but queries and Resume is found.
      */
-    public static Tail tail(final Members members, final NodeStatus node, final String search, final int limit)
+    public static Tail tail(final Members members, final ArchiveCredentials credentials, final NodeStatus node,
+        final String search, final int limit)
     {
         final List<String> words = List.of(search.toLowerCase(Locale.ROOT).strip().split("\\s+"));
         final LogEntries entries = new LogEntries();
         final LogAdapter adapter = new LogAdapter(termId -> true);
         final Deque<String> lines = new ArrayDeque<>();
         final AtomicLong searched = new AtomicLong();
-        try (NodeArchives archives = new NodeArchives(members))
+        try (NodeArchives archives = new NodeArchives(members, credentials))
         {
             archives.replay(member(members, node), node.document().path("logRecordingId").asLong(),
                 node.commitPosition() - SEARCHED_BYTES_MIN, node.commitPosition(), (buffer, offset, length, header) ->
@@ -77,12 +79,13 @@ public final class LiveStorage
      *
      * @param recordingId of the snapshot, as the node's status lists it.
      */
-    public static Map<String, Long> describe(final Members members, final NodeStatus node, final long recordingId)
+    public static Map<String, Long> describe(
+        final Members members, final ArchiveCredentials credentials, final NodeStatus node, final long recordingId)
     {
         final Map<String, Long> counts = new LinkedHashMap<>();
         final SnapshotRows rows = new SnapshotRows((section, row, hash) -> counts.merge(section, 1L, Long::sum));
         final MessageHeaderDecoder record = new MessageHeaderDecoder();
-        try (NodeArchives archives = new NodeArchives(members))
+        try (NodeArchives archives = new NodeArchives(members, credentials))
         {
             archives.replay(member(members, node), recordingId, 0, Long.MAX_VALUE, (buffer, offset, length, header) ->
             {

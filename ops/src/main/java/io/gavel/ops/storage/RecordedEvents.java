@@ -8,6 +8,7 @@ import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
@@ -23,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Reads a stretch of the events from a running node's archive. It needs no quorum and no logon. For one thread. */
+/** Reads a stretch of the events from a running node's archive. It needs no quorum. For one thread. */
 public final class RecordedEvents implements AutoCloseable
 {
     // A feed tells of each start, and a logger forgets its level where nobody holds it.
@@ -36,6 +37,7 @@ public final class RecordedEvents implements AutoCloseable
 
     private final FeedDriver driver = new FeedDriver(DriverDirectory.create(), "gavel-events");
     private final Members members;
+    private final ArchiveCredentials credentials;
     private final EventSearch search;
 
     /** Where a read ended, and whether that is the newest event. */
@@ -43,10 +45,11 @@ public final class RecordedEvents implements AutoCloseable
     {
     }
 
-    public RecordedEvents(final Members members)
+    public RecordedEvents(final Members members, final ArchiveCredentials credentials)
     {
         this.members = members;
-        search = new EventSearch(driver.aeron(), members, TimeUnit.SECONDS.toNanos(2), () -> true);
+        this.credentials = credentials;
+        search = new EventSearch(driver.aeron(), members, credentials, TimeUnit.SECONDS.toNanos(2), () -> true);
     }
 
     /** A place shortly before an event. */
@@ -74,7 +77,8 @@ public final class RecordedEvents implements AutoCloseable
         final Delivery delivery = new Delivery(consumer);
         final long deadlineNs = System.nanoTime() + patience.toNanos();
         final IdleStrategy idle = new BackoffIdleStrategy();
-        try (Projection.Stream stream = Projection.Stream.of(driver.aeron(), members).apply(from, delivery))
+        try (Projection.Stream stream =
+            Projection.Stream.of(driver.aeron(), members, credentials).apply(from, delivery))
         {
             boolean isNewest = false;
             while (!isNewest && !isEnough.getAsBoolean() && System.nanoTime() - deadlineNs < 0 &&

@@ -11,6 +11,7 @@ import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
@@ -37,6 +38,7 @@ public final class OrderSearch
     private static final int WIDENING = 16;
 
     private final Members members;
+    private final ArchiveCredentials credentials;
     private final Duration patience;
     private final Map<Integer, String> names;
     private final Map<Integer, Listing> instruments;
@@ -58,10 +60,11 @@ public final class OrderSearch
     }
 
     /** The client must be an operator's or a risk officer's. The patience bounds each pass over the events. */
-    public OrderSearch(final GavelClient client, final Members members, final Duration patience)
-        throws InterruptedException
+    public OrderSearch(final GavelClient client, final Members members, final ArchiveCredentials credentials,
+        final Duration patience) throws InterruptedException
     {
         this.members = members;
+        this.credentials = credentials;
         this.patience = patience;
         newestSeq = VenueOptions.await(client.self()).eventSeq();
         names = VenueOptions.await(client.operator().participants()).stream()
@@ -71,7 +74,7 @@ public final class OrderSearch
 
     public Found find(final Wanted wanted)
     {
-        try (RecordedEvents events = new RecordedEvents(members))
+        try (RecordedEvents events = new RecordedEvents(members, credentials))
         {
             final Found found = find(events, wanted);
             // An order that got its client's id by a replace has a life before that.

@@ -49,7 +49,8 @@ public final class WhyCommand implements Callable<Integer>
         final OrderSearch search;
         try (GavelClient client = venue.connectOperator(output))
         {
-            search = new OrderSearch(client, venue.members(output), Duration.ofMinutes(2));
+            search = new OrderSearch(
+                client, venue.members(output), venue.operatorCredentials(output), Duration.ofMinutes(2));
         }
         final OrderSearch.Found found = search.find(new OrderSearch.Wanted(0, order, accountId, 0, from));
         if (found.orders().isEmpty())

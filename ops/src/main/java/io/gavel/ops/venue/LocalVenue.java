@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 
@@ -247,6 +248,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public char[] operatorPassword()
     {
         return configurations.operatorPassword();
+    }
+
+    /** By what a process may follow the events. */
+    public ArchiveCredentials follower()
+    {
+        return ArchiveCredentials.ofFollower(configurations.followerKey());
     }
 
     /** Where the venue lives: data, configurations and a log of each process. */

@@ -23,6 +23,7 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.keys.MasterKey;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
@@ -173,17 +174,22 @@ public final class Rehearsal
             .set(NodeSetting.NODE_ID, "0")
             .set(NodeSetting.MEMBERS, members.toString())
             .set(NodeSetting.DATA_DIR, directory.path().resolve("node0").toString())
-            .set(NodeSetting.OPERATOR_VERIFIER, ScramSha256.verifier(
-                PASSWORD, SALT.getBytes(StandardCharsets.US_ASCII), ScramSha256.ITERATIONS).format())
+            .set(NodeSetting.OPERATOR_VERIFIER, verifier().format())
             // A few thousand commands, so that the log comes to the end of a term as a long one does.
             .set(NodeSetting.LOG_TERM_LENGTH, "1m")
             .conclude();
+    }
+
+    private static ScramSha256.Verifier verifier()
+    {
+        return ScramSha256.verifier(PASSWORD, SALT.getBytes(StandardCharsets.US_ASCII), ScramSha256.ITERATIONS);
     }
 
     private static GatewayContext gateway(final Members members, final ProcessDirectory directory)
     {
         return GatewayContext.load(null)
             .set(GatewayContext.MEMBERS, members.toString())
+            .set(GatewayContext.FOLLOWER_KEY, ArchiveCredentials.followerKey(verifier()))
             .set(GatewayContext.DATA_DIR, directory.path().resolve("gateway").toString())
             .conclude();
     }

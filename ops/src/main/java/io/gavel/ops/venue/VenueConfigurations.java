@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.ops.cli.Secrets;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
@@ -62,6 +63,11 @@ final class VenueConfigurations
         return passwords.get(VenueFile.OPERATOR).toCharArray();
     }
 
+    String followerKey()
+    {
+        return ArchiveCredentials.followerKey(ScramSha256.Verifier.parse(operatorVerifier));
+    }
+
     /** Writes a node's configuration: its process, not started. */
     ChildProcess node(final Members.Node node) throws IOException
     {
@@ -100,6 +106,8 @@ final class VenueConfigurations
         context.gatewayProperties.forEach(properties::setProperty);
         final Path config = directory.path().resolve("gateway.properties");
         VenueFile.store(properties, config, "Gateway");
+        // Not in the file, as a gateway of an older build refuses keys that it does not know.
+        context.gateway().environment.put(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey());
         return new ChildProcess("gateway", context.gatewayHeap, VenueChild.GATEWAY, config,
             directory.path().resolve("gateway.log"), context.gateway(), context.aotCache());
     }

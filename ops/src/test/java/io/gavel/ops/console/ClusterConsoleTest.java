@@ -68,6 +68,7 @@ class ClusterConsoleTest extends ConsoleFixture
         settings.directory = directory;
         settings.logonTimeout = Duration.ofSeconds(30);
         settings.supervisor = venue;
+        settings.follower = venue.follower();
         settings.backup = directory.toUri();
         settings.drillCommand = List.of("sh", "-c", DRILL);
         console = new Console(settings);

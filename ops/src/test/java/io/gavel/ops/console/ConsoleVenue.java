@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
+import io.gavel.cluster.TestCluster;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -35,6 +36,7 @@ final class ConsoleVenue implements AutoCloseable
         final Console.Settings settings = new Console.Settings();
         settings.venue = new VenueFile(venue.cluster().membersText(), URI.create(venue.url()), null, Map.of(), null);
         settings.directory = venue.cluster().dir().resolve("console-" + connectionId);
+        settings.follower = TestCluster.FOLLOWER;
         settings.connectionId = connectionId;
         settings.logonTimeout = Duration.ofSeconds(60);
         settings.requestsPerSecond = 0;

@@ -1,0 +1,242 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.CommonContext;
+import io.aeron.Image;
+import io.aeron.security.Authenticator;
+import io.aeron.security.SessionProxy;
+import io.gavel.cluster.logon.ArchiveCaller.Kind;
+import io.gavel.engine.ParticipantCredential;
+import io.gavel.schema.Role;
+import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ScramSha256;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds out who calls a node's archive, by the other half of {@link ArchiveCredentials}, and says what a caller may do
+ * now. The answer to a name or key that failed lately waits, be it yes or no. Only the archive's conductor uses it.
+ */
+final class ArchiveAuthenticator implements Authenticator
+{
+    /** What a caller may do. */
+    enum Access
+    {
+        NONE, FOLLOW, ALL
+    }
+
+    // A follower gives a node up after 2 s, and the right password must get in before.
+    private static final long DELAY_MAX_MS = 1_000;
+    // The archive ends a logon after 5 s.
+    private static final long LOGON_MS = 10_000;
+    private static final int CALLERS_MAX = 1_024;
+    private static final int STRANGERS_MAX = 256;
+    private static final int FIRST_BYTES_MAX = 256;
+    private static final byte[] NO_PRINCIPAL = {};
+
+    private final Map<Long, ArchiveCaller> callers = new HashMap<>();
+    private final FailedLogons failures = new FailedLogons();
+    private final Map<String, ArchiveCredentials> keys;
+    private final ScramSha256.Verifier verifier;
+    private final CredentialDirectory directory;
+    private final Strictness strictness;
+    private Image connecting;
+
+    ArchiveAuthenticator(
+        final ScramSha256.Verifier verifier, final CredentialDirectory directory, final Strictness strictness)
+    {
+        this.verifier = verifier;
+        this.directory = directory;
+        this.strictness = strictness;
+        keys = Map.of(ArchiveCredentials.NODE, ArchiveCredentials.ofNode(verifier),
+            ArchiveCredentials.FOLLOWER, ArchiveCredentials.ofFollower(ArchiveCredentials.followerKey(verifier)));
+    }
+
+    /** Whoever can write to the media driver's memory is a part of this node. */
+    static boolean isLocal(final Image image)
+    {
+        return CommonContext.IPC_CHANNEL.equals(image.sourceIdentity());
+    }
+
+    /** Names the stream of the connect request that comes next. Returns false where there is no room for it. */
+    boolean expect(final Image image)
+    {
+        connecting = image;
+        return isLocal(image) || callers.size() < CALLERS_MAX &&
+            callers.values().stream().filter((caller) -> Kind.STRANGER == caller.kind).count() < STRANGERS_MAX;
+    }
+
+    /** Null where there is no such session. */
+    ArchiveCaller caller(final long sessionId)
+    {
+        return callers.get(sessionId);
+    }
+
+    /** Asked for each request, as passwords, roles and strictness change while a session lasts. */
+    Access access(final ArchiveCaller caller)
+    {
+        return switch (null == caller ? Kind.STRANGER : caller.kind)
+        {
+            case NODE -> Access.ALL;
+            case FOLLOWER -> Access.FOLLOW;
+            case PARTICIPANT -> access(caller.credential);
+            case OLD -> strictness.isStrict() ? Access.NONE : Access.ALL;
+            case STRANGER -> Access.NONE;
+        };
+    }
+
+    private Access access(final ParticipantCredential proved)
+    {
+        final ParticipantCredential current = directory.find(proved.participantId());
+        final Role role = directory.roleOf(proved.participantId());
+        if (null == current || !Arrays.equals(current.storedKey(), proved.storedKey()))
+        {
+            return Access.NONE;
+        }
+        if (Role.OPERATOR == role)
+        {
+            return Access.ALL;
+        }
+        return Role.RISK_OFFICER == role || Role.GATEWAY == role ? Access.FOLLOW : Access.NONE;
+    }
+
+    /** Forgets the callers that are gone, unless their replays go on, and notes the old ones that stay. */
+    void tend(final Set<Long> replayingSessionIds, final long nowMs)
+    {
+        callers.entrySet().removeIf(
+            (entry) -> isGone(entry.getValue(), nowMs) && !replayingSessionIds.contains(entry.getKey()));
+        callers.values().forEach(this::noteIfOld);
+    }
+
+    private static boolean isGone(final ArchiveCaller caller, final long nowMs)
+    {
+        return caller.isClosed || caller.image.isClosed() ||
+            Kind.STRANGER == caller.kind && nowMs - caller.connectMs > LOGON_MS;
+    }
+
+    private void noteIfOld(final ArchiveCaller caller)
+    {
+        if (Kind.OLD == caller.kind && !strictness.isStrict())
+        {
+            strictness.onOldCaller((caller.first.isEmpty() ? "archive caller" : "node with another verifier") +
+                " at " + caller.image.sourceIdentity().replaceFirst(":\\d+$", ""));
+        }
+    }
+
+    @Override
+    public void onConnectRequest(final long sessionId, final byte[] credentials, final long nowMs)
+    {
+        callers.put(sessionId, new ArchiveCaller(connecting,
+            new String(credentials, 0, Math.min(FIRST_BYTES_MAX, credentials.length), StandardCharsets.UTF_8), nowMs));
+    }
+
+    @Override
+    public void onConnectedSession(final SessionProxy session, final long nowMs)
+    {
+        final ArchiveCaller caller = callers.get(session.sessionId());
+        if (null == caller)
+        {
+            session.reject();
+        }
+        else if (isLocal(caller.image))
+        {
+            answer(session, caller, Kind.NODE);
+        }
+        else if (keys.containsKey(caller.first) || caller.first.matches("n=[^,]+,r=[^,]+"))
+        {
+            caller.challenge = keys.containsKey(caller.first) ? ArchiveCredentials.nonce() : scramChallenge(caller);
+            session.challenge(caller.challenge.getBytes(StandardCharsets.UTF_8));
+        }
+        else
+        {
+            answer(session, caller, caller.first.isEmpty() ? Kind.OLD : Kind.STRANGER);
+        }
+    }
+
+    private String scramChallenge(final ArchiveCaller caller)
+    {
+        final String name = ScramSha256.attribute(caller.first, 'n');
+        final ParticipantCredential known = directory.find(name);
+        caller.credential = known;
+        // A name that nobody has gets the same salt as at logon, so that comparing the two tells nothing.
+        final byte[] salt = null != known ? known.salt() :
+            Arrays.copyOf(ScramSha256.hmac(verifier.serverKey(), "salt of nobody:" + name), ScramSha256.SALT_LENGTH);
+        return ScramSha256.serverFirst(ScramSha256.attribute(caller.first, 'r'), ArchiveCredentials.nonce(), salt,
+            null != known ? known.iterations() : ScramSha256.ITERATIONS);
+    }
+
+    @Override
+    public void onChallengeResponse(final long sessionId, final byte[] response, final long nowMs)
+    {
+        final ArchiveCaller caller = callers.get(sessionId);
+        if (null != caller && null == caller.proved)
+        {
+            final int slot = slot(caller);
+            caller.answerMs = nowMs + Math.min(DELAY_MAX_MS, failures.delayMs(slot, nowMs));
+            caller.proved = check(caller, response);
+            if (Kind.STRANGER == caller.proved || Kind.OLD == caller.proved)
+            {
+                failures.onWrongProof(slot, nowMs);
+            }
+        }
+    }
+
+    private int slot(final ArchiveCaller caller)
+    {
+        return failures.slot(caller.first.split(",")[0]);
+    }
+
+    private Kind check(final ArchiveCaller caller, final byte[] response)
+    {
+        final ArchiveCredentials key = keys.get(caller.first);
+        if (null == key)
+        {
+            final boolean isRight = null != caller.credential && ScramSha256.verify(caller.credential.storedKey(),
+                caller.first, caller.challenge, new String(response, StandardCharsets.UTF_8));
+            return isRight && Access.NONE != access(caller.credential) ? Kind.PARTICIPANT : Kind.STRANGER;
+        }
+        final boolean isRight =
+            MessageDigest.isEqual(key.onChallenge(caller.challenge.getBytes(StandardCharsets.UTF_8)), response);
+        if (ArchiveCredentials.NODE.equals(caller.first))
+        {
+            // Before behaviour 2, each node could have a verifier of its own for the same password.
+            return isRight ? Kind.NODE : Kind.OLD;
+        }
+        return isRight ? Kind.FOLLOWER : Kind.STRANGER;
+    }
+
+    @Override
+    public void onChallengedSession(final SessionProxy session, final long nowMs)
+    {
+        final ArchiveCaller caller = callers.get(session.sessionId());
+        if (null == caller)
+        {
+            session.reject();
+        }
+        else if (null != caller.proved && nowMs >= caller.answerMs)
+        {
+            answer(session, caller, caller.proved);
+            if (Kind.STRANGER != caller.kind && Kind.OLD != caller.kind)
+            {
+                failures.onRightProof(slot(caller));
+            }
+        }
+    }
+
+    private void answer(final SessionProxy session, final ArchiveCaller caller, final Kind kind)
+    {
+        if (Kind.STRANGER == kind || Kind.OLD == kind && strictness.isStrict())
+        {
+            session.reject();
+        }
+        else if (session.authenticate(NO_PRINCIPAL))
+        {
+            caller.kind = kind;
+            noteIfOld(caller);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.Image;
+import io.gavel.engine.ParticipantCredential;
+
+/** One control session of a node's archive. Only the archive's conductor uses it. */
+final class ArchiveCaller
+{
+    /** What it has proved. */
+    enum Kind
+    {
+        /** Nothing, or nothing yet. */
+        STRANGER,
+        /** Nothing, but the venue was not strict. */
+        OLD,
+        FOLLOWER,
+        PARTICIPANT,
+        NODE
+    }
+
+    /** The stream that brought its connect request. No other one may use the session. */
+    final Image image;
+    final String first;
+    final long connectMs;
+    Kind kind = Kind.STRANGER;
+    /** Null until the archive has made one. */
+    String challenge;
+    /** Of the name that it gave; null where that is nobody's. */
+    ParticipantCredential credential;
+    /** Null until it has answered the challenge. */
+    Kind proved;
+    long answerMs;
+    boolean isClosed;
+
+    ArchiveCaller(final Image image, final String first, final long connectMs)
+    {
+        this.image = image;
+        this.first = first;
+        this.connectMs = connectMs;
+    }
+}

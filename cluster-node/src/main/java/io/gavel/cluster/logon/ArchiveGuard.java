@@ -1,0 +1,233 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
+import io.aeron.Image;
+import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.ArchiveIdRequestDecoder;
+import io.aeron.archive.codecs.AuthConnectRequestDecoder;
+import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
+import io.aeron.archive.codecs.CloseSessionRequestDecoder;
+import io.aeron.archive.codecs.ConnectRequestDecoder;
+import io.aeron.archive.codecs.KeepAliveRequestDecoder;
+import io.aeron.archive.codecs.ListRecordingRequestDecoder;
+import io.aeron.archive.codecs.ListRecordingsForUriRequestDecoder;
+import io.aeron.archive.codecs.ListRecordingsRequestDecoder;
+import io.aeron.archive.codecs.MaxRecordedPositionRequestDecoder;
+import io.aeron.archive.codecs.MessageHeaderDecoder;
+import io.aeron.archive.codecs.RecordingPositionRequestDecoder;
+import io.aeron.archive.codecs.ReplayRequestDecoder;
+import io.aeron.archive.codecs.StartPositionRequestDecoder;
+import io.aeron.archive.codecs.StopPositionRequestDecoder;
+import io.aeron.archive.codecs.StopReplayRequestDecoder;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.exceptions.AeronEvent;
+import io.aeron.logbuffer.Header;
+import io.gavel.cluster.logon.ArchiveAuthenticator.Access;
+import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.EventStream;
+import io.gavel.venue.ScramSha256;
+import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Set;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+/**
+ * Sees each request before a node's archive does. It ties a control session to the stream that opened it, keeps
+ * followers to reading events and snapshots, and takes buffer sizes out of the channels that callers name. It runs on
+ * the archive's conductor.
+ */
+public final class ArchiveGuard
+{
+    private static final long TEND_MS = 500;
+    private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final Set<Integer> CONNECTS =
+        Set.of(ConnectRequestDecoder.TEMPLATE_ID, AuthConnectRequestDecoder.TEMPLATE_ID);
+    private static final Set<Integer> REPLAYS =
+        Set.of(ReplayRequestDecoder.TEMPLATE_ID, BoundedReplayRequestDecoder.TEMPLATE_ID);
+    private static final Set<Integer> QUESTIONS = Set.of(KeepAliveRequestDecoder.TEMPLATE_ID,
+        ArchiveIdRequestDecoder.TEMPLATE_ID, ListRecordingRequestDecoder.TEMPLATE_ID,
+        ListRecordingsRequestDecoder.TEMPLATE_ID, ListRecordingsForUriRequestDecoder.TEMPLATE_ID,
+        RecordingPositionRequestDecoder.TEMPLATE_ID, MaxRecordedPositionRequestDecoder.TEMPLATE_ID,
+        StartPositionRequestDecoder.TEMPLATE_ID, StopPositionRequestDecoder.TEMPLATE_ID);
+    private static final Set<Integer> FOLLOWED_STREAMS =
+        Set.of(EventStream.STREAM_ID, ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
+
+    private final MessageHeaderDecoder message = new MessageHeaderDecoder();
+    private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
+    private final ArchiveAuthenticator authenticator;
+    private final EpochClock clock;
+    private final ErrorHandler errors;
+    private ArchiveInternals archive;
+    // Of the request that the archive is executing.
+    private boolean isAuthorised;
+    private long tendMs;
+
+    private ArchiveGuard(final ArchiveAuthenticator authenticator, final Archive.Context context)
+    {
+        this.authenticator = authenticator;
+        clock = context.epochClock();
+        errors = context.errorHandler();
+    }
+
+    /**
+     * Guards an archive that is about to be launched, and gives its replications the node's credentials.
+     *
+     * @param context  with its clock and error handler.
+     * @param verifier of the node's configuration.
+     * @return what the conductor must run in each cycle.
+     */
+    public static Runnable install(
+        final Archive.Context context,
+        final ScramSha256.Verifier verifier,
+        final CredentialDirectory directory,
+        final Strictness strictness)
+    {
+        final ArchiveGuard guard = new ArchiveGuard(new ArchiveAuthenticator(verifier, directory, strictness), context);
+        context.authenticatorSupplier(() -> guard.authenticator)
+            .authorisationServiceSupplier(() -> (protocolId, actionId, type, principal) -> guard.isAuthorised)
+            .archiveClientContext(new AeronArchive.Context().credentialsSupplier(ArchiveCredentials.ofNode(verifier)))
+            .recorderThreadFactory(Thread::new)
+            .replayerThreadFactory(Thread::new)
+            // Only here is the conductor at hand before it reads its first request.
+            .threadFactory((runner) ->
+            {
+                guard.archive = new ArchiveInternals(((AgentRunner)runner).agent(), guard::onRequest);
+                return new Thread(runner);
+            });
+        return guard::tend;
+    }
+
+    private void tend()
+    {
+        final long nowMs = clock.time();
+        if (nowMs >= tendMs)
+        {
+            tendMs = nowMs + TEND_MS;
+            authenticator.tend(archive.keepReplays(
+                (sessionId) -> Access.NONE != authenticator.access(authenticator.caller(sessionId))), nowMs);
+        }
+    }
+
+    private void onRequest(final DirectBuffer buffer, final int offset, final int length, final Header header)
+    {
+        final Image image = (Image)header.context();
+        request.wrap(buffer, offset, length);
+        try
+        {
+            admit(image);
+        }
+        catch (final IllegalArgumentException | IndexOutOfBoundsException e)
+        {
+            errors.onError(new AeronEvent("dropped a request to the archive from " + image.sourceIdentity() + ": " +
+                (e instanceof Refusal ? e.getMessage() : "it is malformed")));
+            return;
+        }
+        archive.adapter().onFragment(request, 0, request.capacity(), header);
+    }
+
+    private static final class Refusal extends IllegalArgumentException
+    {
+        private static final long serialVersionUID = 1L;
+
+        Refusal(final String why)
+        {
+            super(why);
+        }
+    }
+
+    private void admit(final Image image)
+    {
+        if (MessageHeaderDecoder.SCHEMA_ID != message.wrap(request, 0).schemaId())
+        {
+            throw new Refusal("it is of another protocol");
+        }
+        final int templateId = message.templateId();
+        isAuthorised = false;
+        if (!CONNECTS.contains(templateId))
+        {
+            authorise(image, templateId);
+        }
+        else if (!authenticator.expect(image))
+        {
+            throw new Refusal("the archive has too many callers");
+        }
+        if (!ArchiveAuthenticator.isLocal(image) && (CONNECTS.contains(templateId) || REPLAYS.contains(templateId)))
+        {
+            stripChannel();
+        }
+    }
+
+    private void authorise(final Image image, final int templateId)
+    {
+        // Every request but a connect begins with it.
+        final long sessionId = field(0);
+        final ArchiveCaller caller = authenticator.caller(sessionId);
+        if (null == caller || caller.image != image)
+        {
+            throw new Refusal("its session is over, or another caller's");
+        }
+        caller.isClosed |= CloseSessionRequestDecoder.TEMPLATE_ID == templateId;
+        final Access access = authenticator.access(caller);
+        isAuthorised = Access.ALL == access || Access.FOLLOW == access && isFollowing(templateId, sessionId);
+    }
+
+    private boolean isFollowing(final int templateId, final long sessionId)
+    {
+        return switch (templateId)
+        {
+            case ReplayRequestDecoder.TEMPLATE_ID ->
+                FOLLOWED_STREAMS.contains(archive.streamId(field(ReplayRequestDecoder.recordingIdEncodingOffset())));
+            case StopReplayRequestDecoder.TEMPLATE_ID ->
+                !archive.isReplayOfAnother(field(StopReplayRequestDecoder.replaySessionIdEncodingOffset()), sessionId);
+            default -> QUESTIONS.contains(templateId);
+        };
+    }
+
+    private long field(final int offset)
+    {
+        return request.getLong(BODY + offset, LITTLE_ENDIAN);
+    }
+
+    /** Rewrites the channel to answer or replay on, which is the first field behind the request's block. */
+    private void stripChannel()
+    {
+        final int start = BODY + message.blockLength();
+        final int length = request.getInt(start, LITTLE_ENDIAN);
+        request.boundsCheck(start + Integer.BYTES, length);
+        final String channel = stripped(request.getStringWithoutLengthAscii(start + Integer.BYTES, length));
+        final int end = start + Integer.BYTES + length;
+        final int restLength = request.capacity() - end;
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[start + Integer.BYTES + channel.length() + restLength]);
+        copy.putBytes(0, request, 0, start);
+        copy.putBytes(start + copy.putStringAscii(start, channel, LITTLE_ENDIAN), request, end, restLength);
+        request.wrap(copy);
+    }
+
+    private static String stripped(final String channel)
+    {
+        final ChannelUri given = ChannelUri.parse(channel);
+        // Over IPC the archive would write into this node's own streams.
+        if (!given.isUdp() || !given.containsKey(CommonContext.ENDPOINT_PARAM_NAME))
+        {
+            throw new Refusal("its channel has no UDP endpoint");
+        }
+        final ChannelUri kept = ChannelUri.parse(CommonContext.UDP_CHANNEL);
+        given.forEachParameter((name, value) ->
+        {
+            if (CommonContext.ENDPOINT_PARAM_NAME.equals(name) || CommonContext.SESSION_ID_PARAM_NAME.equals(name) ||
+                CommonContext.EOS_PARAM_NAME.equals(name) || CommonContext.LINGER_PARAM_NAME.equals(name) &&
+                "0".equals(value))
+            {
+                kept.put(name, value);
+            }
+        });
+        return kept.toString();
+    }
+}

@@ -1,0 +1,120 @@
+package io.gavel.cluster.logon;
+
+import io.aeron.FragmentAssembler;
+import io.aeron.archive.RecordingSummary;
+import io.aeron.logbuffer.FragmentHandler;
+import org.agrona.concurrent.Agent;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+
+/**
+ * Reaches into Aeron's archive. Its authorisation service is told only the type of a request, not the recording, the
+ * channel or the sender. If a version of Aeron lacks one of these members, the node does not start.
+ */
+final class ArchiveInternals
+{
+    private static final String CONDUCTOR = "ArchiveConductor";
+
+    private final RecordingSummary summary = new RecordingSummary();
+    private final Field assembler = field("ControlSessionAdapter", "fragmentAssembler");
+    private final Field sessionOfReplay = field("ReplaySession", "controlSession");
+    private final Field idOfSession = field("ControlSession", "controlSessionId");
+    private final Field streamIdOfSummary = field("RecordingSummary", "streamId");
+    private final Method abort = method("ReplaySession", "abort", String.class);
+    private final Method hasRecording = method("Catalog", "hasRecording", long.class);
+    private final Method summarise = method("Catalog", "recordingSummary", long.class, RecordingSummary.class);
+    private final FragmentHandler adapter;
+    private final Object catalog;
+    private final Map<?, ?> replays;
+
+    private interface Reflection<T>
+    {
+        T get() throws ReflectiveOperationException;
+    }
+
+    /** Takes a conductor whose thread has not started. From then on, only that thread may call. */
+    ArchiveInternals(final Agent conductor, final FragmentHandler requests)
+    {
+        adapter = (FragmentHandler)reflect(() -> field(CONDUCTOR, "controlSessionAdapter").get(conductor));
+        catalog = reflect(() -> field(CONDUCTOR, "catalog").get(conductor));
+        replays = (Map<?, ?>)reflect(() -> field(CONDUCTOR, "replaySessionByIdMap").get(conductor));
+        reflect(() ->
+        {
+            assembler.set(adapter, new FragmentAssembler(requests));
+            return null;
+        });
+    }
+
+    /** Executes a request. */
+    FragmentHandler adapter()
+    {
+        return adapter;
+    }
+
+    /** The stream that a recording was made of; 0 where there is no such recording. */
+    int streamId(final long recordingId)
+    {
+        return reflect(() -> (Boolean)hasRecording.invoke(catalog, recordingId) ?
+            streamIdOfSummary.getInt(summarise.invoke(catalog, recordingId, summary)) : 0);
+    }
+
+    /** Whether a replay runs that another control session began. */
+    boolean isReplayOfAnother(final long replayId, final long sessionId)
+    {
+        final Object replay = replays.get(replayId);
+        return null != replay && sessionId != sessionId(replay);
+    }
+
+    /** Ends the replays of the control sessions that may not read. Returns the sessions that have replays. */
+    Set<Long> keepReplays(final LongPredicate mayRead)
+    {
+        final Set<Long> sessionIds = new HashSet<>();
+        for (final Object replay : replays.values())
+        {
+            final long sessionId = sessionId(replay);
+            sessionIds.add(sessionId);
+            if (!mayRead.test(sessionId))
+            {
+                reflect(() -> abort.invoke(replay, "its caller may read no more"));
+            }
+        }
+        return sessionIds;
+    }
+
+    private long sessionId(final Object replay)
+    {
+        return reflect(() -> idOfSession.getLong(sessionOfReplay.get(replay)));
+    }
+
+    private static Field field(final String type, final String name)
+    {
+        final Field field = reflect(() -> Class.forName("io.aeron.archive." + type).getDeclaredField(name));
+        field.setAccessible(true);
+        return field;
+    }
+
+    private static Method method(final String type, final String name, final Class<?>... parameters)
+    {
+        final Method method =
+            reflect(() -> Class.forName("io.aeron.archive." + type).getDeclaredMethod(name, parameters));
+        method.setAccessible(true);
+        return method;
+    }
+
+    private static <T> T reflect(final Reflection<T> reflection)
+    {
+        try
+        {
+            return reflection.get();
+        }
+        catch (final ReflectiveOperationException e)
+        {
+            throw new IllegalStateException("expected the archive of Aeron 1.51.0, found one that can't be guarded", e);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.gavel.venue;
+
+import io.aeron.security.CredentialsSupplier;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Proves a caller to a node's archive. A participant does so by SCRAM, as at logon. A node, and a follower that is no
+ * participant, answer the archive's challenge with its HMAC-SHA-256 under a key. Both keys are derived from the
+ * verifier in the nodes' configuration. An archive that asks nothing ignores the credentials.
+ *
+ * <p>It keeps nothing of a logon, because Aeron shares one supplier among the replications of an archive.
+ */
+public final class ArchiveCredentials implements CredentialsSupplier
+{
+    /** The first message of a node. */
+    public static final String NODE = "key=node";
+
+    /** The first message of a follower that has the follower key. */
+    public static final String FOLLOWER = "key=follower";
+
+    /** The environment variable that holds the follower key. */
+    public static final String FOLLOWER_KEY_VARIABLE = "GAVEL_FOLLOWER_KEY";
+
+    /** No credentials, which only a venue that is not strict accepts. */
+    public static final ArchiveCredentials NONE = new ArchiveCredentials(
+        "a caller without credentials: set " + FOLLOWER_KEY_VARIABLE + " as './gavel credential follower --config " +
+        "FILE' prints it, or give a command an operator's password", () -> "", (challenge) -> "");
+
+    private static final int NONCE_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final String refused;
+    private final Supplier<String> first;
+    private final UnaryOperator<String> answer;
+
+    private ArchiveCredentials(final String refused, final Supplier<String> first, final UnaryOperator<String> answer)
+    {
+        this.refused = refused;
+        this.first = first;
+        this.answer = answer;
+    }
+
+    /** A participant's. The password is copied. */
+    public static ArchiveCredentials ofParticipant(final String name, final char[] password)
+    {
+        final char[] copy = password.clone();
+        return new ArchiveCredentials(name + ": check the password and the role",
+            () -> ScramSha256.clientFirst(name, nonce()),
+            (challenge) -> ScramSha256.clientFinal(copy, ScramSha256.clientFirst(
+                name, ScramSha256.attribute(challenge, 'r').substring(0, 2 * NONCE_BYTES)), challenge));
+    }
+
+    /** A node's, given {@code gavel.operator.verifier}. */
+    public static ArchiveCredentials ofNode(final ScramSha256.Verifier verifier)
+    {
+        return ofKey("this node: all nodes need the same gavel.operator.verifier", NODE, key(verifier, NODE));
+    }
+
+    /**
+     * A follower's.
+     *
+     * @param key as {@link #followerKey} gives it; null or blank for {@link #NONE}.
+     * @throws IllegalArgumentException where it is no key.
+     */
+    public static ArchiveCredentials ofFollower(final String key)
+    {
+        if (null == key || key.isBlank())
+        {
+            return NONE;
+        }
+        if (!key.strip().matches("[0-9a-f]{64}"))
+        {
+            throw new IllegalArgumentException("expected a follower key of 64 hexadecimal digits, as " +
+                "'./gavel credential follower --config FILE' prints it");
+        }
+        return ofKey("this follower key: print the venue's by './gavel credential follower --config FILE'", FOLLOWER,
+            HexFormat.of().parseHex(key.strip()));
+    }
+
+    /** The key by which a process may follow the events of the nodes that have this verifier. */
+    public static String followerKey(final ScramSha256.Verifier verifier)
+    {
+        return HexFormat.of().formatHex(key(verifier, FOLLOWER));
+    }
+
+    /** Random hexadecimal digits for one logon. */
+    public static String nonce()
+    {
+        final byte[] nonce = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(nonce);
+        return HexFormat.of().formatHex(nonce);
+    }
+
+    private static byte[] key(final ScramSha256.Verifier verifier, final String use)
+    {
+        return ScramSha256.hmac(verifier.serverKey(), "archive " + use);
+    }
+
+    private static ArchiveCredentials ofKey(final String refused, final String first, final byte[] key)
+    {
+        return new ArchiveCredentials(
+            refused, () -> first, (challenge) -> HexFormat.of().formatHex(ScramSha256.hmac(key, challenge)));
+    }
+
+    @Override
+    public byte[] encodedCredentials()
+    {
+        return first.get().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public byte[] onChallenge(final byte[] challenge)
+    {
+        return answer.apply(new String(challenge, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Tells a person that a node's archive refused these credentials, and what to do. */
+    public String refusal(final int nodeId)
+    {
+        return "the archive of node " + nodeId + " refuses " + refused;
+    }
+}
