@@ -47,6 +47,9 @@ services:
     <<: *gavel
     command: gateway --config /gateway
     configs: [gateway]
+    environment: &follower
+      GAVEL_VENUE: /venue
+      GAVEL_FOLLOWER_KEY: ${GAVEL_FOLLOWER_KEY:-}
     volumes: ["gateway:/var/lib/gavel"]
   client-gateway:
     <<: *gavel
@@ -59,6 +62,7 @@ services:
   console:
     <<: *gavel
     command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed
+    environment: *follower
     ports: ["127.0.0.1:8070:8070"]
     volumes: ["console:/var/lib/gavel"]
   backup:

@@ -35,7 +35,7 @@ spec:
   selector:
     matchLabels: {app: gavel-node}
 ---
-# Nodes trust each other's packets, so only the venue's own pods may reach them.
+# The policies follow the table in SECURITY.md. Nodes trust each other's packets.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -47,11 +47,67 @@ spec:
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/part-of: gavel}
-    # Status and metrics, for a Prometheus in any namespace.
+      ports:
+        - {protocol: UDP, port: 9000}
+        - {protocol: UDP, port: 9004}
+        - {port: status}
     - from:
-        - namespaceSelector: {}
+        - podSelector:
+            matchLabels: {app: gavel-backup}
+      ports:
+        - {protocol: UDP, port: 9001}
+    - from:
+        - namespaceSelector:
+            matchLabels: {gavel/monitoring: "true"}
       ports:
         - {port: status}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gavel-every-pod
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/part-of: gavel}
+  ingress:
+    # Nodes answer on ports that the system chooses.
+    - from:
+        - podSelector:
+            matchLabels: {app: gavel-node}
+      ports:
+        - {protocol: UDP}
+    - from:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/part-of: gavel}
+        - namespaceSelector:
+            matchLabels: {gavel/monitoring: "true"}
+      ports:
+        - {port: 9101, endPort: 9105}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gavel-gateways
+spec:
+  podSelector:
+    matchLabels: {app: gavel-gateway}
+  ingress:
+    # From anywhere: market data, drop copy, trading API, SDK, FIX.
+    - ports: [{port: 8080}, {port: 8090}, {port: 8091}, {port: 8443}, {port: 9878}]
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gavel-console
+spec:
+  podSelector:
+    matchLabels: {app: gavel-console}
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels: {gavel/staff: "true"}
+      ports:
+        - {port: 8070}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
