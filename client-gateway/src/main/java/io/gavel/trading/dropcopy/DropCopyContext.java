@@ -3,6 +3,7 @@ package io.gavel.trading.dropcopy;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import java.util.Objects;
+import javax.net.ssl.SSLContext;
 
 /** What a drop copy server needs. */
 public final class DropCopyContext
@@ -13,6 +14,7 @@ public final class DropCopyContext
     private int readersMax = 64;
     private ArchiveCredentials credentials = ArchiveCredentials.NONE;
     private int recentMax = 65_536;
+    private SSLContext tls;
     private Gatekeeper gatekeeper;
 
     /** Defaults: on loopback, any free port. */
@@ -39,7 +41,7 @@ public final class DropCopyContext
         return credentials;
     }
 
-    /** Where to listen; 127.0.0.1 by default. What crosses a network should go through something that does TLS. */
+    /** Where to listen; 127.0.0.1 by default. What crosses a network should have {@link #tls}. */
     public DropCopyContext host(final String address)
     {
         host = address;
@@ -77,6 +79,18 @@ public final class DropCopyContext
     {
         recentMax = count;
         return this;
+    }
+
+    /** Serves only over TLS, with this certificate; without TLS by default. */
+    public DropCopyContext tls(final SSLContext certificate)
+    {
+        tls = certificate;
+        return this;
+    }
+
+    SSLContext tls()
+    {
+        return tls;
     }
 
     /** Who decides about readers, instead of the cluster. */
