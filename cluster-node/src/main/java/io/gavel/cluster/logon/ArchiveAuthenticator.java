@@ -66,8 +66,9 @@ final class ArchiveAuthenticator implements Authenticator
     boolean expect(final Image image)
     {
         connecting = image;
-        return isLocal(image) || callers.size() < CALLERS_MAX &&
-            callers.values().stream().filter((caller) -> Kind.STRANGER == caller.kind).count() < STRANGERS_MAX;
+        // Counted for the node's own parts too, so that a peer in an election does not wait for this code to be linked.
+        final long strangers = callers.values().stream().filter((caller) -> Kind.STRANGER == caller.kind).count();
+        return isLocal(image) || callers.size() < CALLERS_MAX && strangers < STRANGERS_MAX;
     }
 
     /** Null where there is no such session. */

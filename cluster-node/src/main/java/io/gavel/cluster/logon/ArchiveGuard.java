@@ -58,6 +58,8 @@ public final class ArchiveGuard
         StartPositionRequestDecoder.TEMPLATE_ID, StopPositionRequestDecoder.TEMPLATE_ID);
     private static final Set<Integer> FOLLOWED_STREAMS =
         Set.of(EventStream.STREAM_ID, ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
+    private static final Set<String> KEPT_PARAMETERS =
+        Set.of(CommonContext.ENDPOINT_PARAM_NAME, CommonContext.SESSION_ID_PARAM_NAME, CommonContext.EOS_PARAM_NAME);
 
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();
     private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
@@ -219,15 +221,17 @@ public final class ArchiveGuard
             throw new Refusal("its channel has no UDP endpoint");
         }
         final ChannelUri kept = ChannelUri.parse(CommonContext.UDP_CHANNEL);
-        given.forEachParameter((name, value) ->
+        for (final String name : KEPT_PARAMETERS)
         {
-            if (CommonContext.ENDPOINT_PARAM_NAME.equals(name) || CommonContext.SESSION_ID_PARAM_NAME.equals(name) ||
-                CommonContext.EOS_PARAM_NAME.equals(name) || CommonContext.LINGER_PARAM_NAME.equals(name) &&
-                "0".equals(value))
+            if (given.containsKey(name))
             {
-                kept.put(name, value);
+                kept.put(name, given.get(name));
             }
-        });
+        }
+        if ("0".equals(given.get(CommonContext.LINGER_PARAM_NAME)))
+        {
+            kept.put(CommonContext.LINGER_PARAM_NAME, "0");
+        }
         return kept.toString();
     }
 }
