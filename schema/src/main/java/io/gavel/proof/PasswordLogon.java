@@ -5,8 +5,11 @@ import io.gavel.venue.ScramSha256;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** Proves to the venue that this client knows the participant's password, without sending it (SCRAM-SHA-256). */
 public final class PasswordLogon implements CredentialsSupplier
@@ -15,7 +18,9 @@ public final class PasswordLogon implements CredentialsSupplier
 
     private final SecureRandom random = new SecureRandom();
     private final String participant;
-    private volatile char[] password;
+    // The one in force comes first. Behind it are those of changes that are not answered yet.
+    private final List<char[]> passwords = new ArrayList<>();
+    private int challenges;
     private String clientFirst;
     private SessionKeys keys;
 
@@ -23,7 +28,7 @@ public final class PasswordLogon implements CredentialsSupplier
     public PasswordLogon(final String participant, final char[] password)
     {
         this.participant = participant;
-        this.password = password;
+        passwords.add(password);
     }
 
     @Override
@@ -37,8 +42,9 @@ public final class PasswordLogon implements CredentialsSupplier
     }
 
     @Override
-    public byte[] onChallenge(final byte[] encodedChallenge)
+    public synchronized byte[] onChallenge(final byte[] encodedChallenge)
     {
+        final char[] password = passwords.get(Math.floorMod(challenges++, passwords.size()));
         final String serverFirst = new String(encodedChallenge, StandardCharsets.UTF_8);
         final byte[] clientKey = ScramSha256.clientKey(password, clientFirst, serverFirst);
         final boolean isOpened = ScramSha256.attribute(serverFirst, 'r').endsWith(SessionKeys.LEADER_MARK);
@@ -54,16 +60,31 @@ public final class PasswordLogon implements CredentialsSupplier
         return keys;
     }
 
-    /** Later logons use this password. Any thread. */
-    public void password(final char[] newPassword)
+    /**
+     * Takes a new password over once the venue has. Until that is known, logons try both in turns: the session may be
+     * lost between the change and its answer. Any thread.
+     */
+    public synchronized void changePassword(final char[] next, final CompletionStage<Boolean> isChanged)
     {
-        password = newPassword;
+        passwords.add(next);
+        isChanged.whenComplete((isSo, failure) ->
+        {
+            synchronized (this)
+            {
+                // After a failure the client has ended, or the caller has given up: either password may hold.
+                if (failure == null)
+                {
+                    passwords.remove(next);
+                    Arrays.fill(isSo ? passwords.set(0, next) : next, '\0');
+                }
+            }
+        });
     }
 
     /** Forgets the password. */
-    public void wipe()
+    public synchronized void wipe()
     {
-        Arrays.fill(password, '\0');
+        passwords.forEach((password) -> Arrays.fill(password, '\0'));
         keys = null;
     }
 }

@@ -40,8 +40,10 @@ class PackedEventsTest
     void shouldKeepTheBytesOfARestingOrder()
     {
         report(1_000_001, "1234567");
-        length = new OrderAddedEncoder().wrapAndApplyHeader(batch, length, header).eventSeq(1_000_002).timeNs(TIME_NS)
+        final int added = SchemaVersion.FIRST.rewrite(batch, 0, length);
+        length = new OrderAddedEncoder().wrapAndApplyHeader(batch, added, header).eventSeq(1_000_002).timeNs(TIME_NS)
             .orderId(1L << 40).priceTicks(32_014).quantityLots(100).instrumentId(3).side(Side.BUY).limit();
+        length = added + SchemaVersion.FIRST.rewrite(batch, added, length - added);
 
         assertEquals(FROZEN, HexFormat.of().formatHex(packed()));
         assertArrayEquals(events(), unpacked(HexFormat.of().parseHex(FROZEN)));

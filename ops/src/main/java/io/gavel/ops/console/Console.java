@@ -103,7 +103,7 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new OrdersView(members));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
-        final AuditAdapter adapter = new AuditAdapter(members, settings.follower, audit);
+        final AuditAdapter adapter = new AuditAdapter(members, settings.follower, audit, sessions::onAccessChanged);
         views.add(new AuditView(audit, adapter));
         every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }
