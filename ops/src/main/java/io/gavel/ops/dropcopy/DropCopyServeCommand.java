@@ -97,7 +97,7 @@ public final class DropCopyServeCommand implements Callable<Integer>
         {
             return DropCopyServer.launch(
                 new DropCopyContext().members(members).host(host).port(port).readersMax(readers)
-                    .tls(ServerOptions.tls(certificate, key, output)));
+                    .tls(ServerOptions.tls(certificate, key, output)).credentials(venue.followerCredentials(output)));
         }
         catch (final IOException e)
         {
