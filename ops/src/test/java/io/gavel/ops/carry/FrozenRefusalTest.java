@@ -60,9 +60,9 @@ class FrozenRefusalTest
     {
         final Map<Path, String> before = times(node);
         final String sentence = "cannot open the node directory in " + node + cause;
-        for (final String command : List.of("verify", "audit", "snapshots", "log"))
+        for (final String command : List.of("verify", "audit", "snapshots --data", "log"))
         {
-            final Run run = Run.of(command, node.toString());
+            final Run run = Run.of(Run.words(command + " \"" + node + "\""));
             assertNotEquals(0, run.status(), command);
             assertTrue(run.err().contains(sentence), command + ": " + run.err() + run.out());
         }
