@@ -4,6 +4,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
@@ -52,7 +53,7 @@ public final class DemoCommand implements Callable<Integer>
     @Option(names = "--seed", paramLabel = "N", description = "Of everything random (default: a new one, printed).")
     private Long seed;
 
-    @Option(names = "--tls", description = "Serve page and APIs over https, too, with a self-signed certificate.")
+    @Option(names = "--tls", description = "Serve page, APIs and SDK over TLS, too, with a self-signed certificate.")
     private boolean isTls;
 
     @Option(names = "--keep", description = "Leave data, configurations and logs on disk at the end.")
@@ -143,6 +144,7 @@ public final class DemoCommand implements Callable<Integer>
     {
         final String page = demo.page();
         final DemoAccess access = demo.access();
+        final LocalClientGateway gateway = demo.venue().clientGateway();
         final String text = "The exchange is open. Market page: " +
             (isTls ? page.replaceFirst("http", "https") : page) + "\n" +
             "  address    " + access.url() + "\n" +
@@ -155,6 +157,7 @@ public final class DemoCommand implements Callable<Integer>
             "  password   " + new String(demo.venue().operatorPassword()) + "\n" +
             "FIX: " + access.fixAddress() + ", SenderCompID " + access.fixCompId() +
             ", TargetCompID GAVEL, the API key as Username, its secret as Password\n" +
+            (isTls ? "SDK over TLS: " + gateway.sdkAddress() + "\n  trust      " + gateway.certificate() + "\n" : "") +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +

@@ -121,6 +121,12 @@ public final class LocalClientGateway
         return uri.getPort() + 3;
     }
 
+    /** {@code tls://host:port}, as the SDK takes it for its members. */
+    public String sdkAddress()
+    {
+        return "tls://" + uri.getHost() + ":" + sdkPort();
+    }
+
     /** Its self-signed certificate as PEM, once it has started. */
     public Path certificate()
     {

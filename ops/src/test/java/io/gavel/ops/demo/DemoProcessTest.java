@@ -1,6 +1,7 @@
 package io.gavel.ops.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
@@ -104,12 +105,20 @@ class DemoProcessTest
         assertTrue(log().contains(url.replace("http:", "https:") + "/#key="), this::log);
         assertTrue(log().contains(
             "&apiKey=" + access.path("apiKey").asText() + "&secret=" + access.path("secret").asText() + "\n"));
+        GavelClient.connect(new GavelClient.Context().members(printed("SDK over TLS:"))
+            .trust(Path.of(printed("  trust"))).participant("operator").password(printed("  password").toCharArray())
+            .connectionId(9).connectTimeout(PATIENCE)).close();
         process.destroy();
         assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         await().atMost(PATIENCE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         assertFalse(Files.exists(directory), () -> directory + " is still there: " + log());
         assertFalse(Files.exists(pointer()));
         assertFalse(Files.exists(file));
+    }
+
+    private String printed(final String label)
+    {
+        return log().replaceFirst("(?s).*\n" + label + " +(\\S+).*", "$1");
     }
 
     @Tag("long")
