@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Measures the exchange on three nodes beside an echo on the same cluster. */
 @Command(name = "cluster",
@@ -48,6 +49,9 @@ public final class ClusterCommand extends Benchmark
         description = "Whether the thread that sends drives the connections too, or each has a thread of its own " +
         "(default: ${DEFAULT-VALUE}).")
     private boolean isDriven;
+
+    @Option(names = "--tls", description = "Also measure the SDK over TLS, through a client gateway.")
+    private boolean isTls;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE",
         description = "A setting of every node, of all sides (may be given more than once).")
@@ -94,7 +98,8 @@ public final class ClusterCommand extends Benchmark
         final LoadShape shape = new LoadShape(null == rate ? RATES : List.of(rate), seconds, warmUp, rounds,
             connections, isDriven, window, nodeProperties, recordings, isExplained, directory,
             Files.getFileStore(directory).type());
-        final Map<Side, Rounds<RoundStats>> figures = Rounds.inTurns(List.of(Side.values()), Side::text, rounds,
+        final List<Side> sides = Stream.of(Side.values()).filter(side -> isTls || side != Side.GAVEL_TLS).toList();
+        final Map<Side, Rounds<RoundStats>> figures = Rounds.inTurns(sides, Side::text, rounds,
             (side, step) -> new SideRound(side, shape, step, progress).measure());
         return new ClusterResult(
             shape, figures.entrySet().stream().map(side -> new SideStats(side.getKey(), side.getValue())).toList())

@@ -44,6 +44,16 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         return of(Side.GAVEL).closed().achieved() / of(peer).closed().achieved();
     }
 
+    private boolean hasTls()
+    {
+        return sides.size() > Side.GAVEL_TLS.ordinal();
+    }
+
+    private double tlsRatio()
+    {
+        return 1 / throughputRatio(Side.GAVEL_TLS);
+    }
+
     private double p99Ratio()
     {
         return of(Side.GAVEL).at(shape.average()).microsAt(99) / of(Side.ECHO).at(shape.average()).microsAt(99);
@@ -60,6 +70,10 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         document.set("load", shape.json());
         explanations().forEach(each -> document.withArrayProperty("explanations").add(each.document()));
         sides.forEach(figures -> document.set(figures.side().text(), figures.json()));
+        if (hasTls())
+        {
+            document.put("tlsToDirect", rounded(tlsRatio()));
+        }
         return document.put("throughputToEcho", rounded(throughputRatio(Side.ECHO)))
             .put("throughputToEchoWithEvents", rounded(throughputRatio(Side.ECHO_EVENTS)))
             .put("sustained", of(Side.GAVEL).isSustained(peak())).put("lost", of(Side.GAVEL).lost())
@@ -99,6 +113,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
                 .collect(Collectors.joining()) +
             "Every answer was as it had to be, money and shares are all there, and the nodes have one state hash.\n" +
             String.format(Locale.ROOT, "throughput %.2f of the echo with events%n", throughputRatio(Side.ECHO_EVENTS)) +
+            (hasTls() ? String.format(Locale.ROOT, "throughput over TLS %.2f of the direct SDK%n", tlsRatio()) : "") +
             lastLine();
     }
 

@@ -62,7 +62,7 @@ final class OrderLane implements AutoCloseable
     private long reconstructed;
 
     /**
-     * Connects.
+     * Connects, over TLS if the venue has a client gateway.
      *
      * @param isDriven whether the calling thread drives the connection; else it has a thread of its own.
      */
@@ -75,7 +75,12 @@ final class OrderLane implements AutoCloseable
         {
             pending[i] = new PendingAnswer();
         }
-        client = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
+        final GavelClient.Context context = new GavelClient.Context().members(venue.members().toString());
+        if (venue.hasClientGateway())
+        {
+            context.members(venue.clientGateway().sdkAddress()).trust(venue.clientGateway().certificate());
+        }
+        client = GavelClient.connect(context
             .participant(members.name()).password(members.password()).queueCapacity(QUEUE).connectTimeout(BOUND)
             .idleMode(isDriven ? IdleMode.DRIVEN : IdleMode.BACKOFF)
             .executionListener(this::onExecution).connectionListener(new ConnectionListener()

@@ -10,13 +10,21 @@ enum Side
     ECHO_EVENTS("echo+events"),
 
     /** The exchange, through the SDK. */
-    GAVEL("gavel");
+    GAVEL("gavel"),
+
+    /** The exchange, through the SDK over TLS and a client gateway. */
+    GAVEL_TLS("gavel+tls");
 
     private final String text;
 
     Side(final String text)
     {
         this.text = text;
+    }
+
+    boolean isEcho()
+    {
+        return this == ECHO || this == ECHO_EVENTS;
     }
 
     /** As it stands in the table: a word. */

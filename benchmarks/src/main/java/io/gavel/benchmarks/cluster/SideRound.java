@@ -66,10 +66,10 @@ final class SideRound
         try (LocalVenue venue = start())
         {
             final long term = newestTerm(venue);
-            if (side == Side.GAVEL)
+            if (!side.isEcho())
             {
-                final FlightRecordings recordings =
-                    shape.isExplained() ? new FlightRecordings(pids(venue), Duration.ofDays(1)) : null;
+                final FlightRecordings recordings = shape.isExplained() && side == Side.GAVEL ?
+                    new FlightRecordings(pids(venue), Duration.ofDays(1)) : null;
                 try (OrderLoad load = new OrderLoad(venue, shape, times))
                 {
                     final List<StepStats> open = new ArrayList<>();
@@ -105,6 +105,10 @@ final class SideRound
         {
             pids.put(venue.directory().resolve("node" + i + ".jfr"), venue.nodePid(i));
         }
+        if (venue.hasClientGateway())
+        {
+            pids.put(venue.directory().resolve("client-gateway.jfr"), venue.clientGateway().pid());
+        }
         return pids;
     }
 
@@ -113,6 +117,10 @@ final class SideRound
         final VenueContext context = new VenueContext().nodes(NODES).withGateway(false)
             .directoryIn(shape.directory()).startTimeout(START_BOUND);
         shape.nodeProperties().forEach(context::nodeProperty);
+        if (side == Side.GAVEL_TLS)
+        {
+            context.withClientGateway("--tls-self-signed").clientGatewayHeap("1g");
+        }
         for (int i = 0; i < NODES; i++)
         {
             if (null != shape.recordings())
@@ -120,7 +128,7 @@ final class SideRound
                 context.node(i).jvmFlag("-XX:StartFlightRecording=settings=profile,filename=" +
                     shape.recordings().resolve(side.text() + "-node" + i + ".jfr"));
             }
-            if (side != Side.GAVEL)
+            if (side.isEcho())
             {
                 context.node(i).mainClass(EchoNode.class.getName())
                     .jvmFlag("-D" + EchoNode.WITH_EVENTS + "=" + (side == Side.ECHO_EVENTS));

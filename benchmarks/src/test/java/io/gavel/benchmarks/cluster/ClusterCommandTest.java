@@ -34,12 +34,13 @@ class ClusterCommandTest
     void shouldMeasureTheExchangeBesideTheEchoWithEveryAnswerRight() throws IOException
     {
         assertEquals(0, run("cluster", "--rate", "200", "--seconds", "1", "--warm-up", "0", "--rounds", "1",
-            "--connections", "2", "--window", "16", "--dir", directory.toString(), "--explain", "--json"),
+            "--connections", "2", "--window", "16", "--dir", directory.toString(), "--explain", "--tls", "--json"),
             err::toString);
         final JsonNode document = Output.JSON.readTree(out.toString());
         assertTrue(document.path("answersRight").asBoolean() && document.path("statesEqual").asBoolean());
         assertEquals(0, document.path("lost").asLong(-1), document::toString);
         assertTrue(document.at("/explanations/0/all/hopsMs").has("INGRESS"), document::toString);
+        assertTrue(document.path("tlsToDirect").asDouble() > 0, document::toString);
         for (final Side side : Side.values())
         {
             final JsonNode figures = document.path(side.text());
