@@ -53,6 +53,16 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The rules that are shipped, which a drill loads. -->
+      <resource>
+        <directory>../ops/deploy/firewall</directory>
+        <targetPath>io/gavel/chaos/fault</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- The drills' processes go without the optimizing compiler. The simulation, in the tests' own JVM, keeps it. -->

@@ -1,5 +1,6 @@
 package io.gavel.chaos.drill;
 
+import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.load.Clients;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
@@ -25,6 +26,7 @@ public final class Drill
     private Function<LocalVenue, Clients> clients = Clients::of;
     private boolean needsVenuePerRound;
     private boolean needsFaultMakers;
+    private boolean isBehindFirewall;
 
     /** One round: makes the fault and ends it. The load trades from before until after it. */
     @FunctionalInterface
@@ -94,6 +96,23 @@ public final class Drill
     {
         needsFaultMakers = true;
         return this;
+    }
+
+    /** Places its own venue behind the shipped firewall rules. */
+    public Drill behindFirewall()
+    {
+        isBehindFirewall = true;
+        return this;
+    }
+
+    /** Places a venue that is not started among the makers of faults that it needs; null for none. */
+    FaultMakers equip(final VenueContext context, final long seed)
+    {
+        if (isBehindFirewall)
+        {
+            return FaultMakers.behindFirewall(context);
+        }
+        return needsFaultMakers ? FaultMakers.equip(context, DrillVenue.NODES, seed) : null;
     }
 
     /** What it is called by. */

@@ -1,6 +1,7 @@
 package io.gavel.chaos.drill;
 
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.venue.VenueContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,8 +83,8 @@ public final class DrillRun implements AutoCloseable
         try
         {
             settings.progress().now(name + ": starting a venue");
-            current = DrillVenue.start(drill.venue().keep(settings.isKept()).startTimeout(START_TIMEOUT), seed,
-                COMMANDS_PER_SECOND, drill.needsFaultMakers(), drill.clients());
+            final VenueContext context = drill.venue().keep(settings.isKept()).startTimeout(START_TIMEOUT);
+            current = DrillVenue.start(context, seed, COMMANDS_PER_SECOND, drill.equip(context, seed), drill.clients());
             if (settings.isKept())
             {
                 settings.progress().done("the venue's directory is " + current.venue().directory());

@@ -31,10 +31,11 @@ import java.util.stream.Stream;
  */
 public final class DrillVenue implements AutoCloseable
 {
+    static final int NODES = 3;
+
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration END_PATIENCE = Duration.ofSeconds(20);
     private static final long POLL_MS = 20;
-    private static final int NODES = 3;
     private static final int BROKERS = 3;
 
     private final LocalVenue venue;
@@ -72,17 +73,17 @@ public final class DrillVenue implements AutoCloseable
         final VenueContext context, final long seed, final int commandsPerSecond, final boolean isEquipped)
         throws Exception
     {
-        return start(context, seed, commandsPerSecond, isEquipped, Clients::of);
+        final FaultMakers faults = isEquipped ? FaultMakers.equip(context, NODES, seed) : null;
+        return start(context, seed, commandsPerSecond, faults, Clients::of);
     }
 
     static DrillVenue start(
         final VenueContext context,
         final long seed,
         final int commandsPerSecond,
-        final boolean isEquipped,
+        final FaultMakers faults,
         final Function<LocalVenue, Clients> clients) throws Exception
     {
-        final FaultMakers faults = isEquipped ? FaultMakers.equip(context, NODES, seed) : null;
         final Path directory = Files.createTempDirectory("gavel-drill-");
         LocalVenue venue = null;
         TradingLoad load = null;

@@ -1,5 +1,6 @@
 package io.gavel.chaos.fault;
 
+import io.gavel.ops.venue.NodePlacement;
 import io.gavel.ops.venue.VenueContext;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -156,7 +157,8 @@ public final class BridgedNetwork implements AutoCloseable
         }
     }
 
-    private String name(final int nodeId)
+    /** The namespace of a node. One that is made under a higher number is removed with this network too. */
+    static String name(final int nodeId)
     {
         return "gv" + ProcessHandle.current().pid() + "n" + nodeId;
     }
@@ -165,6 +167,12 @@ public final class BridgedNetwork implements AutoCloseable
     public String address(final int nodeId)
     {
         return subnet + (FIRST_NODE_HOST + nodeId);
+    }
+
+    /** The address from which processes outside the namespaces reach the nodes. */
+    String bridgeAddress()
+    {
+        return subnet + BRIDGE_HOST;
     }
 
     /**
@@ -176,8 +184,14 @@ public final class BridgedNetwork implements AutoCloseable
     {
         for (int nodeId = 0; nodeId < nodes; nodeId++)
         {
-            context.node(nodeId).host(address(nodeId)).commandPrefix("ip", "netns", "exec", name(nodeId));
+            place(nodeId, context.node(nodeId));
         }
+    }
+
+    /** Places one process in a node's namespace. */
+    NodePlacement place(final int nodeId, final NodePlacement process)
+    {
+        return process.host(address(nodeId)).commandPrefix("ip", "netns", "exec", name(nodeId));
     }
 
     /** Cuts a node off from the other nodes, the clients and the gateway. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +20,7 @@ public final class FaultMakers implements AutoCloseable
     private final PacketFaults packets;
     private final List<WallClock> clocks = new ArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
+    private Perimeter perimeter;
 
     private FaultMakers(final BridgedNetwork network, final int nodes)
     {
@@ -38,6 +40,23 @@ public final class FaultMakers implements AutoCloseable
         try
         {
             makers.place(context, nodes, seed);
+            return makers;
+        }
+        catch (final FaultException e)
+        {
+            makers.close();
+            throw e;
+        }
+    }
+
+    /** Places a venue that is not started behind its firewall, and makes nothing else. */
+    public static FaultMakers behindFirewall(final VenueContext context)
+    {
+        final FaultMakers makers = new FaultMakers(BridgedNetwork.create(Perimeter.MACHINES), 0);
+        try
+        {
+            makers.perimeter = new Perimeter(makers.network);
+            makers.perimeter.place(context);
             return makers;
         }
         catch (final FaultException e)
@@ -77,6 +96,12 @@ public final class FaultMakers implements AutoCloseable
             throw new FaultException(BridgedNetwork.unavailable().orElse("there is no network"));
         }
         return network;
+    }
+
+    /** The firewall of a venue that is {@linkplain #behindFirewall behind one}. */
+    public Perimeter perimeter()
+    {
+        return Objects.requireNonNull(perimeter, "the venue has no firewall");
     }
 
     /** The nodes' packets: of all nodes. */

@@ -31,7 +31,7 @@ public final class BrokerMain
     /**
      * Trades until standard input ends.
      *
-     * @param args a file of properties, as {@link BrokerProcess} writes it.
+     * @param args a file of properties, as {@link BrokerProcess} writes it; for TLS, then the certificate to trust.
      */
     public static void main(final String[] args) throws Exception
     {
@@ -42,11 +42,12 @@ public final class BrokerMain
         }
         try (JournalFile journal = new JournalFile(Path.of(properties.getProperty("journal"))))
         {
-            run(journal, properties);
+            run(journal, properties, args.length > 1 ? Path.of(args[1]) : null);
         }
     }
 
-    private static void run(final JournalFile journal, final Properties properties) throws Exception
+    private static void run(final JournalFile journal, final Properties properties, final Path certificate)
+        throws Exception
     {
         final BrokerSettings settings = new BrokerSettings(
             properties.getProperty("name"),
@@ -61,6 +62,11 @@ public final class BrokerMain
             .journal(Path.of(properties.getProperty("sdkJournal")))
             .lastReportSeq(journal.lastReportSeq())
             .recoveredCommandListener(new Recovered(journal, recovered));
+        // An older SDK, as in a rolling upgrade, has no such method.
+        if (certificate != null)
+        {
+            context.trust(certificate);
+        }
         try (Broker broker = new Broker(settings, journal, context, System.out::println))
         {
             if (!recovered.await(REST_PATIENCE_S, TimeUnit.SECONDS))

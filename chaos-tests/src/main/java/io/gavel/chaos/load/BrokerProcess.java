@@ -30,6 +30,8 @@ public final class BrokerProcess implements AutoCloseable
     private final Thread follower;
     private volatile boolean isClosed;
     private Build sdk = Build.own();
+    private List<String> commandPrefix = List.of();
+    private Path certificate;
     private Process process;
     private int tokens;
 
@@ -88,6 +90,13 @@ public final class BrokerProcess implements AutoCloseable
         sdk = build;
     }
 
+    /** Starts it behind a command prefix from now on, and has it trust a gateway's certificate. */
+    synchronized void outside(final List<String> prefix, final Path trusted)
+    {
+        commandPrefix = prefix;
+        certificate = trusted;
+    }
+
     /** The working directory of its process. */
     public Path directory()
     {
@@ -101,7 +110,7 @@ public final class BrokerProcess implements AutoCloseable
         {
             throw new IllegalStateException(name + " runs already, as process " + process.pid());
         }
-        final List<String> command = new ArrayList<>();
+        final List<String> command = new ArrayList<>(commandPrefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(argument -> argument.startsWith("--")).forEach(command::add);
@@ -109,6 +118,10 @@ public final class BrokerProcess implements AutoCloseable
             String.join(File.pathSeparator, sdk.withDrills().classPath().stream().map(Path::toString).toList());
         command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", LoadedClasses.JVM_FLAG,
             "-cp", classPath, BrokerMain.class.getName(), config().toString()));
+        if (certificate != null)
+        {
+            command.add(certificate.toString());
+        }
         process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(
             ProcessBuilder.Redirect.appendTo(new File(directory.resolve(name + ".log").toString()))).start();
     }

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 /**
  * Brokers that trade with each other through the SDK, and keep journals of what they sent and what they were told.
  * Where the venue has a client gateway, traders join them through it, and the clock measures their answers instead.
+ * Where a broker is outside the venue, the clock measures its answers alone.
  */
 public final class TradingLoad implements AutoCloseable
 {
@@ -45,6 +46,7 @@ public final class TradingLoad implements AutoCloseable
     private final FaultClock clock = new FaultClock();
     private final GavelClient operator;
     private final long traderPauseMs;
+    private final boolean hasOutsider;
 
     /**
      * Lists instruments, sets fees, funds brokers and connects them. They rest until {@link #trade()}.
@@ -72,6 +74,7 @@ public final class TradingLoad implements AutoCloseable
         final Clients clients) throws Exception
     {
         traderPauseMs = TimeUnit.SECONDS.toMillis(1) / clients.rateMax();
+        hasOutsider = !clients.outside().isEmpty();
         operator = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
             .participant("operator").password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30))
             .backPressureTimeout(Duration.ofSeconds(60)));
@@ -95,9 +98,12 @@ public final class TradingLoad implements AutoCloseable
             final String password = "broker-secret-" + i;
             final int participantId = (int)done(admin.addParticipant(name, password.toCharArray(), Role.TRADER));
             final long accountId = fund(admin, participantId);
-            final BrokerSettings settings = new BrokerSettings(name, password, venue.members().toString(), accountId,
+            final boolean isOutside = hasOutsider && i == brokerCount - 1;
+            final String members = isOutside ? venue.clientGateway().sdkAddress() : venue.members().toString();
+            final BrokerSettings settings = new BrokerSettings(name, password, members, accountId,
                 Math.min(commandsPerSecond, clients.rateMax()), seed + i, SYMBOLS);
-            journals.add(new Journal(name, participantId, 0, venue.hasClientGateway() ? new FaultClock() : clock));
+            final boolean isTimed = isOutside || !venue.hasClientGateway();
+            journals.add(new Journal(name, participantId, 0, isTimed ? clock : new FaultClock()));
             if (i < brokerCount - 1)
             {
                 brokers.add(new Broker(settings, journals.get(i), settings.context(), this::onEvent));
@@ -106,6 +112,7 @@ public final class TradingLoad implements AutoCloseable
             {
                 process = new BrokerProcess(settings, directory.toAbsolutePath(), journals.get(i));
                 process.sdk(clients.brokerSdk());
+                process.outside(clients.outside(), isOutside ? venue.clientGateway().certificate() : null);
                 process.start();
                 process.awaitUp();
             }
@@ -190,6 +197,10 @@ public final class TradingLoad implements AutoCloseable
     /** Of how many the clock measures the answers: 1 or more. */
     public int brokerCount()
     {
+        if (hasOutsider)
+        {
+            return 1;
+        }
         return gatewayTraders.isEmpty() ? journals.size() : gatewayTraders.size();
     }
 

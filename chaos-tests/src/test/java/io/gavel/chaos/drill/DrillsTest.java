@@ -49,7 +49,7 @@ class DrillsTest
     @TestFactory
     Stream<DynamicTest> shouldLoseAndDoubleNothingBehindAClientGateway()
     {
-        return tests(Set.of("client-gateway-kill", "fix-gateway-kill"));
+        return tests(Set.of("client-gateway-kill", "fix-gateway-kill", "outside-broker"));
     }
 
     @TestFactory

@@ -47,12 +47,14 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         final List<Members.Node> addresses = new ArrayList<>();
         for (int i = 0; i < context.nodes; i++)
         {
-            addresses.add(new Members.Node(i, context.node(i).host, base + i * Members.PORTS_PER_NODE));
+            final NodePlacement node = context.node(i);
+            addresses.add(new Members.Node(i, node.host, node.basePortOr(base + i * Members.PORTS_PER_NODE)));
         }
         members = new Members(addresses);
         gatewayUri = URI.create("http://" + HOST + ":" + (base + context.nodes * Members.PORTS_PER_NODE) + "/");
+        final NodePlacement client = context.clientGateway();
         final URI clientUri = context.clientGatewayOptions == null ? null :
-            URI.create("http://" + HOST + ":" + (gatewayUri.getPort() + 1));
+            URI.create("http://" + client.host + ":" + client.basePortOr(gatewayUri.getPort() + 1));
         clientGateway = clientUri == null ? null :
             new LocalClientGateway(context, children, directory.path(), clientUri);
         configurations = new VenueConfigurations(context, directory, members, gatewayUri, clientUri);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * Where and how one node of a {@link LocalVenue} runs, where that differs from the others: its address, its directory,
  * what its process is started by and with. Read at each start of the node's process, but for its address, its
  * directory and its configuration, which are read once when the venue is made. A gateway has a placement too, of which
- * only what is read at each start counts.
+ * only what is read at each start counts, and the client gateway's address.
  */
 public final class NodePlacement
 {
@@ -22,6 +22,7 @@ public final class NodePlacement
     // Empty for the build of this process.
     List<Path> build = List.of();
     String host = "127.0.0.1";
+    private int basePort;
     String mainClass = VenueChild.class.getName();
     private String heap;
     private Path dataDir;
@@ -39,6 +40,18 @@ public final class NodePlacement
     {
         host = address;
         return this;
+    }
+
+    /** The first of its ports; by default, free ones are found. */
+    public NodePlacement basePort(final int port)
+    {
+        basePort = port;
+        return this;
+    }
+
+    int basePortOr(final int free)
+    {
+        return basePort == 0 ? free : basePort;
     }
 
     /**
