@@ -92,5 +92,6 @@ final class OutsideBroker
         gateway.restart();
         stage.faultEnds("started the client gateway");
         gateway.awaitReady(GatewayTrader.PATIENCE);
+        stage.progress("the client gateway is ready");
     }
 }
