@@ -18,6 +18,7 @@ import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
 
@@ -54,6 +55,7 @@ final class AuditAdapter
     private final List<Answered> commands = new ArrayList<>();
     private final Map<String, String> newNames = new HashMap<>();
     private final Members members;
+    private final ArchiveCredentials credentials;
     private final AuditTrail audit;
     private final ObjLongConsumer<String> onAccessChanged;
     // The command whose effects may still follow; else null.
@@ -70,10 +72,12 @@ final class AuditAdapter
     }
 
     /** The consumer gets the name of who was disabled or given another password or role, and when, in epoch ms. */
-    AuditAdapter(final Members members, final AuditTrail audit, final ObjLongConsumer<String> onAccessChanged)
+    AuditAdapter(final Members members, final ArchiveCredentials credentials, final AuditTrail audit,
+        final ObjLongConsumer<String> onAccessChanged)
     {
         this.onAccessChanged = onAccessChanged;
         this.members = members;
+        this.credentials = credentials;
         this.audit = audit;
     }
 
@@ -84,7 +88,7 @@ final class AuditAdapter
         {
             return false;
         }
-        try (RecordedEvents recorded = new RecordedEvents(members))
+        try (RecordedEvents recorded = new RecordedEvents(members, credentials))
         {
             lastSeq = audit.reached().eventSeq();
             final RecordedEvents.End end =
