@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.StoppedVenue;
-import io.gavel.engine.Behaviour;
 import io.gavel.venue.EventStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,7 +74,7 @@ class LogAuditTest
             final NodeStorage storage = NodeStorage.read(files);
             final Replay replay = new Replay((first, last, position, buffer, offset, length) ->
             {
-            }, Behaviour.FIRST);
+            }, NodeBuild.newestBehaviour());
             final RecordingLogFile.Snapshot snapshot = storage.newestSnapshot();
             storage.snapshots().read(snapshot, replay);
             try (RaftLog log = storage.openLog(snapshot.logPosition(), result.to(), (fault) ->
@@ -100,7 +100,13 @@ class LogAuditTest
         final Path copy = dir.resolve("events-changed");
         StoppedVenue.copy(nodes().get(0), copy);
         final Path file = segment(copy, EventStream.STREAM_ID);
-        final long offset = 40_005;
+        final long offset;
+        try (NodeFiles files = NodeFiles.open(copy))
+        {
+            final NodeStorage storage = NodeStorage.read(files);
+            // Behind the header of a frame.
+            offset = storage.places(storage.catalog().events(), 0).get(100).offset() + 37;
+        }
         flip(file, offset);
         final LogAudit.Result result = LogAudit.runOn(List.of(copy), ReadingProgress.NONE);
         assertFalse(result.isClean());

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.ProcessCluster;
 import io.gavel.cluster.StoppedVenue;
-import io.gavel.engine.Behaviour;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -68,7 +68,7 @@ class StartCheckTest
         final RecordingLogFile.Snapshot snapshot = storage.newestSnapshot();
         final Replay replay = new Replay((first, last, position, buffer, offset, length) ->
         {
-        }, Behaviour.FIRST);
+        }, NodeBuild.newestBehaviour());
         long from = 0;
         if (null != snapshot)
         {
