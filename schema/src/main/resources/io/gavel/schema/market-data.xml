@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="5"
-                   version="3"
+                   version="1"
                    semanticVersion="1.0"
                    description="From a gateway to the clients of its stream"
                    byteOrder="littleEndian">

@@ -74,7 +74,7 @@ class FrozenMessagesTest
             System.arraycopy(now, end, later, end + LATER_BYTES, now.length - end);
             new MessageHeaderEncoder().wrap(new UnsafeBuffer(later), 0)
                 .blockLength(header.blockLength() + LATER_BYTES).version(NEWEST + 1);
-            assertEquals(said(decode(type, now, NEWEST)), said(decode(type, later, NEWEST + 1)));
+            assertEquals(said(decode(type, now, header.version())), said(decode(type, later, NEWEST + 1)));
         }));
     }
 
@@ -90,9 +90,9 @@ class FrozenMessagesTest
         for (final Class<?> type : encoders())
         {
             final MessageEncoderFlyweight encoder = (MessageEncoderFlyweight)type.getConstructor().newInstance();
-            assertEquals(NEWEST, encoder.sbeSchemaVersion(), "all schemas have one version");
             if (MARKET_DATA != encoder.sbeSchemaId())
             {
+                assertEquals(NEWEST, encoder.sbeSchemaVersion(), "a node's schemas have one version");
                 assertEquals(Files.exists(file(type)),
                     SchemaVersion.FIRST.has(encoder.sbeSchemaId(), encoder.sbeTemplateId()), name(type));
             }
@@ -121,7 +121,7 @@ class FrozenMessagesTest
         if (MARKET_DATA == new MessageHeaderDecoder().wrap(now, 0).schemaId())
         {
             // Its readers go by the lengths in each message, so it is sent in the newest version.
-            final List<String> encoded = fields(decode(type, now.byteArray(), NEWEST));
+            final List<String> encoded = fields(decode(type, now.byteArray(), SchemaVersion.numberIn(now, 0)));
             encoded.retainAll(fields);
             assertEquals(fields, encoded);
             return;

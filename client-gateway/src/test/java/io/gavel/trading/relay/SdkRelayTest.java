@@ -164,7 +164,8 @@ class SdkRelayTest
     void shouldServeTheDropCopyOnlyOverTlsWhenItHasACertificate() throws Exception
     {
         try (DropCopyServer server =
-            DropCopyServer.launch(new DropCopyContext().members(venue.members()).tls(SETTINGS.tls));
+            DropCopyServer.launch(
+                new DropCopyContext().members(venue.members()).credentials(TestCluster.FOLLOWER).tls(SETTINGS.tls));
             DropCopyClient reader = DropCopyClient.connect(
                 URI.create(server.url()), "operator", venue.operatorPassword(), Gateways.trusting(certificate)))
         {

@@ -5,6 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.client.Participant;
+import io.gavel.cluster.TestCluster;
 import io.gavel.ops.Run;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.schema.Role;
@@ -68,7 +69,8 @@ class CredentialsTest
             .addParticipant("copy", PASSWORD.toCharArray(), Role.DROP_COPY_READER, trader.participantId()));
         ConsoleVenue.place(trader, "a", Side.BUY, 1, "1");
         try (GavelClient session = GavelClient.connect(venue.context(name));
-            DropCopyServer server = DropCopyServer.launch(new DropCopyContext().members(venue.cluster().members()));
+            DropCopyServer server = DropCopyServer.launch(
+                new DropCopyContext().members(venue.cluster().members()).credentials(TestCluster.FOLLOWER));
             DropCopyClient own = reading(server, name);
             DropCopyClient copy = reading(server, "copy"))
         {
