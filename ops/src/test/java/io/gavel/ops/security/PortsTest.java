@@ -79,11 +79,12 @@ class PortsTest
         nextPort = FreePorts.blocks(1);
         try (LocalVenue venue = LocalVenue.start(new VenueContext().directoryIn(dir).startTimeout(BOUND)
             .gatewayProperty("gavel.gateway.metrics.port", Integer.toString(port(9101)))
-            .withFix().withClientGateway("--metrics-port=" + port(9102))))
+            .withFix().withClientGateway("--metrics-port=" + port(9102), "--tls-self-signed")))
         {
             deployed.put(venue.gatewayUri().getPort(), 8080);
             deployed.put(URI.create(venue.clientGateway().url()).getPort(), 8091);
             deployed.put(venue.clientGateway().fixPort(), 9878);
+            deployed.put(venue.clientGateway().sdkPort(), 8443);
             final Map<Long, String> processes = new HashMap<>(Map.of(
                 venue.gatewayPid(), "market data gateway",
                 venue.clientGateway().pid(), "client gateway",
@@ -105,7 +106,8 @@ class PortsTest
                 ports(process.getKey()).forEach(port -> open.add(process.getValue() + " " + port));
             }
 
-            assertTrue(open.containsAll(List.of("node UDP 9004", "console TCP 8070", "backup UDP any")), "" + open);
+            assertTrue(open.containsAll(
+                List.of("node UDP 9004", "console TCP 8070", "client gateway TCP 8443", "backup UDP any")), "" + open);
             rows().forEach(open::remove);
             assertEquals(Set.of(), open, "open ports that SECURITY.md does not name");
         }
