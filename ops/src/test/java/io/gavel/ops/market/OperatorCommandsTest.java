@@ -292,9 +292,9 @@ class OperatorCommandsTest
             "--new-password-file", password).status());
         answerParticipants();
         assertEquals("""
-            ID  NAME      ROLE              OF  KILLED
-             0  operator  OPERATOR           -  no
-             9  bob       DROP_COPY_READER   4  yes
+            ID  NAME      ROLE              OF  KILLED  DISABLED
+             0  operator  OPERATOR           -  no      no
+             9  bob       DROP_COPY_READER   4  yes     no
             """.strip(), Run.against(venue, "participant", "list").out().strip());
         assertSends("participantId=9|status=PENDING", new AddAccountDecoder(),
             "account add --for 9 --status pending");

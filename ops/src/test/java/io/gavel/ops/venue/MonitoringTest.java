@@ -80,7 +80,7 @@ class MonitoringTest
             .forEach(process -> PORTS.put(process, base + PORTS.size()));
         venue = LocalVenue.start(new VenueContext().nodes(1).directoryIn(dir).startTimeout(BOUND)
             .gatewayProperty("gavel.gateway.metrics.port", PORTS.get("gateway").toString())
-            .withFix().withClientGateway("--metrics-port=" + PORTS.get("client-gateway")));
+            .withFix().withClientGateway("--metrics-port=" + PORTS.get("client-gateway"), "--tls-self-signed"));
         PORTS.put("node", venue.members().nodes().get(0).statusPort());
         serve("drop-copy", "serve");
         serve("backup", "--any-node\n--dir=" + dir.resolve("backup"));
