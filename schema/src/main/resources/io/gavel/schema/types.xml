@@ -259,7 +259,7 @@
         <validValue name="ALREADY_SO">116</validValue>
         <validValue name="BEHAVIOUR_NOT_NEXT" description="versions are activated one after the other">117</validValue>
         <validValue name="BEHAVIOUR_NOT_KNOWN" description="the leader&apos;s build, or by the command itself another node&apos;s, can&apos;t execute it">118</validValue>
-        <validValue name="PARTICIPANT_DISABLED" sinceVersion="3">119</validValue>
-        <validValue name="LAST_OPERATOR" sinceVersion="3" description="no other operator is enabled and not killed">120</validValue>
+        <validValue name="PARTICIPANT_DISABLED">119</validValue>
+        <validValue name="LAST_OPERATOR" description="no other operator is enabled and not killed">120</validValue>
     </enum>
 </types>
