@@ -5,7 +5,9 @@ import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.SnapshotEndEncoder;
+import io.gavel.venue.SchemaVersion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -64,6 +66,6 @@ final class ForgedSnapshots extends Sabotage
         final UnsafeBuffer buffer = new UnsafeBuffer(
             new byte[MessageHeaderEncoder.ENCODED_LENGTH + SnapshotEndEncoder.BLOCK_LENGTH]);
         new SnapshotEndEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).records(records).hash(hash);
-        return buffer.byteArray();
+        return Arrays.copyOf(buffer.byteArray(), SchemaVersion.FIRST.rewrite(buffer, 0, buffer.capacity()));
     }
 }

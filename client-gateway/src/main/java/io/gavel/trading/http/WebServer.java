@@ -179,6 +179,8 @@ public final class WebServer implements AutoCloseable
     private boolean refuseEarly(final Request request, final Response response, final Callback callback)
     {
         response.getHeaders().put("Content-Type", ApiException.PROBLEM_TYPE);
+        // Jetty closes the connection. A client that is not told so sends its next request into it.
+        response.getHeaders().put("Connection", "close");
         final ApiException error = response.getStatus() == 429 ? limits.tooManyConnections() :
             new ApiException(response.getStatus(), "MALFORMED_REQUEST",
             "expected HTTP/1.1 with at most " + HEADERS_BYTES_MAX + " bytes of path and headers");

@@ -4,7 +4,6 @@ import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.upgrade.Build;
-import io.gavel.engine.Behaviour;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Errors;
 import java.io.PrintWriter;
@@ -65,7 +64,6 @@ public final class RollingUpgrade
     private void run() throws Exception
     {
         rollout.proveAll(older);
-        activate(Behaviour.FIRST + 1, Math.min(older.behaviourMax(), newer.behaviourMax()));
 
         moveNodes(newer);
         stage.checkVenue("new nodes, old gateways");
