@@ -143,10 +143,10 @@ class SnapshotSectionsTest
     private void setTimerOfTrader()
     {
         final long own = 3_000_000;
-        // The flow may have disabled its own traders.
+        // The flow may have disabled its own participants.
         final int trader = exchange.venue().participants().count();
         send(0, encoder.addParticipant(seq(0), "timed", Role.TRADER, 4096));
-        send(0, encoder.addParticipant(seq(0), "web", Role.GATEWAY, 4096));
+        send(0, encoder.addParticipant(seq(0), "timing", Role.GATEWAY, 4096));
         exchange.onSessionOpened(own, exchange.venue().participants().count() - 1, nowNs);
         exchange.onMessage(own, encoder.buffer, 0, encoder.resume(0, 0), nowNs);
         final int length = encoder.deadMansTimer(1, 10_000_000_000L);
