@@ -2,6 +2,8 @@ package io.gavel.trading.relay;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.ConnectTimeoutException;
+import io.gavel.client.Connected;
+import io.gavel.client.ConnectionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.client.LogonRefusedException;
 import io.gavel.client.transport.Gateways;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -99,6 +102,25 @@ class SdkRelayTest
         {
             own.close();
         }
+    }
+
+    @Test
+    void shouldEndItsThreadWithoutAnException()
+    {
+        final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+        try (GavelClient client = GavelClient.connect(context("127.0.0.1", relay.port()).connectionListener(
+            new ConnectionListener()
+            {
+                @Override
+                public void onConnected(final Connected connected)
+                {
+                    Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> uncaught.add(e));
+                }
+            })))
+        {
+            assertEquals(0, client.participantId());
+        }
+        assertEquals(List.of(), uncaught);
     }
 
     @Test

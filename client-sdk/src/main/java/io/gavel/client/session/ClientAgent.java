@@ -158,9 +158,10 @@ public final class ClientAgent implements Runnable
     @Override
     public void run()
     {
-        while (!isOver)
+        // The last turn closes the transport, whose sockets can't be waited for any more.
+        for (int work = turn(); !isOver; work = turn())
         {
-            idle(turn());
+            idle(work);
         }
     }
 

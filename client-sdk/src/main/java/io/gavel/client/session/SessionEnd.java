@@ -42,7 +42,7 @@ public final class SessionEnd
     static LogonRefusedException logonRefused(final Throwable cause)
     {
         return new LogonRefusedException("the venue refused the logon: check the participant's name and password, " +
-            "and that it has not too many sessions", cause);
+            "that it is not disabled, and that it has not too many sessions", cause);
     }
 
     /** The venue does not resume the connection. */
