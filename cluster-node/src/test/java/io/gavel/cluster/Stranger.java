@@ -24,7 +24,9 @@ final class Stranger implements AutoCloseable
         .aeronDirectoryName(directory.path()).threadingMode(ThreadingMode.SHARED)
         .sharedIdleStrategy(new SleepingMillisIdleStrategy(1)).termBufferSparseFile(true).dirDeleteOnStart(true)
         .dirDeleteOnShutdown(true));
-    private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory.path()));
+    private final Aeron aeron = Aeron.connect(
+        // The default handler ends the JVM when a busy machine holds the driver up.
+        new Aeron.Context().aeronDirectoryName(directory.path()).errorHandler(Throwable::printStackTrace));
 
     Publication publication(final Members.Node node, final String termLength)
     {

@@ -100,8 +100,8 @@ final class CommandEncoder
     int end(final MessageEncoderFlyweight message)
     {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
-        return SchemaVersion.FIRST.has(message.sbeSchemaId(), message.sbeTemplateId()) ?
-            SchemaVersion.FIRST.rewrite(buffer, 0, length) : length;
+        final boolean isOld = SchemaVersion.FIRST.has(message.sbeSchemaId(), message.sbeTemplateId());
+        return SchemaVersion.under(isOld ? Behaviour.FIRST : Behaviour.SECOND).rewrite(buffer, 0, length);
     }
 
     int cancel(final long clientSeq, final long orderId, final long number)
