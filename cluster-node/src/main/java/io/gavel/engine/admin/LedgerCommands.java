@@ -2,6 +2,7 @@ package io.gavel.engine.admin;
 
 import static io.gavel.schema.RejectReason.*;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
@@ -315,7 +316,8 @@ final class LedgerCommands
         if (isOfToday())
         {
             instrument.trading().day().onCorrection(trade.priceTicks(), trade.lots(), priceTicks, lots);
-            admin.events.dayStatistics(instrument, false);
+            admin.events.dayStatistics(
+                instrument, instrument.trading().isDayOver && venue.behaviour().version() >= Behaviour.SECOND);
         }
     }
 

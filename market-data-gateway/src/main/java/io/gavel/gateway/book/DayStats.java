@@ -15,6 +15,10 @@ final class DayStats
     // The venue tells the average in 1/10,000 of a tick, rounded down: what goes on from there is as exact.
     private static final long TEN_THOUSAND = 10_000;
 
+    // A bust or correction is followed by TradeReversed, and then by the figures of the day.
+    private static final long EVENTS_FROM_CHANGE_TO_FIGURES = 2;
+
+    private long restatedAtEventSeq = -1;
     private int tradingDate;
     private boolean isFinal;
     private long openTicks;
@@ -60,11 +64,17 @@ final class DayStats
         notionalLow = 0;
     }
 
+    void onTradeChange(final long eventSeq)
+    {
+        restatedAtEventSeq = eventSeq + EVENTS_FROM_CHANGE_TO_FIGURES;
+    }
+
     /** The venue's own figures hold, also where they are others than those of the trades that this gateway saw. */
     void told(final DayStatisticsDecoder event)
     {
         tradingDate = event.tradingDate();
-        isFinal = 0 != event.isFinal();
+        // Behaviour 1 never calls restated figures final, also after the close.
+        isFinal = 0 != event.isFinal() || isFinal && event.eventSeq() == restatedAtEventSeq;
         openTicks = event.openTicks();
         highTicks = event.highTicks();
         lowTicks = event.lowTicks();

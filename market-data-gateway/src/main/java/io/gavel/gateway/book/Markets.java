@@ -299,6 +299,7 @@ public final class Markets
         final Market market = market(event.instrumentId(), event.eventSeq(), event.timeNs());
         final long priceTicks = event.priceTicks();
         final long lots = event.quantityLots();
+        market.day().onTradeChange(event.eventSeq());
         onTradeChange(market, new TradeChange(
             true, event.matchId(), priceTicks, lots, priceTicks, lots, event.timeNs()));
     }
@@ -306,6 +307,7 @@ public final class Markets
     private void onTradeCorrected(final TradeCorrectedDecoder event)
     {
         final Market market = market(event.instrumentId(), event.eventSeq(), event.timeNs());
+        market.day().onTradeChange(event.eventSeq());
         onTradeChange(market, new TradeChange(false, event.matchId(), event.oldPriceTicks(), event.oldQuantityLots(),
             event.priceTicks(), event.quantityLots(), event.timeNs()));
     }

@@ -227,6 +227,21 @@ class TradingDayTest
     }
 
     @Test
+    void shouldKeepADayOverWhoseTradeIsBustedAfterTheClose()
+    {
+        events.added(AAPL, 1, Side.SELL, 100, 100).executed(AAPL, 1, Side.BUY, 100, 2, 98)
+            .executed(AAPL, 1, Side.BUY, 100, 3, 95)
+            .statistics(AAPL, new long[]{100, 100, 100, 100}, 5, 1_000_000, 2, DATE, true)
+            .busted(AAPL, 1, 100, 2).reversed(AAPL, 1, 0)
+            .statistics(AAPL, new long[]{100, 100, 100, 100}, 3, 1_000_000, 1, DATE, false);
+        apply();
+        assertEquals(new DayStatistics(DATE, true, 100, 100, 100, 100, 3, 1_000_000, 1), aapl().statistics());
+        events.executed(AAPL, 1, Side.BUY, 70, 1, 94);
+        apply();
+        assertEquals(new DayStatistics(null, false, 70, 70, 70, 70, 1, 700_000, 1), aapl().statistics());
+    }
+
+    @Test
     void shouldAverageTheLargestTradesWithoutAnOverflow()
     {
         final DayStats day = new DayStats();
