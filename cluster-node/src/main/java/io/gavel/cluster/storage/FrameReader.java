@@ -309,7 +309,7 @@ final class FrameReader implements AutoCloseable
 
     Fault fault(final int offset, final String expected, final String found)
     {
-        return new Fault(segment.path(), offset, expected + " (position " + (segmentBase + offset) + " of recording " +
+        return new Fault(file(), offset, expected + " (position " + (segmentBase + offset) + " of recording " +
             recording.recordingId() + ")", found);
     }
 

@@ -1,8 +1,10 @@
 package io.gavel.cluster.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
@@ -136,6 +138,22 @@ class StartCheckTest
     private int mask()
     {
         return 0 == random.nextInt(2) ? 1 << random.nextInt(8) : 1 + random.nextInt(255);
+    }
+
+    @Test
+    void shouldNameTheFileOfARecordingThatIsEmpty()
+    {
+        final NodeFiles files = NodeFiles.ofLocked(stopped);
+        final NodeStorage storage = NodeStorage.read(files);
+        final Recording recording = storage.catalog().find(storage.newestSnapshot().service().recordingId());
+        final long start = recording.startPosition();
+
+        try (MessageReader nothing =
+            new MessageReader(files, recording, start, start, (fault) -> fail(fault::toString)))
+        {
+            assertFalse(nothing.next());
+            assertEquals(nothing.file(), nothing.faultHere("the begin of a snapshot", "nothing").file());
+        }
     }
 
     @Test

@@ -282,22 +282,13 @@ public abstract class Projection<R> implements AutoCloseable
 
     private <T> T read(final Function<R, T> question) throws SQLException
     {
-        Reading<R> reading = readings.poll();
-        if (null == reading)
-        {
-            final Connection connection = database.connect();
-            reading = new Reading<>(connection, reader(connection));
-        }
+        final Reading<R> reading = openReading();
         final T answer;
         try
         {
-            if (database.isShared())
-            {
-                checkFormat(reading.connection());
-            }
             answer = question.apply(reading.reader());
         }
-        catch (final SQLException | DatabaseException | Error e)
+        catch (final DatabaseException | Error e)
         {
             CloseHelper.quietClose(reading.connection());
             throw e;
@@ -310,6 +301,30 @@ public abstract class Projection<R> implements AutoCloseable
         }
         keep(reading);
         return answer;
+    }
+
+    /** A connection that was kept may have died with its server. Then the next one is tried, and at last a new one. */
+    private Reading<R> openReading() throws SQLException
+    {
+        final Reading<R> kept = readings.poll();
+        final Connection connection = null == kept ? database.connect() : kept.connection();
+        try
+        {
+            if (database.isShared())
+            {
+                checkFormat(connection);
+            }
+            return null == kept ? new Reading<>(connection, reader(connection)) : kept;
+        }
+        catch (final SQLException | RuntimeException e)
+        {
+            CloseHelper.quietClose(connection);
+            if (null == kept || e instanceof UnknownFormatException)
+            {
+                throw e;
+            }
+            return openReading();
+        }
     }
 
     private void keep(final Reading<R> reading) throws SQLException

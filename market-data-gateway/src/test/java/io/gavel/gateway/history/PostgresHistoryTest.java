@@ -95,6 +95,21 @@ class PostgresHistoryTest extends HistoryTest
     }
 
     @Test
+    void shouldAnswerTheFirstReadAfterARestartOfTheServer() throws IOException, SQLException
+    {
+        try (History history = launch(newStore()))
+        {
+            trade(3);
+            awaitAll(history);
+            assertEquals(3, trades(history));
+            server.kill();
+            server.start();
+
+            assertEquals(3, trades(history));
+        }
+    }
+
+    @Test
     @Tag("frozen")
     void shouldOpenAReleasedDatabase() throws IOException, SQLException
     {

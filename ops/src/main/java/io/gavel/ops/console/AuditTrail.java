@@ -42,7 +42,9 @@ final class AuditTrail implements AutoCloseable
         "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
         "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"));
 
-    private final Connection connection;
+    private final SqliteDatabase database;
+    // Null after a failure, until the next transaction.
+    private Connection connection;
 
     /** BEGUN stays where the console ended before the action did. */
     enum Outcome
@@ -63,20 +65,26 @@ final class AuditTrail implements AutoCloseable
 
     AuditTrail(final Path file) throws IOException
     {
+        database = new SqliteDatabase(file);
         try
         {
-            final Schema schema = new Schema(new SqliteDatabase(file), "audit trail", "audit", "audit", STEPS);
+            final Schema schema = new Schema(database, "audit trail", "audit", "audit", STEPS);
             schema.inspect();
-            connection = schema.database().connect();
+            connect();
             schema.claim(connection);
-            connection.setAutoCommit(true);
-            update("PRAGMA synchronous = FULL");
-            connection.setAutoCommit(false);
         }
         catch (final SQLException e)
         {
             throw new IOException(file + " cannot be opened as an audit trail: " + e.getMessage(), e);
         }
+    }
+
+    private void connect() throws SQLException
+    {
+        connection = database.connect();
+        connection.setAutoCommit(true);
+        update("PRAGMA synchronous = FULL");
+        connection.setAutoCommit(false);
     }
 
     /** Writes what the console was asked, before it is done. Gives the row's id. */
@@ -196,13 +204,19 @@ final class AuditTrail implements AutoCloseable
     {
         try
         {
+            if (connection == null)
+            {
+                connect();
+            }
             final T result = work.run();
             connection.commit();
             return result;
         }
         catch (final SQLException e)
         {
-            CloseHelper.close(e::addSuppressed, connection::rollback);
+            // After some failures SQLite has ended the transaction by itself, and the driver begins no other.
+            CloseHelper.close(e::addSuppressed, connection);
+            connection = null;
             throw new CommandFailure("the audit trail fails, so use the command line: " + e.getMessage(), e);
         }
     }
