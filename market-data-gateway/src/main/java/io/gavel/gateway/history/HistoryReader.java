@@ -34,7 +34,8 @@ public final class HistoryReader
      * Some of many, and where those before begin.
      *
      * @param rows         oldest first.
-     * @param olderSeconds end of the page before, exclusive, epoch seconds; 0 where there is none.
+     * @param olderSeconds end of the page before, exclusive, epoch seconds; 0 where there is none. Of the oldest
+     *                     candles: the start of the page after.
      */
     public record Page<T>(List<T> rows, long olderSeconds)
     {
@@ -77,6 +78,43 @@ public final class HistoryReader
         {
             throw new DatabaseException("cannot read candles", e);
         }
+    }
+
+    /** As {@link #candles}, but the oldest of that time. */
+    public Page<Candle> oldestCandles(final int instrumentId, final CandleInterval interval, final long fromSeconds,
+        final long toSeconds, final int limit)
+    {
+        try
+        {
+            final long from = ceiling(interval, fromSeconds);
+            final Candle before = newest(instrumentId, interval, from);
+            final long first = null != before ? from : firstTraded(instrumentId, interval, from, toSeconds);
+            // Days are few, and a closed one has no candle.
+            final long end = interval.isOfDays() ? toSeconds :
+                Math.min(toSeconds, first + (long)limit * interval.seconds());
+            final List<Candle> rows = first >= end ? List.of() : filled(interval,
+                read(instrumentId, interval, first, interval.next(interval.startOf(end - 1))), before, first, end);
+            return rows.size() > limit ? new Page<>(rows.subList(0, limit), rows.get(limit).timeSeconds()) :
+                new Page<>(rows, end < toSeconds ? end : 0);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot read candles", e);
+        }
+    }
+
+    /** The start of the first candle of a time that has a trade; the end of the time where there is none. */
+    private long firstTraded(final int instrumentId, final CandleInterval interval, final long fromSeconds,
+        final long toSeconds) throws SQLException
+    {
+        if (CandleInterval.SECOND == interval)
+        {
+            return listTrades(instrumentId, fromSeconds, toSeconds, " AND busted = 0 ORDER BY match_id LIMIT 1")
+                .stream().map(trade -> TimeUnit.NANOSECONDS.toSeconds(trade.timeNs())).findFirst().orElse(toSeconds);
+        }
+        return Sql.numbers(connection, "SELECT time FROM candle WHERE instrument_id = ? AND seconds = ? AND " +
+            "time >= ? AND trades > 0 ORDER BY time LIMIT 1", instrumentId, partSeconds(interval), fromSeconds)
+            .stream().map(interval::startOf).findFirst().orElse(toSeconds);
     }
 
     private static long ceiling(final CandleInterval interval, final long seconds)

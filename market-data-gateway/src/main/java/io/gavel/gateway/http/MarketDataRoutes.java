@@ -431,9 +431,15 @@ final class MarketDataRoutes
         final CandleInterval interval = interval(request);
         // A trading day may begin on the evening before its date.
         final long aheadSeconds = interval.isOfDays() ? TimeUnit.DAYS.toSeconds(1) : 0;
-        return history(request, aheadSeconds, "candles", MarketJson::candle, json ->
-            json.writeStringField("interval", interval.text()), (reader, span) -> reader.candles(
-                span.instrumentId(), interval, span.fromSeconds(), span.toSeconds(), span.limit()));
+        final boolean isForward = "forward".equals(request.text("direction"));
+        if (!isForward && !List.of("", "backward").contains(request.text("direction")))
+        {
+            throw ApiException.invalidParameter("direction is not known: expected backward or forward");
+        }
+        return history(request, aheadSeconds, isForward, "candles", MarketJson::candle, json ->
+            json.writeStringField("interval", interval.text()), (reader, span) -> isForward ?
+            reader.oldestCandles(span.instrumentId(), interval, span.fromSeconds(), span.toSeconds(), span.limit()) :
+            reader.candles(span.instrumentId(), interval, span.fromSeconds(), span.toSeconds(), span.limit()));
     }
 
     /** By its name, or as {@code resolution} in seconds; a minute where it is left out. */
@@ -462,7 +468,7 @@ final class MarketDataRoutes
         {
             throw ApiException.invalidParameter("interval '" + step.text() + "' is too long: expected 1s to 15m");
         }
-        return history(request, 0, "averages", MarketJson::average, json ->
+        return history(request, 0, false, "averages", MarketJson::average, json ->
         {
             json.writeStringField("window", window.text());
             json.writeStringField("interval", step.text());
@@ -496,6 +502,7 @@ final class MarketDataRoutes
     private <T> CompletableFuture<String> history(
         final RestRequest request,
         final long aheadSeconds,
+        final boolean isForward,
         final String name,
         final Json.Row<T> row,
         final Json.Fields head,
@@ -504,14 +511,14 @@ final class MarketDataRoutes
         final String symbol = request.symbol();
         final int limit = (int)request.number("limit", HISTORY_MAX, 1, HISTORY_MAX);
         final Times times = times(request);
-        final long cursor = request.number("cursor", times.toSeconds(), 0, TIME_MAX);
+        final long cursor = request.number("cursor", isForward ? times.fromSeconds() : times.toSeconds(), 0, TIME_MAX);
         return republisher.ask(desk ->
         {
             desk.requireFresh(settings.staleMaxMs());
             return answer(desk, desk.market(symbol), market -> desk.candles().timeSeconds());
         }).thenCompose(now -> askHistory(now.eventSeq(), reader ->
-            question.apply(reader, new Span(now.instrument().instrumentId(), times.fromSeconds(),
-                Math.min(cursor, now.what() + aheadSeconds + 1), limit)))
+            question.apply(reader, new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
+                Math.min(isForward ? times.toSeconds() : cursor, now.what() + aheadSeconds + 1), limit)))
             .thenApplyAsync(page -> Json.object(json ->
             {
                 json.writeStringField("symbol", symbol);

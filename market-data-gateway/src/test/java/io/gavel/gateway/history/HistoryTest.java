@@ -15,17 +15,22 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the history keeps of the events, and what it answers. */
@@ -128,6 +133,31 @@ class HistoryTest
             candle(START, 100, 100, 100, 100, 1, 100, 1),
             candle(START + 1, 120, 120, 120, 120, 2, 240, 1),
             candle(START + 2, 120, 120, 120, 120, 0, 0, 0)), candles(CandleInterval.SECOND, START + 3));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldGiveEachCandleOnceInEitherDirection(final CandleInterval interval) throws SQLException
+    {
+        final SplittableRandom random = new SplittableRandom(interval.ordinal());
+        long seconds = START;
+        for (int i = 0; i < 20; i++)
+        {
+            seconds += random.nextLong(4L * interval.seconds());
+            trade(seconds * SECOND_NS, 100 + i, 1);
+        }
+        write();
+        final long end = seconds + 1;
+        final List<Candle> all = candles(interval, end);
+
+        assertEquals(all, read(reader -> Stream.iterate(reader.oldestCandles(AAPL, interval, 0, end, 1),
+            Objects::nonNull, page -> 0 == page.olderSeconds() ? null :
+                reader.oldestCandles(AAPL, interval, page.olderSeconds(), end, 1 + random.nextInt(5)))
+            .flatMap(page -> page.rows().stream()).toList()));
+        assertEquals(all, read(reader -> Stream.iterate(reader.candles(AAPL, interval, 0, end, 1),
+            Objects::nonNull, page -> 0 == page.olderSeconds() ? null :
+                reader.candles(AAPL, interval, 0, page.olderSeconds(), 1 + random.nextInt(5)))
+            .flatMap(page -> page.rows().stream()).sorted(Comparator.comparingLong(Candle::timeSeconds)).toList()));
     }
 
     @Test
