@@ -72,8 +72,9 @@ test('fills in parts, and values the position', async context => {
 
 test('answers an order that is sent again as before', async () => {
   const order = await limit(me, 'buy', 1, 50, { clientOrderId: 'twice' });
-  await cancel(order);
   assert.deepEqual(await limit(me, 'buy', 1, 50, { clientOrderId: 'twice' }), order);
+  await cancel(order);
+  await assert.rejects(limit(me, 'buy', 1, 50, { clientOrderId: 'twice' }), { status: 422, code: 40010001 });
   await assert.rejects(limit(me, 'buy', 2, 50, { clientOrderId: 'twice' }), { status: 422, code: 40010001 });
   await assert.rejects(cancel(order), { status: 422, message: /already in "canceled" state/ });
   has((await orders.getAllOrders({ status: 'all' }))[0], { id: order.id, status: 'canceled' });
@@ -92,7 +93,7 @@ test('makes a new order of each replace, also for a stream that began later', as
   context.after(late.close);
   const third = await replace(second, { qty: '7' });
   has(third, { replaces: second.id, qty: '7', limitPrice: '51', filledQty: '2', status: 'partially_filled' });
-  assert.deepEqual(await replace(first, { limitPrice: '51', clientOrderId: 'second' }), second);
+  has(await replace(first, { limitPrice: '51', clientOrderId: 'second' }), { id: second.id, status: 'replaced' });
   has(await orders.getOrderByClientOrderId({ clientOrderId: 'first' }),
     { status: 'replaced', replacedBy: second.id, limitPrice: '50', qty: '5' });
   await assert.rejects(cancel(first), { status: 422 });

@@ -19,10 +19,11 @@ import java.time.Instant;
 public record OrderChange(BigDecimal price, BigDecimal orderQty, BigDecimal stopPrice, BigDecimal displayQty,
     Instant expireTime, String clOrdId)
 {
-    ReplaceOrder of(final OpenOrder order)
+    /** The venue finds the order by the id that the client gave. So of two changes that rename it, one succeeds. */
+    ReplaceOrder of(final OrderId id, final OpenOrder order)
     {
         final boolean hasLimit = order.priceTicks() != 0;
-        final ReplaceOrder replace = ReplaceOrder.of(order.orderId()).symbol(order.symbol())
+        final ReplaceOrder replace = id.toReplace().symbol(order.symbol())
             .price(price != null || !hasLimit ? price : order.price())
             .quantity(orderQty == null ? order.orderQty() : orderQty)
             .stopPrice(stopPrice != null || hasLimit ? stopPrice : order.stopPrice())

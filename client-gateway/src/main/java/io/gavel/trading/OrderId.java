@@ -1,5 +1,7 @@
 package io.gavel.trading;
 
+import io.gavel.client.ReplaceOrder;
+
 /**
  * Names an order by one of its two ids.
  *
@@ -18,6 +20,12 @@ public record OrderId(long orderId, String clOrdId)
     public static OrderId ofClient(final String clOrdId)
     {
         return new OrderId(0, clOrdId);
+    }
+
+    /** A replace of this order, without terms. */
+    public ReplaceOrder toReplace()
+    {
+        return clOrdId == null ? ReplaceOrder.of(orderId) : ReplaceOrder.ofClOrdId(clOrdId);
     }
 
     @Override

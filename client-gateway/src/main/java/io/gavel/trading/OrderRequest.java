@@ -15,7 +15,11 @@ import io.gavel.trading.records.Terms;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** An order that a client asks for; null is what he leaves out. {@link NewOrder} says what each term means. */
@@ -47,12 +51,58 @@ public final class OrderRequest
     public BigDecimal takeProfitPrice;
     public BigDecimal stopLossPrice;
     public BigDecimal stopLossLimitPrice;
+    /** By this machine's clock. The venue does not place the order after it, nor after the gateway's patience. */
+    public Instant deadline;
+
+    // Not public, as it is no field of the JSON.
+    private final Set<Convention> conventions = EnumSet.noneOf(Convention.class);
+
+    /** Has the order follow rules of another venue. */
+    public OrderRequest following(final Convention... rules)
+    {
+        conventions.addAll(List.of(rules));
+        return this;
+    }
+
+    boolean follows(final Convention rule)
+    {
+        return conventions.contains(rule);
+    }
 
     /**
      * The order for the venue, without its account.
      *
+     * @param knowsConditions whether the venue has the rules that conventions need. An older one gets none.
      * @throws InvalidOrderException where terms are missing, or do not go together.
      */
+    public NewOrder toNewOrder(final Listing instrument, final boolean knowsConditions)
+    {
+        if (amount != null && follows(Convention.AMOUNT_BEFORE_FEE))
+        {
+            amount = amount.setScale(instrument.quote().decimals(), RoundingMode.DOWN);
+        }
+        if (knowsConditions && ordType == OrdType.ONE_CANCELS_OTHER && follows(Convention.PAIR_POSTS_ONLY))
+        {
+            postOnly = PostOnly.REJECT;
+        }
+        final NewOrder order = toNewOrder();
+        final boolean isMarketBuy = knowsConditions && ordType == OrdType.MARKET && side == Side.BUY;
+        if (isMarketBuy && amount != null && follows(Convention.AMOUNT_BEFORE_FEE))
+        {
+            order.amountBeforeFee();
+        }
+        if (isMarketBuy && follows(Convention.FUNDS_REQUIRED))
+        {
+            order.requireFunds();
+        }
+        if (knowsConditions && stopPrice != null && follows(Convention.STOP_MUST_WAIT))
+        {
+            order.requireStopToWait();
+        }
+        return order;
+    }
+
+    /** The same without conventions. */
     public NewOrder toNewOrder()
     {
         if (clOrdId == null)
@@ -66,21 +116,26 @@ public final class OrderRequest
         }
         if (ordType == null)
         {
-            throw new InvalidOrderException("ordType is missing: expected LIMIT, MARKET, STOP, STOP_LIMIT or " +
-                "ONE_CANCELS_OTHER");
+            throw new InvalidOrderException("ordType is missing: expected LIMIT, MARKET, STOP, STOP_LIMIT, " +
+                "MARKET_IF_TOUCHED, LIMIT_IF_TOUCHED or ONE_CANCELS_OTHER");
         }
         if (accountId < 0)
         {
             throw new InvalidOrderException("accountId " + accountId + ": expected one of your accounts");
         }
         final boolean isStop = ordType == OrdType.STOP || ordType == OrdType.STOP_LIMIT;
-        refuse("price", price, ordType == OrdType.MARKET || ordType == OrdType.STOP);
+        refuse("price", price,
+            ordType == OrdType.MARKET || ordType == OrdType.STOP || ordType == OrdType.MARKET_IF_TOUCHED);
         refuse("stopPrice", stopPrice, ordType == OrdType.MARKET || ordType == OrdType.LIMIT);
         refuse("stopLimitPrice", stopLimitPrice, ordType != OrdType.ONE_CANCELS_OTHER);
         refuse("trail", trail, !isStop);
         refuse("trailBps", trailBps, !isStop);
         refuse("amount", amount, ordType != OrdType.MARKET);
         refuse("orderQty beside amount", orderQty, amount != null);
+        if (ordType == OrdType.LIMIT_IF_TOUCHED && price == null)
+        {
+            throw new InvalidOrderException("a limit order needs a price");
+        }
         final NewOrder order = ofType().clOrdId(clOrdId).expireTime(expireTime);
         if (timeInForce != null)
         {
@@ -135,6 +190,7 @@ public final class OrderRequest
                 NewOrder.market(symbol, side, orderQty) : NewOrder.marketByAmount(symbol, side, amount);
             case STOP -> NewOrder.stop(symbol, side, orderQty, stopPrice);
             case STOP_LIMIT -> NewOrder.stopLimit(symbol, side, orderQty, stopPrice, price);
+            case MARKET_IF_TOUCHED, LIMIT_IF_TOUCHED -> NewOrder.ifTouched(symbol, side, orderQty, stopPrice, price);
             case ONE_CANCELS_OTHER ->
                 NewOrder.oneCancelsOther(symbol, side, orderQty, price, stopPrice, stopLimitPrice);
             case NULL_VAL -> throw new InvalidOrderException("ordType NULL_VAL is none");

@@ -5,12 +5,12 @@ import io.gavel.client.AccountSummary;
 import io.gavel.client.BackPressure;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
 import io.gavel.client.InstrumentGroup;
 import io.gavel.client.MassCancel;
-import io.gavel.client.NewOrder;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Recovery;
 import io.gavel.client.Report;
@@ -42,11 +42,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -74,13 +74,15 @@ public final class TradingService implements AutoCloseable
 
     private static final System.Logger LOGGER = System.getLogger(TradingService.class.getName());
     private static final long START_SECONDS = 60;
+    // Every earlier deadline means the same.
+    private static final Instant LONG_AGO = Instant.parse("2000-01-01T00:00:00Z");
 
-    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Long> mainAccountIds = new ConcurrentHashMap<>();
     private final Map<Integer, Long> accessChanges = new ConcurrentHashMap<>();
-    private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
+    private final Turns turns = new Turns();
     private final long patienceNs;
     private GavelClient client;
+    private VenueLink link;
     private Listings listings;
     private Keys keys;
     private FeedDriver driver;
@@ -134,7 +136,8 @@ public final class TradingService implements AutoCloseable
             .recovery(Recovery.WITHDRAW)
             .recoveredCommandListener(command -> LOGGER.log(System.Logger.Level.INFO, "under way at the last end: " +
                 command.kind() + " " + command.clOrdId() + ", " + command.outcome())));
-        final Identity self = atStart(client.self());
+        link = new VenueLink(client, settings.patience);
+        final Identity self = atStart(link.self());
         if (self.role() != Role.GATEWAY)
         {
             throw new GavelException(self.name() + " has the role " + self.role() + ", expected GATEWAY: add one " +
@@ -234,14 +237,25 @@ public final class TradingService implements AutoCloseable
     /** An account with its balances; 0 for the main one. */
     public CompletableFuture<Account> account(final int participantId, final long accountId)
     {
-        return accountId(participantId, accountId).thenCompose(client.onBehalfOf(participantId)::account);
+        return link.ask(participantId, trader -> accountId(participantId, accountId).thenCompose(trader::account));
+    }
+
+    /** What the participant pays, by fee class. */
+    public CompletableFuture<List<FeeRates>> fees(final int participantId)
+    {
+        return client.onBehalfOf(participantId).fees();
+    }
+
+    public CompletableFuture<List<Asset>> assets()
+    {
+        return client.assets();
     }
 
     /** The accounts with their balances, by ascending id. */
     public CompletableFuture<List<Account>> accounts(final int participantId)
     {
         final GavelClient trader = client.onBehalfOf(participantId);
-        return trader.accounts().thenCompose(summaries ->
+        return link.ask(participantId, GavelClient::accounts).thenCompose(summaries ->
         {
             // One after the other, so that a trader with many leaves room for the questions of others.
             final List<Account> accounts = new ArrayList<>();
@@ -261,7 +275,38 @@ public final class TradingService implements AutoCloseable
      */
     public void check(final OrderRequest request)
     {
-        request.toNewOrder().account(1).check(instrument(request.symbol));
+        final Listing instrument = instrument(request.symbol);
+        request.toNewOrder(instrument, knowsConditions()).account(1).check(instrument);
+    }
+
+    /** Whether the venue has deadlines, fee queries and conventions. An upgraded one has them once it is activated. */
+    public boolean knowsConditions()
+    {
+        return link.knowsConditions();
+    }
+
+    /** How long a client waits for the venue. */
+    public Duration patience()
+    {
+        return Duration.ofNanos(patienceNs);
+    }
+
+    /** The deadline of a request that comes now: the time at which its sender is told that there is no answer. */
+    public Instant deadline()
+    {
+        return Instant.now().plusNanos(patienceNs);
+    }
+
+    /** The earlier of that and a client's own deadline, which may be null. */
+    public Instant deadline(final Instant own)
+    {
+        final Instant latest = deadline();
+        return own == null || own.isAfter(latest) ? latest : own.isBefore(LONG_AGO) ? LONG_AGO : own;
+    }
+
+    public Turns turns()
+    {
+        return turns;
     }
 
     /**
@@ -272,62 +317,80 @@ public final class TradingService implements AutoCloseable
      */
     public CompletableFuture<ExecutionReport> place(final int participantId, final OrderRequest request)
     {
-        final NewOrder order = request.toNewOrder();
-        final CompletableFuture<Long> account = listings.instrument(request.symbol) != null ?
-            accountId(participantId, request.accountId) :
-            listings.tradingStates().thenApply(states -> instrument(request.symbol))
-                .thenCompose(listed -> accountId(participantId, request.accountId));
-        return command(account.thenCompose(id -> client.onBehalfOf(participantId).placeOrder(order.account(id))))
-            .thenCompose(answer -> answer.rejectReason() == RejectReason.DUPLICATE_CL_ORD_ID ||
-                accepted(answer).isReconstructed() ?
-                firstAnswer(participantId, request, account.join()) :
-                updates.near(answer.eventSeq()).thenApply(near -> answer));
+        return placed(participantId, request).thenApply(Placed::acceptance);
     }
 
-    private CompletableFuture<ExecutionReport> firstAnswer(
-        final int participantId, final OrderRequest request, final long accountId)
+    /**
+     * Places an order as {@link #place} does, and tells what is true of it.
+     *
+     * @return its acceptance, and what the command did to it at once. Of an order that was placed before: all reports.
+     */
+    public CompletableFuture<List<Execution>> placeAndFollow(final int participantId, final OrderRequest request)
     {
-        return read(reader -> reader.order(participantId, request.clOrdId)
-            .flatMap(order -> reader.executions(participantId, order.orderId(), 0, 1).stream().findFirst()))
-            .thenApply(first -> first.map(Execution::order)
-                .filter(order -> order.last().accountId() == accountId && request.isAnsweredBy(order))
-                .orElseThrow(() -> rejected(RejectReason.DUPLICATE_CL_ORD_ID)).last());
+        return placed(participantId, request)
+            .thenCompose(placed -> reports(participantId, placed.acceptance(), placed.isRepeat()));
+    }
+
+    /** Places an order as {@link #place} does, and tells whether it was placed before. */
+    public CompletableFuture<Placed> placed(final int participantId, final OrderRequest request)
+    {
+        // It names what is missing before anything is looked up.
+        request.toNewOrder();
+        final Instant deadline = deadline(request.deadline);
+        final CompletableFuture<?> listed =
+            listings.instrument(request.symbol) != null ? completedFuture(null) : listings.tradingStates();
+        final CompletableFuture<Placing> placing = listed.thenApply(states -> instrument(request.symbol))
+            .thenCompose(instrument -> accountId(participantId, request.accountId).thenApply(id -> new Placing(
+                this, participantId, id, request, request.toNewOrder(instrument, knowsConditions()), deadline)));
+        final CompletableFuture<ExecutionReport> sent = placing.thenCompose(Placing::send);
+        return (placing.isDone() ? sent : link.underWay(sent)).thenCompose(answer -> placing.join().onAnswer(answer))
+            .thenCompose(placed -> updates.near(placed.acceptance().eventSeq()).thenApply(near -> placed));
     }
 
     /** An answer, and what its command did to the order at once: fills, and a rest that was cancelled. */
     public CompletableFuture<List<Execution>> outcome(final int participantId, final ExecutionReport answer)
     {
-        return read(reader ->
-        {
-            final List<Execution> outcome = new ArrayList<>();
-            for (long afterSeq = answer.eventSeq() - 1; true; afterSeq = outcome.get(outcome.size() - 1).eventSeq())
-            {
-                final List<Execution> page = reader
-                    .executions(participantId, answer.orderId(), afterSeq, RecordsQuery.LIMIT_MAX).stream()
-                    .takeWhile(each -> each.report().timeNs() == answer.timeNs()).toList();
-                outcome.addAll(page);
-                if (page.size() < RecordsQuery.LIMIT_MAX)
-                {
-                    return outcome;
-                }
-            }
-        });
+        return reports(participantId, answer, false);
     }
 
-    /** Cancels an open order. It fails with {@code UNKNOWN_ORDER} where there is none. */
+    private CompletableFuture<List<Execution>> reports(
+        final int participantId, final ExecutionReport first, final boolean wantsLaterOnes)
+    {
+        return read(reader -> reader.allExecutions(participantId, first.orderId(), first.eventSeq() - 1)
+            .takeWhile(each -> wantsLaterOnes || each.report().timeNs() == first.timeNs()).toList());
+    }
+
+    /**
+     * Cancels an open order, however late the venue gets the command: that is safer than to leave the order open. It
+     * fails with {@code UNKNOWN_ORDER} where there is none.
+     */
     public CompletableFuture<Execution> cancel(final int participantId, final OrderId id)
     {
-        final GavelClient trader = client.onBehalfOf(participantId);
-        return command(id.clOrdId() == null ? trader.cancelOrder(id.orderId()) :
+        return cancel(participantId, id, null);
+    }
+
+    /** The same with a deadline that the client has asked for. */
+    public CompletableFuture<Execution> cancel(final int participantId, final OrderId id, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> id.clOrdId() == null ? trader.cancelOrder(id.orderId()) :
             trader.cancelOrderByClOrdId(id.clOrdId())).thenCompose(answer -> recorded(participantId, id, answer));
     }
 
     /** Gives an open order new terms. It keeps the venue's id. */
     public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change)
     {
-        final GavelClient trader = client.onBehalfOf(participantId);
-        return command((id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
-            .thenCompose(order -> trader.replaceOrder(change.of(order))))
+        return change(participantId, id, change, deadline());
+    }
+
+    /** The same for a request that came earlier. Of the conventions, {@code STOP_MUST_WAIT} applies to a change. */
+    public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change,
+        final Instant deadline, final Convention... conventions)
+    {
+        final boolean mustStopWait = knowsConditions() && List.of(conventions).contains(Convention.STOP_MUST_WAIT);
+        return link.send(participantId, deadline, trader ->
+            (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
+            .thenApply(order -> change.of(id, order))
+            .thenCompose(replace -> trader.replaceOrder(mustStopWait ? replace.requireStopToWait() : replace)))
             .thenCompose(answer -> recorded(participantId, id, answer));
     }
 
@@ -350,7 +413,14 @@ public final class TradingService implements AutoCloseable
     public CompletableFuture<List<OrderRecord>> cancelAll(
         final int participantId, final long accountId, final String symbol)
     {
-        return command(client.onBehalfOf(participantId).massCancel(
+        return cancelAll(participantId, accountId, symbol, deadline());
+    }
+
+    /** The same for a request that came earlier. */
+    public CompletableFuture<List<OrderRecord>> cancelAll(
+        final int participantId, final long accountId, final String symbol, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> trader.massCancel(
             MassCancel.all().account(accountId).symbol(symbol == null ? null : instrument(symbol).symbol())))
             .thenApply(TradingService::accepted)
             .thenCompose(answer -> read(reader -> reader.massCancelled(participantId, answer.eventSeq())));
@@ -373,11 +443,11 @@ public final class TradingService implements AutoCloseable
     public CompletableFuture<BigDecimal> transfer(final int participantId, final long fromAccountId,
         final long toAccountId, final String symbol, final BigDecimal amount, final long requestKey)
     {
-        return command(client.assets().thenCompose(assets ->
+        return command(participantId, trader -> client.assets().thenCompose(assets ->
         {
             final Asset asset = assets.stream().filter(each -> each.symbol().equals(symbol)).findFirst()
                 .orElseThrow(() -> rejected(RejectReason.UNKNOWN_ASSET));
-            return client.onBehalfOf(participantId).transfer(fromAccountId, toAccountId, symbol, amount, requestKey)
+            return trader.transfer(fromAccountId, toAccountId, symbol, amount, requestKey)
                 .thenApply(answer -> asset.toDecimal(accepted(answer).resultId()));
         }));
     }
@@ -385,12 +455,20 @@ public final class TradingService implements AutoCloseable
     /** Engages or releases the participant's own kill switch of an account, or with 0 of all that he has. */
     public CompletableFuture<?> killSwitch(final int participantId, final long accountId, final boolean isEngaged)
     {
-        return command(client.onBehalfOf(participantId).killSwitch(accountId, isEngaged))
+        // To stop trading is never too late.
+        final Instant deadline = isEngaged ? null : deadline();
+        return link.send(participantId, deadline, trader -> trader.killSwitch(accountId, isEngaged))
             .thenApply(answer -> answer.rejectReason() == RejectReason.ALREADY_SO ? answer : accepted(answer));
     }
 
     /** Who the participant is, and whether a kill switch stops him. */
     public CompletableFuture<Identity> identity(final int participantId)
+    {
+        return link.ask(participantId, GavelClient::self);
+    }
+
+    /** The same without waiting for commands that are under way. */
+    public CompletableFuture<Identity> identityNow(final int participantId)
     {
         return client.onBehalfOf(participantId).self();
     }
@@ -403,7 +481,9 @@ public final class TradingService implements AutoCloseable
      */
     public CompletableFuture<Long> deadMansTimer(final int participantId, final Duration timeout)
     {
-        return client.onBehalfOf(participantId).deadMansTimer(timeout).thenApply(answer -> accepted(answer).resultId());
+        // To start the timer is never too late. Its renewals hold up no read.
+        return (timeout.isZero() ? command(participantId, trader -> trader.deadMansTimer(timeout)) :
+            client.onBehalfOf(participantId).deadMansTimer(timeout)).thenApply(answer -> accepted(answer).resultId());
     }
 
     /**
@@ -412,20 +492,20 @@ public final class TradingService implements AutoCloseable
      */
     public <T> CompletableFuture<T> read(final int participantId, final Function<RecordsReader, T> question)
     {
-        return newestSeq.ask()
+        return link.newestSeq()
             .thenCompose(eventSeq -> records.askBehind(participantId, eventSeq, patienceNs, question));
     }
 
     /** The same out of turn: for the answer to a command, and for what takes no time. */
     public <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
     {
-        return newestSeq.ask().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));
+        return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));
     }
 
     /** The venue's newest event, once it has answered the commands that are under way here. */
     public CompletableFuture<Long> eventSeq()
     {
-        return newestSeq.ask();
+        return link.newestSeq();
     }
 
     /** Whether the venue answers within a second, and the records have all its events by then. */
@@ -442,7 +522,7 @@ public final class TradingService implements AutoCloseable
 
     void register(final Meters meters)
     {
-        meters.gauge("gavel_trading_unanswered", "Commands that wait for the venue.", unanswered::size);
+        meters.gauge("gavel_trading_unanswered", "Commands that wait for the venue.", link::unansweredCount);
         records.register(meters);
     }
 
@@ -458,14 +538,6 @@ public final class TradingService implements AutoCloseable
         return records.eventSeq();
     }
 
-    private CompletableFuture<Long> askNewestSeq()
-    {
-        // A command that failed is told of to whoever sent it.
-        return CompletableFuture.allOf(unanswered.toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
-            .thenCompose(answered -> client.self()).thenApply(Identity::eventSeq)
-            .orTimeout(patienceNs, TimeUnit.NANOSECONDS);
-    }
-
     /**
      * Tells a listener of the participant's executions and transfers: each once, and in order.
      *
@@ -477,7 +549,7 @@ public final class TradingService implements AutoCloseable
         final GavelClient trader = client.onBehalfOf(participantId);
         final CompletableFuture<List<AccountSummary>> watched =
             listener.wantsBalances() ? trader.accounts() : completedFuture(List.of());
-        return newestSeq.ask().thenCombine(watched, (eventSeq, accounts) ->
+        return link.newestSeq().thenCombine(watched, (eventSeq, accounts) ->
         {
             if (afterSeq > eventSeq || afterSeq < FROM_NOW)
             {
@@ -499,21 +571,23 @@ public final class TradingService implements AutoCloseable
     /**
      * Sends a command for a participant during the call, and gives the venue's answer as it is. For a dialect that
      * keeps its commands in order, and finds the first answer to a duplicate itself.
+     *
+     * @param deadline by this machine's clock; null for none.
      */
+    public <T> CompletableFuture<T> command(
+        final int participantId, final Instant deadline, final Function<GavelClient, CompletableFuture<T>> command)
+    {
+        return link.send(participantId, deadline, command);
+    }
+
+    /** The same with the gateway's {@link #deadline()}. */
     public <T> CompletableFuture<T> command(
         final int participantId, final Function<GavelClient, CompletableFuture<T>> command)
     {
-        return command(command.apply(client.onBehalfOf(participantId)));
+        return command(participantId, deadline(), command);
     }
 
-    /** Lets reads wait for a command: the client library's queries would overtake it. */
-    private <T> CompletableFuture<T> command(final CompletableFuture<T> answer)
-    {
-        unanswered.add(answer);
-        return answer.whenComplete((value, failure) -> unanswered.remove(answer));
-    }
-
-    private static <T extends Report> T accepted(final T answer)
+    static <T extends Report> T accepted(final T answer)
     {
         if (answer.isRejected())
         {
@@ -522,7 +596,7 @@ public final class TradingService implements AutoCloseable
         return answer;
     }
 
-    private static CommandRejectedException rejected(final RejectReason reason)
+    static CommandRejectedException rejected(final RejectReason reason)
     {
         return new CommandRejectedException("the venue refuses it: " + reason, reason);
     }

@@ -11,6 +11,7 @@ import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import io.gavel.venue.SchemaVersion;
 import javax.net.ssl.SSLContext;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -18,8 +19,10 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -44,14 +47,20 @@ public final class GavelClient implements AutoCloseable
     private final ClientCore core;
     private final ClOrdIds clOrdIds;
     private final int onBehalfOf;
+    private final long deadlineNs;
+    private final boolean isView;
 
     GavelClient(final ClientCore core, final int connectionId)
     {
-        this(core, new ClOrdIds(System.currentTimeMillis(), connectionId), Message.ONESELF);
+        this(core, new ClOrdIds(System.currentTimeMillis(), connectionId), Message.ONESELF, 0, false);
     }
 
-    private GavelClient(final ClientCore core, final ClOrdIds clOrdIds, final int onBehalfOf)
+    private GavelClient(
+        final ClientCore core, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs,
+        final boolean isView)
     {
+        this.deadlineNs = deadlineNs;
+        this.isView = isView;
         this.core = core;
         this.clOrdIds = clOrdIds;
         this.onBehalfOf = onBehalfOf;
@@ -116,13 +125,43 @@ public final class GavelClient implements AutoCloseable
         {
             throw new IllegalArgumentException("participantId " + participantId + ": expected a trader's");
         }
-        return new GavelClient(core, clOrdIds, participantId);
+        return new GavelClient(core, clOrdIds, participantId, deadlineNs, true);
+    }
+
+    /**
+     * This client with a deadline on each command that is sent through it. The venue rejects a command that enters its
+     * log after that time as {@code DEADLINE_PASSED}, however long the client or its journal has kept it. Queries, and
+     * the commands of {@link #operator()}, have none. It costs nothing to make, and needs no closing.
+     * Needs behaviour 3.
+     *
+     * @param deadline by the venue's clock, which {@link Report#timeNs()} shows.
+     */
+    public GavelClient withDeadline(final Instant deadline)
+    {
+        return new GavelClient(
+            core, clOrdIds, onBehalfOf, OrderChecks.timeNs("deadline", Objects.requireNonNull(deadline)), true);
+    }
+
+    /**
+     * The behaviour version that the venue follows, as its last report showed. A call that needs a later one fails with
+     * {@link VersionMismatchException}.
+     */
+    public int behaviourVersion()
+    {
+        return core.session().behaviourVersion();
     }
 
     private <T extends Report> CommandFuture<T> submit(
         final MessageEncoderFlyweight message, final Listing instrument, final CommandFuture<T> future)
     {
-        return core.submit(Message.bytes(message, onBehalfOf), instrument, future);
+        return core.submit(Message.bytes(message, onBehalfOf, deadlineNs, 0), instrument, future);
+    }
+
+    private CommandFuture<ExecutionReport> submit(
+        final MessageEncoderFlyweight message, final int versionMin, final Listing instrument)
+    {
+        return core.submit(
+            Message.bytes(message, onBehalfOf, deadlineNs, versionMin), instrument, core.newCommandFuture());
     }
 
     private <T extends Report> CommandFuture<T> submit(final MessageEncoderFlyweight message, final Listing instrument)
@@ -146,7 +185,7 @@ public final class GavelClient implements AutoCloseable
     public CommandFuture<ExecutionReport> placeOrder(final NewOrder order)
     {
         final Listing instrument = core.instrument(order.symbol());
-        return submit(order.encode(instrument, clOrdIds::next), instrument);
+        return submit(order.encode(instrument, clOrdIds::next), order.versionMin(), instrument);
     }
 
     /**
@@ -164,6 +203,16 @@ public final class GavelClient implements AutoCloseable
     public CommandFuture<ExecutionReport> cancelOrderByClOrdId(final String origClOrdId)
     {
         return cancel(0, OrderChecks.clOrdId(origClOrdId));
+    }
+
+    /**
+     * Cancels an order only if it is as described. Needs behaviour 3.
+     *
+     * @return completes with {@code CANCELED}, or {@code CANCEL_REJECTED}: as {@code ORDER_MISMATCH} where it is not.
+     */
+    public CommandFuture<ExecutionReport> cancelOrder(final CancelOrder cancel)
+    {
+        return submit(cancel.encode(core::instrument), SchemaVersion.CONDITIONS, null);
     }
 
     private CommandFuture<ExecutionReport> cancel(final long orderId, final String origClOrdId)
@@ -414,6 +463,12 @@ public final class GavelClient implements AutoCloseable
         return ask(Queries.limits(scope, ownerId));
     }
 
+    /** What this participant pays now in each fee class, by ascending class from 0. Needs behaviour 3. */
+    public CompletableFuture<List<FeeRates>> fees()
+    {
+        return ask(Queries.fees());
+    }
+
     /** The API keys of this trader, of everybody for operators and gateways; by ascending id. */
     public CompletableFuture<List<ApiKey>> apiKeys()
     {
@@ -482,12 +537,12 @@ public final class GavelClient implements AutoCloseable
     /**
      * Logs off, ends the client's thread and media driver, and completes what is unanswered exceptionally with
      * {@link ClientClosedException}. May be called more than once. Does nothing where this is a client
-     * {@link #onBehalfOf(int)} somebody.
+     * {@link #onBehalfOf(int)} somebody, or {@link #withDeadline(Instant)}.
      */
     @Override
     public void close()
     {
-        if (onBehalfOf == Message.ONESELF)
+        if (!isView)
         {
             core.close();
         }

@@ -3,6 +3,7 @@ package io.gavel.client;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -40,6 +41,10 @@ public final class NewOrder
     private SelfTradePrevention selfTradePrevention = SelfTradePrevention.NULL_VAL;
     private SelfTradeScope selfTradeScope = SelfTradeScope.NULL_VAL;
     private PostOnly postOnly = PostOnly.NULL_VAL;
+    private long reusedOrderId;
+    private boolean isAmountBeforeFee;
+    private boolean areFundsRequired;
+    private boolean mustStopWait;
 
     private NewOrder(
         final String symbol,
@@ -143,10 +148,27 @@ public final class NewOrder
     }
 
     /**
+     * An order that waits, in no book, for a better price, as a take profit does: a sell until the last trade was at
+     * its stop price or above, a buy at it or below. It is otherwise a stop order. Needs behaviour 3.
+     *
+     * @param price limit from then on; null for a market order.
+     */
+    public static NewOrder ifTouched(
+        final String symbol,
+        final Side side,
+        final BigDecimal quantity,
+        final BigDecimal stopPrice,
+        final BigDecimal price)
+    {
+        return new NewOrder(symbol, side, price == null ? OrdType.MARKET_IF_TOUCHED : OrdType.LIMIT_IF_TOUCHED,
+            quantity, price, stopPrice, TimeInForce.DAY);
+    }
+
+    /**
      * A market order that says what it is to spend, or to obtain, instead of a quantity. It trades as many lots as the
      * amount buys or sells at the prices in the book when it arrives.
      *
-     * @param amount of the quote asset, fees included for a buyer.
+     * @param amount of the quote asset, fees included for a buyer unless {@link #amountBeforeFee()} says else.
      */
     public static NewOrder marketByAmount(final String symbol, final Side side, final BigDecimal amount)
     {
@@ -278,7 +300,8 @@ public final class NewOrder
     }
 
     /**
-     * Has the order rest or not be there: it never takes.
+     * Has the order rest or not be there: it never takes. From behaviour 3 on, the limit of a one-cancels-other order
+     * may have {@code REJECT} too.
      *
      * @param mode whether an order that would trade is rejected, or moved to one tick behind the best opposite price.
      */
@@ -305,9 +328,55 @@ public final class NewOrder
         return this;
     }
 
+    /** Has a buyer by amount pay the fee on top of it, as far as the balance goes. Needs behaviour 3. */
+    public NewOrder amountBeforeFee()
+    {
+        isAmountBeforeFee = true;
+        return this;
+    }
+
+    /**
+     * Has a market buy rejected as {@code INSUFFICIENT_BALANCE} where the balance does not pay for it at the prices in
+     * the book. Without this it buys what it can. Needs behaviour 3.
+     */
+    public NewOrder requireFunds()
+    {
+        areFundsRequired = true;
+        return this;
+    }
+
+    /**
+     * Has the order rejected as {@code STOP_WOULD_TRIGGER} where the last trade has already reached its stop price.
+     * Without this it is triggered at once. Needs behaviour 3.
+     */
+    public NewOrder requireStopToWait()
+    {
+        mustStopWait = true;
+        return this;
+    }
+
+    /**
+     * Takes the client's id of a closed order again on the same day. Each closed order can be named once, so this
+     * order too is placed once however often it is sent. Needs behaviour 3.
+     *
+     * @param closedOrderId the venue's id of the order that had the client's id last.
+     */
+    public NewOrder reuseClOrdIdOf(final long closedOrderId)
+    {
+        reusedOrderId = OrderChecks.orderId(closedOrderId);
+        return this;
+    }
+
     String symbol()
     {
         return symbol;
+    }
+
+    /** The schema version that its type and instructions need. */
+    int versionMin()
+    {
+        return isIfTouched() || ordType == OrdType.ONE_CANCELS_OTHER && postOnly == PostOnly.REJECT ?
+            SchemaVersion.CONDITIONS : 0;
     }
 
     /** Checks the order, and writes it. */
@@ -326,8 +395,10 @@ public final class NewOrder
             .amountMinor(amount == null ? 0 : OrderChecks.amountMinor(amount, instrument))
             .stopLimitTicks(OrderChecks.ticksOrNone(stopLimitPrice, instrument))
             .trailTicks(OrderChecks.ticksOrNone(trail, instrument)).trailBps(trailBps)
-            .expireTimeNs(OrderChecks.expireTimeNs(expireTime)).selfTradePrevention(selfTradePrevention)
-            .selfTradeScope(selfTradeScope).postOnly(postOnly);
+            .expireTimeNs(OrderChecks.timeNs("expireTime", expireTime)).selfTradePrevention(selfTradePrevention)
+            .selfTradeScope(selfTradeScope).postOnly(postOnly).reusedOrderId(reusedOrderId)
+            .amountBeforeFee(Message.flag(isAmountBeforeFee)).fundsRequired(Message.flag(areFundsRequired))
+            .stopMustWait(Message.flag(mustStopWait));
         if (takeProfitPrice != null || stopLossPrice != null || stopLossLimitPrice != null)
         {
             checkBracket();
@@ -411,7 +482,7 @@ public final class NewOrder
         }
         final boolean isStop = ordType == OrdType.STOP || ordType == OrdType.STOP_LIMIT;
         final boolean isTrailing = trail != null || trailBps != 0;
-        if (stopPrice == null && !isTrailing && (isStop || ordType == OrdType.ONE_CANCELS_OTHER))
+        if (stopPrice == null && !isTrailing && (isStop || isIfTouched() || ordType == OrdType.ONE_CANCELS_OTHER))
         {
             throw new InvalidOrderException("a stop order needs a stop price");
         }
@@ -463,7 +534,9 @@ public final class NewOrder
             throw new InvalidOrderException("postOnly null: expected NONE, REJECT or REPRICE");
         }
         final boolean isPostOnly = postOnly == PostOnly.REJECT || postOnly == PostOnly.REPRICE;
-        if (isPostOnly && (ordType != OrdType.LIMIT || isImmediate() || isForAuction()))
+        final boolean isRestingLimit =
+            ordType == OrdType.LIMIT || ordType == OrdType.ONE_CANCELS_OTHER && postOnly == PostOnly.REJECT;
+        if (isPostOnly && (!isRestingLimit || isImmediate() || isForAuction()))
         {
             throw new InvalidOrderException("postOnly is for limit orders that are DAY, GTC or GTD, and this one is " +
                 ordType + " " + timeInForce);
@@ -476,7 +549,13 @@ public final class NewOrder
 
     private boolean isLimit()
     {
-        return ordType == OrdType.LIMIT || ordType == OrdType.STOP_LIMIT || ordType == OrdType.ONE_CANCELS_OTHER;
+        return ordType == OrdType.LIMIT || ordType == OrdType.STOP_LIMIT || ordType == OrdType.ONE_CANCELS_OTHER ||
+            ordType == OrdType.LIMIT_IF_TOUCHED;
+    }
+
+    private boolean isIfTouched()
+    {
+        return ordType == OrdType.MARKET_IF_TOUCHED || ordType == OrdType.LIMIT_IF_TOUCHED;
     }
 
     private boolean isImmediate()
@@ -494,7 +573,8 @@ public final class NewOrder
     {
         return stopPrice == null && displayQuantity.signum() == 0 && minQuantity.signum() == 0 && amount == null &&
             stopLimitPrice == null && trail == null && trailBps == 0 && expireTime == null &&
-            selfTradePrevention == SelfTradePrevention.NULL_VAL && postOnly == PostOnly.NULL_VAL;
+            selfTradePrevention == SelfTradePrevention.NULL_VAL && postOnly == PostOnly.NULL_VAL &&
+            reusedOrderId == 0 && !isAmountBeforeFee && !areFundsRequired && !mustStopWait;
     }
 
     /** @deprecated use {@link #clOrdId(String)} with the decimal digits. Here 0 means that none is set. */

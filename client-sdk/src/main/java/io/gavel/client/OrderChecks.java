@@ -79,16 +79,16 @@ final class OrderChecks
     }
 
     /** Log time of an instant; 0 where there is none. */
-    static long expireTimeNs(final Instant expireTime)
+    static long timeNs(final String name, final Instant time)
     {
-        if (expireTime == null)
+        if (time == null)
         {
             return 0;
         }
         try
         {
-            final long timeNs = Math.addExact(Math.multiplyExact(expireTime.getEpochSecond(),
-                TimeUnit.SECONDS.toNanos(1)), expireTime.getNano());
+            final long timeNs = Math.addExact(Math.multiplyExact(time.getEpochSecond(),
+                TimeUnit.SECONDS.toNanos(1)), time.getNano());
             if (timeNs > 0)
             {
                 return timeNs;
@@ -96,10 +96,10 @@ final class OrderChecks
         }
         catch (final ArithmeticException e)
         {
-            throw new InvalidOrderException("expireTime " + expireTime + " is beyond what the venue counts, " +
+            throw new InvalidOrderException(name + " " + time + " is beyond what the venue counts, " +
                 Instant.ofEpochSecond(0, Long.MAX_VALUE), e);
         }
-        throw new InvalidOrderException("expireTime " + expireTime + " is long past");
+        throw new InvalidOrderException(name + " " + time + " is long past");
     }
 
     static long ticks(final BigDecimal price, final Listing instrument)

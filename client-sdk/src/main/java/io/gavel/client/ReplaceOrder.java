@@ -2,6 +2,9 @@ package io.gavel.client;
 
 import io.gavel.client.transport.Message;
 import io.gavel.schema.OrderCancelReplaceRequestEncoder;
+import io.gavel.schema.PostOnly;
+import io.gavel.schema.SelfTradePrevention;
+import io.gavel.schema.SelfTradeScope;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -25,6 +28,12 @@ public final class ReplaceOrder
     private BigDecimal stopPrice;
     private BigDecimal displayQuantity = BigDecimal.ZERO;
     private Instant expireTime;
+    // As on the wire, where 0 keeps what the order has.
+    private short postOnly;
+    private short selfTradePrevention;
+    private short selfTradeScope;
+    private boolean endsIfFilled;
+    private boolean mustStopWait;
 
     private ReplaceOrder(final long orderId, final String origClOrdId)
     {
@@ -133,6 +142,42 @@ public final class ReplaceOrder
         return this;
     }
 
+    /** Makes the order post-only, as {@link NewOrder#postOnly(PostOnly)}: REJECT or REPRICE. Needs behaviour 3. */
+    public ReplaceOrder postOnly(final PostOnly mode)
+    {
+        if (mode != PostOnly.REJECT && mode != PostOnly.REPRICE)
+        {
+            throw new InvalidOrderException("postOnly " + mode + ": expected REJECT or REPRICE");
+        }
+        postOnly = mode.value();
+        return this;
+    }
+
+    /** Gives the order another instruction, as {@link NewOrder#selfTradePrevention}. Needs behaviour 3. */
+    public ReplaceOrder selfTradePrevention(final SelfTradePrevention mode, final SelfTradeScope scope)
+    {
+        selfTradePrevention = mode.value();
+        selfTradeScope = scope.value();
+        return this;
+    }
+
+    /**
+     * Has a quantity that is not above the filled one end the order as filled, as FIX has it. Without this such a
+     * replace is rejected, and the order stays open. Needs behaviour 3.
+     */
+    public ReplaceOrder endIfFilled()
+    {
+        endsIfFilled = true;
+        return this;
+    }
+
+    /** Has the replace rejected where its new stop price is already reached. Needs behaviour 3. */
+    public ReplaceOrder requireStopToWait()
+    {
+        mustStopWait = true;
+        return this;
+    }
+
     ReplaceOrder copy()
     {
         final ReplaceOrder copy = new ReplaceOrder(orderId, origClOrdId);
@@ -143,6 +188,11 @@ public final class ReplaceOrder
         copy.stopPrice = stopPrice;
         copy.displayQuantity = displayQuantity;
         copy.expireTime = expireTime;
+        copy.postOnly = postOnly;
+        copy.selfTradePrevention = selfTradePrevention;
+        copy.selfTradeScope = selfTradeScope;
+        copy.endsIfFilled = endsIfFilled;
+        copy.mustStopWait = mustStopWait;
         return copy;
     }
 
@@ -172,8 +222,11 @@ public final class ReplaceOrder
             .orderId(orderId).priceTicks(priceTicks)
             .orderQtyLots(orderQtyLots).stopPriceTicks(OrderChecks.ticksOrNone(stopPrice, instrument))
             .displayQtyLots(OrderChecks.lotsOrNone(displayQuantity, instrument))
-            .expireTimeNs(OrderChecks.expireTimeNs(expireTime));
-        if (stopPrice == null && displayQuantity.signum() == 0 && expireTime == null)
+            .expireTimeNs(OrderChecks.timeNs("expireTime", expireTime)).postOnly(postOnly)
+            .selfTradePrevention(selfTradePrevention).selfTradeScope(selfTradeScope)
+            .endsIfFilled(Message.flag(endsIfFilled)).stopMustWait(Message.flag(mustStopWait && stopPrice != null));
+        if (stopPrice == null && displayQuantity.signum() == 0 && expireTime == null && postOnly == 0 &&
+            selfTradeScope == 0 && !endsIfFilled)
         {
             Message.endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
         }

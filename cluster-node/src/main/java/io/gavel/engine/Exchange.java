@@ -269,6 +269,14 @@ public final class Exchange
             refuse(connection, reason);
             return;
         }
+        final boolean isLate = frame.isLate(venue.timeNs());
+        // A new order is looked at: its report names it, and says DUPLICATE_CL_ORD_ID where it was placed before.
+        if (isLate &&
+            (InboundMessage.Kind.ADMIN == frame.kind() || NewOrderSingleDecoder.TEMPLATE_ID != frame.templateId()))
+        {
+            refuse(connection, RejectReason.DEADLINE_PASSED);
+            return;
+        }
         if (InboundMessage.Kind.ADMIN == frame.kind())
         {
             admin.onCommand(frame, buffer, participant, connection, answer);
@@ -285,7 +293,7 @@ public final class Exchange
         switch (frame.templateId())
         {
             case NewOrderSingleDecoder.TEMPLATE_ID -> trading.orderEntry.onNewOrderSingle(
-                frame.decode(newOrderSingle), participant, connection, answer);
+                frame.decode(newOrderSingle), isLate, participant, connection, answer);
             case OrderCancelRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onCancel(
                 frame.decode(orderCancel), participant, connection, answer);
             case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onReplace(

@@ -207,6 +207,7 @@ final class VenueClient implements AutoCloseable, EgressListener
             .timeInForce(TimeInForce.GTC).stopPriceTicks(0).displayQtyLots(0).minQtyLots(0).expireTimeNs(0)
             .selfTradePrevention(SelfTradePrevention.NONE).selfTradeScope(SelfTradeScope.ACCOUNT)
             .postOnly(PostOnly.NONE).amountMinor(0).trailTicks(0).stopLimitTicks(0).trailBps(0)
+            .reusedOrderId(0).amountBeforeFee((short)0).fundsRequired((short)0).stopMustWait((short)0)
             .clOrdId(Long.toString(nextClientSeq));
         offer(MessageHeaderEncoder.ENCODED_LENGTH + order.encodedLength());
         nextClientSeq++;

@@ -36,8 +36,11 @@ import io.gavel.schema.TakeSnapshotEncoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryEncoder;
 import io.gavel.venue.SchemaVersion;
+import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+
+import static io.gavel.engine.Conditions.flag;
 
 /** Encodes messages to the exchange into one buffer, from offset 0; each method gives the length. */
 final class CommandEncoder
@@ -45,6 +48,8 @@ final class CommandEncoder
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
     String why = "test";
     long requestKey;
+    /** Null to write the oldest version that has the message. */
+    Conditions conditions;
     private final OrderSpec plain = new OrderSpec();
     private final StringBuilder origClOrdId = new StringBuilder();
     private final StringBuilder clOrdId = new StringBuilder();
@@ -81,11 +86,13 @@ final class CommandEncoder
     {
         newOrder.wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(clientSeq).accountId(order.account).priceTicks(order.price)
-            .quantityLots(order.lots).instrumentId(order.instrument).side(order.side).ordType(order.type)
+            .quantityLots(order.lots).instrumentId(order.instrument).side(order.side).ordType(type(order))
             .timeInForce(order.tif).stopPriceTicks(order.stop).displayQtyLots(order.display).minQtyLots(order.min)
             .expireTimeNs(order.expire).selfTradePrevention(order.prevention).selfTradeScope(order.scope)
             .postOnly(order.postOnly).amountMinor(order.amount).trailTicks(order.trail)
-            .stopLimitTicks(order.stopLimit).trailBps(order.trailBps);
+            .stopLimitTicks(order.stopLimit).trailBps(order.trailBps).reusedOrderId(given().reusedOrderId())
+            .amountBeforeFee(flag(given().isAmountBeforeFee())).fundsRequired(flag(given().areFundsRequired()))
+            .stopMustWait(flag(given().mustStopWait()));
         if (0 != (order.takeProfit | order.stopLoss | order.stopLossLimit))
         {
             newOrder.limit(bracket.wrap(buffer, newOrder.limit()).takeProfitTicks(order.takeProfit)
@@ -96,12 +103,31 @@ final class CommandEncoder
         return end(newOrder);
     }
 
+    private OrdType type(final OrderSpec order)
+    {
+        return !given().isIfTouched() ? order.type : OrdType.STOP == order.type ? OrdType.MARKET_IF_TOUCHED :
+            OrdType.STOP_LIMIT == order.type ? OrdType.LIMIT_IF_TOUCHED : order.type;
+    }
+
+    private Conditions given()
+    {
+        return null == conditions ? Conditions.NONE : conditions;
+    }
+
+    /** Puts the deadline behind a command, and gives the new length. */
+    int withDeadline(final int length)
+    {
+        buffer.putLong(length, given().deadlineNs(), ByteOrder.LITTLE_ENDIAN);
+        return 0 == given().deadlineNs() ? length : length + Long.BYTES;
+    }
+
     /** Ends a message as the SDK does, and gives its length. */
     int end(final MessageEncoderFlyweight message)
     {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
         final boolean isOld = SchemaVersion.FIRST.has(message.sbeSchemaId(), message.sbeTemplateId());
-        return SchemaVersion.under(isOld ? Behaviour.FIRST : Behaviour.SECOND).rewrite(buffer, 0, length);
+        final int behaviour = null != conditions ? Conditions.BEHAVIOUR : isOld ? Behaviour.FIRST : Behaviour.SECOND;
+        return SchemaVersion.under(behaviour).rewrite(buffer, 0, length);
     }
 
     int cancel(final long clientSeq, final long orderId, final long number)
@@ -111,7 +137,9 @@ final class CommandEncoder
 
     int cancel(final long clientSeq, final long orderId, final CharSequence id)
     {
-        cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(clientSeq).orderId(orderId).origClOrdId(id);
+        cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(clientSeq).orderId(orderId)
+            .accountId(given().accountId()).instrumentId(given().instrumentId()).side((short)given().side())
+            .origClOrdId(id);
         return end(cancel);
     }
 
@@ -137,7 +165,10 @@ final class CommandEncoder
     {
         replace.wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(clientSeq).orderId(orderId).priceTicks(priceTicks).orderQtyLots(lots).stopPriceTicks(0)
-            .displayQtyLots(0).expireTimeNs(0).origClOrdId(origId).clOrdId(id);
+            .displayQtyLots(0).expireTimeNs(0).postOnly((short)given().postOnly())
+            .selfTradePrevention((short)given().prevention()).selfTradeScope((short)given().scope())
+            .endsIfFilled(flag(given().endsIfFilled())).stopMustWait(flag(given().mustStopWait()))
+            .origClOrdId(origId).clOrdId(id);
         return end(replace);
     }
 

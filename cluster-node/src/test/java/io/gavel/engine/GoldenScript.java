@@ -25,6 +25,7 @@ import org.agrona.DirectBuffer;
  * {@code after TIME}, which let the timers come that are wanted until then, or {@code SESSION COMMAND ARGUMENTS}. From
  * {@code write nothing} on nothing is written down, from {@code write events} on all but wanted timers and the
  * sessions' copies of reports. {@code restart} goes on with a venue that is loaded from a snapshot.
+ * {@code build BEHAVIOUR-MAX} begins with a build that knows more rules than two.
  *
  * <p>Of any message: {@code byte=OFFSET:VALUE} and {@code cut=BYTES} damage it, {@code times=N} sends the same one
  * again, {@code each=N} sends as many with ids that count up, {@code for=PARTICIPANT} sends it for somebody else.
@@ -33,7 +34,8 @@ public final class GoldenScript implements EngineOutput
 {
     private static final Set<String> MONEY = Set.of("USD", "EUR", "JPY", "GBP", "CHF");
 
-    private Exchange exchange = new Exchange(this, BehaviourTest.NEXT);
+    private int behaviourMax = BehaviourTest.NEXT;
+    private Exchange exchange = new Exchange(this, behaviourMax);
     private final EventStream.EventConsumer consumer;
     private final CommandEncoder encoder = new CommandEncoder();
     private final GoldenAdmin admin = new GoldenAdmin(encoder, this);
@@ -88,6 +90,11 @@ public final class GoldenScript implements EngineOutput
             case "until" -> advance(GoldenTime.number(words[1]));
             case "after" -> advance(nowNs + GoldenTime.number(words[1]));
             case "restart" -> restart();
+            case "build" ->
+            {
+                behaviourMax = Integer.parseInt(words[1]);
+                exchange = new Exchange(this, behaviourMax);
+            }
             case "write" -> written = words[1];
             case "term" -> exchange.onNewLeadershipTerm(
                 nowNs, words.length > 1 ? Integer.parseInt(words[1]) : Behaviour.FIRST);
@@ -107,7 +114,7 @@ public final class GoldenScript implements EngineOutput
     private void restart()
     {
         final Exchange before = exchange;
-        exchange = new Exchange(this, BehaviourTest.NEXT);
+        exchange = new Exchange(this, behaviourMax);
         before.writeSnapshot(exchange::onSnapshotRecord);
         lines.clear();
         lines.add("restarted with " + (before.stateHash() == exchange.stateHash() ? "the same" : "another") + " hash");
@@ -215,13 +222,14 @@ public final class GoldenScript implements EngineOutput
         }
         encoder.why = named.getOrDefault("why", "test").replace('_', ' ').strip();
         encoder.requestKey = number(named, "key", 0);
+        encoder.conditions = venue().behaviour().version() < Conditions.BEHAVIOUR ? null : Conditions.of(named);
         final long given = number(named, "seq", -1);
         final long expected = nextClientSeq.getOrDefault(session, 1L);
         final long seq = given >= 0 ? given : expected;
         int length = query(word, named);
         if (length < 0)
         {
-            length = command(word, plain, named, seq);
+            length = encoder.withDeadline(command(word, plain, named, seq));
             if (!"resume".equals(word) && seq == expected && !named.containsKey("keep"))
             {
                 nextClientSeq.put(session, seq + 1);
@@ -347,7 +355,12 @@ public final class GoldenScript implements EngineOutput
     // SLOT.GENERATION
     private static long orderId(final Map<String, String> named)
     {
-        final String value = named.get("order");
+        return orderId(named, "order");
+    }
+
+    static long orderId(final Map<String, String> named, final String name)
+    {
+        final String value = named.get(name);
         if (null == value)
         {
             return 0;

@@ -44,6 +44,7 @@ import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TransferDecoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -57,13 +58,14 @@ class HostileInputTest
 {
     // Schema, template, length of the fixed part, and how many client order ids follow.
     private static final int[][] FRAMES = {
-        { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.BLOCK_LENGTH, 1 },
-        { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH, 1 },
+        { 1, NewOrderSingleDecoder.TEMPLATE_ID, SchemaVersion.FIRST.bracketOffset(), 1 },
+        { 1, NewOrderSingleDecoder.TEMPLATE_ID, SchemaVersion.FIRST.bracketOffset() + BracketDecoder.BLOCK_LENGTH, 1 },
         { 1, NewOrderSingleDecoder.TEMPLATE_ID, NewOrderSingleDecoder.stopPriceTicksEncodingOffset(), 1 },
         { 1, OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
             OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset(), 2 },
-        { 1, OrderCancelRequestDecoder.TEMPLATE_ID, OrderCancelRequestDecoder.BLOCK_LENGTH, 1 },
-        { 1, OrderCancelReplaceRequestDecoder.TEMPLATE_ID, OrderCancelReplaceRequestDecoder.BLOCK_LENGTH, 2 },
+        { 1, OrderCancelRequestDecoder.TEMPLATE_ID, OrderCancelRequestDecoder.accountIdEncodingOffset(), 1 },
+        { 1, OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
+            OrderCancelReplaceRequestDecoder.postOnlyEncodingOffset(), 2 },
         { 1, ResumeDecoder.TEMPLATE_ID, ResumeDecoder.BLOCK_LENGTH, 0 },
         { 1, MassCancelRequestDecoder.TEMPLATE_ID, MassCancelRequestDecoder.BLOCK_LENGTH, 0 },
         { 1, SetCancelOnDisconnectDecoder.TEMPLATE_ID, SetCancelOnDisconnectDecoder.BLOCK_LENGTH, 0 },

@@ -193,7 +193,8 @@ final class OpenOrderChecks
             slot = instrument.trading().stops().next(slot))
         {
             check(slot, instrument, Orders.PLACE_STOPS);
-            assertTrue(side != venue.orders().side(slot) && !venue.orders().isTriggered(slot) &&
+            final boolean isIfTouched = venue.orders().ordType(slot).name().endsWith("IF_TOUCHED");
+            assertTrue(side != venue.orders().side(slot) ^ isIfTouched && !venue.orders().isTriggered(slot) &&
                 venue.orders().stopTicks(slot) == venue.pool().priceTicks(slot));
         }
         checkWatched(instrument, side);

@@ -95,6 +95,17 @@ final class RandomFlow
         admin.setUp();
     }
 
+    /** From here on, commands have deadlines and the other conditions of behaviour 3. */
+    void activateConditions()
+    {
+        input.onNewTerm(nowNs, Conditions.BEHAVIOUR);
+        for (int version = Behaviour.SECOND; version <= Conditions.BEHAVIOUR; version++)
+        {
+            send(OPERATOR, new AdminEncoder(encoder).activateBehaviour(seq(OPERATOR), version, version));
+        }
+        encoder.conditions = Conditions.NONE;
+    }
+
     // Assets 1 to 6; the third and the fourth instrument share what they trade, and EUR is money here and goods there.
     private void addInstruments()
     {
@@ -140,6 +151,10 @@ final class RandomFlow
         {
             return;
         }
+        if (null != encoder.conditions)
+        {
+            encoder.conditions = Conditions.random(random, nowNs, orders.someOrder());
+        }
         connection = 0 == random.nextInt(4) ? random.nextInt(CONNECTIONS) : 0;
         final int trader = 0 == random.nextInt(40) ? random.nextInt(PARTICIPANTS) : 1 + random.nextInt(TRADERS);
         final int dice = random.nextInt(1_000);
@@ -147,11 +162,11 @@ final class RandomFlow
         {
             if (dice < 150 && isConnected(GATEWAY))
             {
-                sendByGateway(trader, orders.next(trader));
+                sendByGateway(trader, encoder.withDeadline(orders.next(trader)));
             }
             else if (isConnected(trader))
             {
-                send(trader, orders.next(trader));
+                send(trader, encoder.withDeadline(orders.next(trader)));
             }
             else
             {

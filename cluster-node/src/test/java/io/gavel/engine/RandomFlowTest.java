@@ -203,7 +203,7 @@ class RandomFlowTest
     private static VenueChecks flow(final long seed)
     {
         final RecordedOutput output = new RecordedOutput();
-        final Exchange exchange = new Exchange(output, BehaviourTest.NEXT);
+        final Exchange exchange = new Exchange(output, Conditions.BEHAVIOUR);
         final VenueChecks checks = new VenueChecks(exchange);
         final Deque<String> last = new ArrayDeque<>();
         output.consumer = null == Long.getLong("flow.seed") ? checks::onEvent :
@@ -215,6 +215,10 @@ class RandomFlowTest
         final Log log = new Log(exchange, checks);
         final RandomFlow flow = new RandomFlow(seed, log, exchange, output);
         flow.setUp();
+        if (0 == seed % 2)
+        {
+            flow.activateConditions();
+        }
         final int snapshotStep = (int)(seed * 7919 % STEPS);
         int snapshotEntries = 0;
         List<byte[]> snapshot = List.of();
@@ -237,7 +241,7 @@ class RandomFlowTest
         }
 
         final RecordedOutput replayed = new RecordedOutput();
-        final Exchange second = new Exchange(replayed, BehaviourTest.NEXT);
+        final Exchange second = new Exchange(replayed, Conditions.BEHAVIOUR);
         log.entries.forEach((entry) -> entry.apply(second));
         compare(exchange, output, second, replayed, 0, 0);
 

@@ -299,7 +299,8 @@ export class Desk
     mark(orders)
     {
         // A stop is not in the book while it waits, and an order does not tell whether it still does.
-        this.panels.ladder.mark(this.market, orders.filter(order => order.price && 'STOP_LIMIT' !== order.ordType &&
+        this.panels.ladder.mark(this.market, orders.filter(order => order.price &&
+            !['STOP_LIMIT', 'LIMIT_IF_TOUCHED'].includes(order.ordType) &&
             ('AT_THE_CLOSE' !== order.timeInForce || 'CLOSING_AUCTION' === this.market.phase())));
         this.panels.lines.mark(orders.slice(0, ORDERS_ON_CHART_MAX).flatMap(order => ['price', 'stopPrice']
             // The moves of a trailing stop are not reported.

@@ -20,6 +20,9 @@ public final class SchemaVersion
     /** Release b0dbf227 gave this number to other schemas. No build reads it, and no version will have it. */
     public static final int RETIRED = 2;
 
+    /** The version that brings deadlines, orders if touched, and conditions on orders, cancels and replaces. */
+    public static final int CONDITIONS = 4;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))
@@ -99,9 +102,16 @@ public final class SchemaVersion
      */
     public static int rewriteAsOldest(final MutableDirectBuffer message, final int offset, final int length)
     {
+        return rewriteAsOldest(message, offset, length, 0);
+    }
+
+    /** The same for a message that needs at least a version for more than its fields: a deadline, a new enum value. */
+    public static int rewriteAsOldest(
+        final MutableDirectBuffer message, final int offset, final int length, final int numberMin)
+    {
         for (final SchemaVersion version : BY_NUMBER)
         {
-            if (null != version && LOSSY != version.cut(message, offset, length, true))
+            if (null != version && version.number >= numberMin && LOSSY != version.cut(message, offset, length, true))
             {
                 return version.rewrite(message, offset, length);
             }

@@ -7,6 +7,9 @@
  A gateway says for whom it sends a command or a query: the participantId, an int32 in little endian, follows the
  message. Nothing follows what somebody sends for himself.
 
+ From version 4 on a command may have a deadline: a log time above 0, an int64 in little endian, directly behind the
+ message and before a participantId. After that time the command is rejected as DEADLINE_PASSED.
+
  The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
  says so, and the fields from there on are not given.
 -->
@@ -14,7 +17,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="1"
-                   version="3"
+                   version="4"
                    semanticVersion="1.0"
                    description="Between a client and the cluster"
                    byteOrder="littleEndian">
@@ -40,12 +43,19 @@
         <field name="trailTicks" id="18" type="int64" description="distance at which the stop price of a STOP or STOP_LIMIT follows the last trade; else 0"/>
         <field name="stopLimitTicks" id="19" type="int64" description="limit of a ONE_CANCELS_OTHER order once it is triggered, 0 for market; else 0"/>
         <field name="trailBps" id="20" type="int32" description="the distance in basis points of the price, 1..9999, instead of trailTicks; else 0"/>
+        <field name="reusedOrderId" id="21" type="int64" sinceVersion="4" description="the closed order that had this clOrdId last, which may be named once a day; else 0"/>
+        <field name="amountBeforeFee" id="22" type="uint8" sinceVersion="4" description="1 where a buyer pays the fee on top of amountMinor"/>
+        <field name="fundsRequired" id="23" type="uint8" sinceVersion="4" description="1 to reject a market buy that the balance does not pay for"/>
+        <field name="stopMustWait" id="24" type="uint8" sinceVersion="4" description="1 to reject an order whose stop price is already reached"/>
         <data name="clOrdId" id="3" type="ClOrdId" description="the client&apos;s, unique per participant and day, and among its open orders"/>
     </sbe:message>
 
-    <sbe:message name="OrderCancelRequest" id="2" description="Names the order by orderId, or by origClOrdId where orderId is 0">
+    <sbe:message name="OrderCancelRequest" id="2" description="Names the order by orderId, or by origClOrdId where orderId is 0; from version 4 on, all else that it gives must fit the order">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="orderId" id="2" type="int64"/>
+        <field name="accountId" id="4" type="int64" sinceVersion="4" description="0 for any"/>
+        <field name="instrumentId" id="5" type="int32" sinceVersion="4" description="0 for any"/>
+        <field name="side" id="6" type="uint8" sinceVersion="4" description="a value of Side; 0 for any"/>
         <data name="origClOrdId" id="3" type="ClOrdId"/>
     </sbe:message>
 
@@ -57,6 +67,11 @@
         <field name="stopPriceTicks" id="7" type="int64" description="of a stop order that waits; 0 keeps it"/>
         <field name="displayQtyLots" id="8" type="int64" description="of an iceberg; 0 keeps it"/>
         <field name="expireTimeNs" id="9" type="int64" description="of a GTD order; 0 keeps it"/>
+        <field name="postOnly" id="10" type="uint8" sinceVersion="4" description="a value of PostOnly; 0 keeps it"/>
+        <field name="selfTradePrevention" id="11" type="uint8" sinceVersion="4" description="a value of SelfTradePrevention, where a scope is given"/>
+        <field name="selfTradeScope" id="12" type="uint8" sinceVersion="4" description="a value of SelfTradeScope; 0 keeps both"/>
+        <field name="endsIfFilled" id="13" type="uint8" sinceVersion="4" description="1 where a quantity that is not above the filled one ends the order as filled"/>
+        <field name="stopMustWait" id="14" type="uint8" sinceVersion="4" description="1 to reject a new stop price that is already reached"/>
         <data name="origClOrdId" id="3" type="ClOrdId"/>
         <data name="clOrdId" id="4" type="ClOrdId" description="the order&apos;s new one; none keeps the old"/>
     </sbe:message>
@@ -159,6 +174,10 @@
     <sbe:message name="CalendarQuery" id="22" description="Answered by CalendarReply">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="groupId" id="2" type="int32" description="0..255"/>
+    </sbe:message>
+
+    <sbe:message name="FeeQuery" id="23" sinceVersion="4" description="What the asker pays; answered by FeeReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
     </sbe:message>
 
     <sbe:message name="ResumeAck" id="50" description="Answer to Resume; missed reports that are in the window come before it, in order">
@@ -370,5 +389,15 @@
     </sbe:message>
 
     <sbe:message name="ReportBatch" id="67" description="Reports of the session&apos;s connection, in order: a packed batch of events follows, see events.xml">
+    </sbe:message>
+
+    <sbe:message name="FeeReply" id="68" sinceVersion="4" description="The rates that apply to a participant now">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="participantId" id="2" type="int32"/>
+        <group name="rates" id="3" dimensionType="groupSizeEncoding" description="of each fee class from 0, in millionths">
+            <field name="makerRate" id="4" type="int32"/>
+            <field name="takerRate" id="5" type="int32"/>
+            <field name="auctionRate" id="6" type="int32"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -38,6 +38,8 @@
         <validValue name="STOP">3</validValue>
         <validValue name="STOP_LIMIT">4</validValue>
         <validValue name="ONE_CANCELS_OTHER" description="not of FIX: a limit order that becomes a stop order where its stop price is reached">6</validValue>
+        <validValue name="MARKET_IF_TOUCHED" description="from version 4: a STOP that waits for a better price, as a take profit does">7</validValue>
+        <validValue name="LIMIT_IF_TOUCHED" description="from version 4: a STOP_LIMIT that waits for a better price">8</validValue>
     </enum>
     <enum name="TimeInForce" encodingType="uint8" description="FIX tag 59, moved by one so that zero stays invalid">
         <validValue name="DAY">1</validValue>
@@ -218,6 +220,7 @@
         <validValue name="PRICE_OUTSIDE_COLLAR">85</validValue>
         <validValue name="POST_ONLY_WOULD_TRADE">86</validValue>
         <validValue name="AMOUNT_TOO_SMALL" description="it buys, or sells, no lot at the prices in the book">96</validValue>
+        <validValue name="STOP_WOULD_TRIGGER" description="the order asks to wait, and the last trade has reached its stop price">97</validValue>
         <validValue name="RESTRICTED_INSTRUMENT">87</validValue>
         <validValue name="ORDER_LOTS_LIMIT">88</validValue>
         <validValue name="ORDER_NOTIONAL_LIMIT">89</validValue>
@@ -261,5 +264,7 @@
         <validValue name="BEHAVIOUR_NOT_KNOWN" description="the leader&apos;s build, or by the command itself another node&apos;s, can&apos;t execute it">118</validValue>
         <validValue name="PARTICIPANT_DISABLED">119</validValue>
         <validValue name="LAST_OPERATOR" description="no other operator is enabled and not killed">120</validValue>
+        <validValue name="DEADLINE_PASSED" description="the log&apos;s time is after the command&apos;s deadline">121</validValue>
+        <validValue name="ORDER_MISMATCH" description="the order that a cancel names is not as the cancel describes it">122</validValue>
     </enum>
 </types>

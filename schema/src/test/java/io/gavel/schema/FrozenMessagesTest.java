@@ -35,7 +35,8 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("frozen")
 class FrozenMessagesTest
 {
-    private static final Set<String> NOT_IN_VERSION_1 = Set.of("NULL_VAL", "PARTICIPANT_DISABLED", "LAST_OPERATOR");
+    private static final Set<String> NOT_IN_VERSION_1 = Set.of("NULL_VAL", "PARTICIPANT_DISABLED", "LAST_OPERATOR",
+        "DEADLINE_PASSED", "ORDER_MISMATCH", "STOP_WOULD_TRIGGER", "MARKET_IF_TOUCHED", "LIMIT_IF_TOUCHED");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;

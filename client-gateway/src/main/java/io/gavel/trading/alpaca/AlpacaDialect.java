@@ -1,5 +1,6 @@
 package io.gavel.trading.alpaca;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.TradingService;
@@ -11,16 +12,20 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.ContentType;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
 
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Alpaca's trading API: the routes under {@code /v2}, who may call them, and the stream {@code trade_updates}. */
 public final class AlpacaDialect implements Dialect
 {
+    private static final String CLIENT_ORDER_ID = "client_order_id";
+
     private final TradingService service;
     private final Requests requests;
 
@@ -45,10 +50,11 @@ public final class AlpacaDialect implements Dialect
     public void addTo(final RoutesConfig routes)
     {
         routes.post("/v2/orders", context -> withBody(context, Orders::place));
-        routes.get("/v2/orders", get(Orders::list));
+        routes.get("/v2/orders", get(OrderList::of, "status", "limit", "after", "until", "direction", "nested",
+            "symbols", "side", "asset_class", "before_order_id", "after_order_id"));
         routes.delete("/v2/orders", delete(207, (caller, url) -> Orders.cancelAll(caller)));
-        routes.get("/v2/orders:by_client_order_id", get(Orders::getByClientId));
-        routes.get("/v2/orders/{id}", get(Orders::get));
+        routes.get("/v2/orders:by_client_order_id", get(Orders::getByClientId, "client_order_id"));
+        routes.get("/v2/orders/{id}", get(Orders::get, "nested"));
         routes.patch("/v2/orders/{id}", context ->
         {
             final String id = context.pathParam("id");
@@ -56,25 +62,33 @@ public final class AlpacaDialect implements Dialect
         });
         routes.delete("/v2/orders/{id}", delete(204, Orders::cancel));
         routes.get("/v2/positions", get((caller, url) -> Portfolio.positions(caller)));
-        routes.delete("/v2/positions", delete(207, Portfolio::closeAll));
+        routes.delete("/v2/positions", delete(207, Portfolio::closeAll, "cancel_orders"));
         routes.get("/v2/positions/<symbol>", get(Portfolio::position));
-        routes.delete("/v2/positions/<symbol>", delete(200, Portfolio::close));
+        routes.delete("/v2/positions/<symbol>", delete(200, Portfolio::close, "qty", "percentage"));
         routes.get("/v2/account", get((caller, url) -> Portfolio.account(caller)));
-        routes.get("/v2/account/activities", get(Activities::list));
-        routes.get("/v2/account/activities/{activity_types}", get(Activities::list));
-        routes.get("/v2/assets", get(Assets::list));
+        routes.get("/v2/account/activities", get(Activities::list, "activity_types",
+            "category", "order_id", "date", "until", "after", "direction", "page_size", "page_token"));
+        routes.get("/v2/account/activities/{activity_types}", get(Activities::list,
+            "category", "order_id", "date", "until", "after", "direction", "page_size", "page_token"));
+        routes.get("/v2/assets", get(Assets::list, "status", "asset_class", "exchange", "attributes"));
         routes.get("/v2/assets/<symbol>", get(Assets::get));
         routes.get("/v2/clock",
             get((caller, url) -> MarketCalendar.of(service).thenApply(calendar -> calendar.clock(Instant.now()))));
-        routes.get("/v2/calendar",
-            get((caller, url) -> MarketCalendar.of(service).thenApplyAsync(calendar -> calendar.days(url))));
+        routes.get("/v2/calendar", get((caller, url) ->
+            MarketCalendar.of(service).thenApplyAsync(calendar -> calendar.days(url)), "start", "end", "date_type"));
     }
 
     @Override
-    public void refuse(final Context context, final ApiException error)
+    public void refuse(final Context context, final ApiException cause)
     {
+        final ApiException error = HandlerType.GET == context.method() ? cause : AlpacaJson.ofCommand(cause);
+        final ObjectNode json = AlpacaJson.error(error);
+        if (error != cause && null != context.attribute(CLIENT_ORDER_ID))
+        {
+            json.put(CLIENT_ORDER_ID, context.<String>attribute(CLIENT_ORDER_ID));
+        }
         context.status(AlpacaJson.status(error)).contentType(ContentType.APPLICATION_JSON)
-            .result(AlpacaJson.error(error).toString().getBytes(StandardCharsets.UTF_8));
+            .result(json.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Takes over a connection to {@code /stream}. The result is given each of its messages, from the first on. */
@@ -85,25 +99,38 @@ public final class AlpacaDialect implements Dialect
             ::onMessage;
     }
 
-    private Handler get(final Endpoint endpoint)
+    /** The names are those that the query may have. */
+    private Handler get(final Endpoint endpoint, final String... names)
     {
-        return context -> answer(context, admit(context, KeyRights.READ), Parameters.ofUrl(context), endpoint);
+        return context -> answer(context, admit(context, KeyRights.READ), url(context, names), endpoint);
     }
 
-    private Handler delete(final int status, final Endpoint endpoint)
+    private Handler delete(final int status, final Endpoint endpoint, final String... names)
     {
         return context ->
-            answer(context.status(status), admit(context, KeyRights.TRADE), Parameters.ofUrl(context), endpoint);
+            answer(context.status(status), admit(context, KeyRights.TRADE), url(context, names), endpoint);
     }
 
+    private Parameters url(final Context context, final String... names)
+    {
+        Parameters.check(Requests.isBlank(requests.body(context)), "expected no body: put parameters into the URL");
+        return Parameters.ofUrl(context, names);
+    }
+
+    /** An order without an id is given one here, so that the client can be told it where no answer comes. */
     private void withBody(final Context context, final Endpoint endpoint)
     {
-        answer(context, admit(context, KeyRights.TRADE), Parameters.ofJson(requests.body(context)), endpoint);
+        final Key key = admit(context, KeyRights.TRADE);
+        Parameters.ofUrl(context);
+        final Parameters body = Parameters.ofJson(requests.body(context));
+        context.attribute(CLIENT_ORDER_ID, body.textOrElse(CLIENT_ORDER_ID, UUID.randomUUID().toString()));
+        answer(context, key, body, endpoint);
     }
 
     private void answer(final Context context, final Key key, final Parameters parameters, final Endpoint endpoint)
     {
-        requests.answer(context, Caller.of(service, key).thenCompose(caller -> endpoint.call(caller, parameters)));
+        requests.answer(context, service.turns().take(key.participantId(), HandlerType.GET != context.method(),
+            () -> Caller.of(service, key).thenCompose(caller -> endpoint.call(caller, parameters))));
     }
 
     private Key admit(final Context context, final KeyRights needed)
@@ -115,7 +142,7 @@ public final class AlpacaDialect implements Dialect
     private Key admit(
         final String keyId, final String secret, final boolean isSecure, final InetAddress from, final KeyRights needed)
     {
-        if (!isSecure && !from.isLoopbackAddress())
+        if (!isSecure && !requests.isPrivate(from))
         {
             throw new ApiException(403, "TLS_REQUIRED",
                 "this API sends the secret as it is: use https or wss, and revoke a key that was sent without");

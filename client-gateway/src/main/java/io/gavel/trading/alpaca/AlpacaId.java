@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 record AlpacaId(Kind kind, long number, int version)
 {
     private static final Pattern FORM =
-        Pattern.compile("(?i)[0-9a-f]{8}-000[0-6]-8[0-9a-f]{3}-800[0-9a-f]-[0-9a-f]{12}");
+        Pattern.compile("(?i)([0-9a-f]{8})-?(000[0-6])-?(8[0-9a-f]{3})-?(800[0-9a-f])-?([0-9a-f]{12})");
     private static final int LOW_BITS = 52;
     private static final long LOW_MASK = (1L << LOW_BITS) - 1;
 
@@ -35,7 +35,7 @@ record AlpacaId(Kind kind, long number, int version)
         {
             return Optional.empty();
         }
-        final UUID uuid = UUID.fromString(text);
+        final UUID uuid = UUID.fromString(FORM.matcher(text).replaceFirst("$1-$2-$3-$4-$5"));
         final long high = uuid.getMostSignificantBits();
         return Optional.of(new AlpacaId(Kind.values()[(short)(high >>> 16)],
             high << LOW_BITS | uuid.getLeastSignificantBits() & LOW_MASK, (int)(high >>> 32)));

@@ -3,6 +3,7 @@ package io.gavel.trading.alpaca;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.Errors;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -56,6 +57,13 @@ final class AlpacaJson
         return new ApiException(422, "UNPROCESSABLE", message);
     }
 
+    /** A command that may have been executed gets 500. Alpaca's clients send one again after 429 or 504. */
+    static ApiException ofCommand(final ApiException error)
+    {
+        return !Errors.leavesOpen(error) ? error : new ApiException(500, error.code(),
+            "the outcome is unknown: look the order up by its client_order_id before you send it again");
+    }
+
     static int status(final ApiException error)
     {
         return switch (error.code())
@@ -77,6 +85,7 @@ final class AlpacaJson
             case "DUPLICATE_CL_ORD_ID" -> "client_order_id must be unique";
             case "WRONG_SIGNATURE" -> "the secret is not that of this key";
             case "UNKNOWN_ORDER" -> "order is not open";
+            case "STOP_WOULD_TRIGGER" -> "stop price must be less than current price to sell, and greater to buy";
             default -> error.getMessage();
         };
         return object().put("code", isInvalid ? 40010001 : status(error) * 100_000 + 10_000)

@@ -23,6 +23,7 @@ final class AlpacaOrder
 
     final AlpacaId id;
     final long createdNs;
+    final long createdSeq;
     /** The venue's order behind this one. For a leg of a bracket that is the entry, until the exit is placed. */
     OrderRecord record;
     String clientOrderId;
@@ -43,12 +44,39 @@ final class AlpacaOrder
         clientOrderId = id.toString();
         qty = record.last().orderQty();
         createdNs = record.last().timeNs();
+        createdSeq = record.last().eventSeq();
         updatedNs = createdNs;
+    }
+
+    /**
+     * What clients page by. It counts whole microseconds, as Python keeps no more. Each leg is a microsecond later, so
+     * that a page can end between them.
+     */
+    long submittedNs()
+    {
+        return (createdNs / 1_000 + id.kind().ordinal()) * 1_000;
     }
 
     boolean isOpen()
     {
         return Status.HELD == status || Status.NEW == status || Status.PARTIALLY_FILLED == status;
+    }
+
+    /** Follows a bust or a correction. What is taken back does not trade again. */
+    void takeBack(final BigDecimal lostQty, final BigDecimal lostCost, final long timeNs)
+    {
+        filledQty = filledQty.subtract(lostQty);
+        cost = cost.subtract(lostCost);
+        if (isOpen())
+        {
+            qty = qty.subtract(lostQty);
+            status = Status.PARTIALLY_FILLED == status && 0 == filledQty.signum() ? Status.NEW : status;
+        }
+        else if (Status.FILLED == status && lostQty.signum() > 0)
+        {
+            status = Status.CANCELED;
+            updatedNs = timeNs;
+        }
     }
 
     /** Whether it is a leg whose exit the venue has not placed. */
@@ -82,7 +110,7 @@ final class AlpacaOrder
             null == limitPrice ? "stop" : "stop_limit";
         return Assets.reference(record.last().instrument())
             .put("id", id.toString()).put("client_order_id", clientOrderId).put("status", name(status))
-            .put("created_at", time(createdNs)).put("submitted_at", time(record.placedNs()))
+            .put("created_at", time(createdNs)).put("submitted_at", time(submittedNs()))
             .put("updated_at", time(updatedNs)).put("filled_at", timeOf(Status.FILLED))
             .put("expired_at", timeOf(Status.EXPIRED)).put("canceled_at", timeOf(Status.CANCELED))
             .put("failed_at", timeOf(Status.REJECTED)).put("replaced_at", timeOf(Status.REPLACED))

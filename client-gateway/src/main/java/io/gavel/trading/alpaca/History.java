@@ -1,6 +1,7 @@
 package io.gavel.trading.alpaca;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.schema.ExecType;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
@@ -74,9 +75,13 @@ final class History
         return group(OrderGroup.rootOf(record)).orders().filter(order -> order.record.orderId() == record.orderId());
     }
 
-    long placedSeq(final OrderRecord record)
+    /** The orders that a report has made. */
+    List<AlpacaOrder> madeBy(final Execution execution)
     {
-        return records.executions(caller.participantId(), record.orderId(), 0, 1).get(0).eventSeq();
+        final ExecType type = execution.report().execType();
+        return ExecType.NEW != type && ExecType.REJECTED != type && ExecType.REPLACED != type ||
+            !caller.sees(execution) ? List.of() : group(OrderGroup.rootOf(execution.order())).orders()
+            .filter(order -> order.createdSeq == execution.eventSeq()).toList();
     }
 
     ObjectNode json(final AlpacaOrder order, final boolean isNested)
@@ -87,8 +92,12 @@ final class History
     /** A query of the account, within Alpaca's exclusive bounds {@code after} and {@code until}. */
     RecordsQuery query(final Parameters url, final boolean isAscending)
     {
-        final RecordsQuery query = new RecordsQuery(caller.participantId(), caller.accountId())
-            .between(url.timeNs("after", -1) + 1, url.timeNs("until", Long.MAX_VALUE));
+        return query(isAscending).between(url.timeNs("after", -1) + 1, url.timeNs("until", Long.MAX_VALUE));
+    }
+
+    RecordsQuery query(final boolean isAscending)
+    {
+        final RecordsQuery query = new RecordsQuery(caller.participantId(), caller.accountId());
         return isAscending ? query.oldestFirst() : query;
     }
 

@@ -62,6 +62,8 @@ record MarketCalendar(boolean isOpen, TradingHours hours)
 
     List<ObjectNode> days(final Parameters url)
     {
+        // Trades settle at once, so both kinds of date are the same.
+        url.choice("date_type", "trading", "settlement");
         final LocalDate today = LocalDate.now(zone());
         final LocalDate start = url.date("start", url.date("end", today).minusYears(1));
         final LocalDate end = url.date("end", (start.isAfter(today) ? start : today).plusYears(1));

@@ -54,10 +54,13 @@ final class OrderGroup
     /**
      * A trade, its bust or its correction.
      *
+     * @param qty        of the trade as it now stands.
+     * @param value      price times that quantity.
      * @param cash       that the trade brings as it now stands, fee included; below 0 for a buyer.
      * @param cashChange by this report.
      */
-    record Fill(AlpacaOrder order, BigDecimal cumQty, BigDecimal cash, BigDecimal cashChange)
+    record Fill(
+        AlpacaOrder order, BigDecimal qty, BigDecimal value, BigDecimal cumQty, BigDecimal cash, BigDecimal cashChange)
     {
     }
 
@@ -143,7 +146,14 @@ final class OrderGroup
         {
             final Fill before = fillsByMatch.get(report.matchId());
             final AlpacaOrder order = null == before ? parent() : before.order();
-            keepFill(report, order, null == before ? BigDecimal.ZERO : before.cash());
+            final Fill now = keepFill(report, order, null == before ? BigDecimal.ZERO : before.cash());
+            if (null != before)
+            {
+                // Later versions have taken over what was filled.
+                orders().filter(each -> each.id.kind() == order.id.kind() && each.id.version() >= order.id.version())
+                    .forEach(each -> each.takeBack(
+                        before.qty().subtract(now.qty()), before.value().subtract(now.value()), report.timeNs()));
+            }
             events.add(new Event(ExecType.TRADE_CANCEL == report.execType() ? "trade_bust" : "trade_correct", order));
         }
         else if (!open.isEmpty())
@@ -238,14 +248,17 @@ final class OrderGroup
         return new Event(order.isOpen() ? "partial_fill" : "fill", order);
     }
 
-    private void keepFill(final ExecutionReport report, final AlpacaOrder order, final BigDecimal cashBefore)
+    private Fill keepFill(final ExecutionReport report, final AlpacaOrder order, final BigDecimal cashBefore)
     {
-        final BigDecimal value = report.lastQty().multiply(report.lastPx());
-        final BigDecimal cash = ExecType.TRADE_CANCEL == report.execType() ? BigDecimal.ZERO :
-            (Side.BUY == report.side() ? value.negate() : value).subtract(report.fee());
-        final Fill fill = new Fill(order, order.filledQty, cash, cash.subtract(cashBefore));
+        final boolean isBust = ExecType.TRADE_CANCEL == report.execType();
+        final BigDecimal qty = isBust ? BigDecimal.ZERO : report.lastQty();
+        final BigDecimal value = qty.multiply(report.lastPx());
+        final BigDecimal cash =
+            isBust ? BigDecimal.ZERO : (Side.BUY == report.side() ? value.negate() : value).subtract(report.fee());
+        final Fill fill = new Fill(order, qty, value, order.filledQty, cash, cash.subtract(cashBefore));
         fillsBySeq.put(report.eventSeq(), fill);
         fillsByMatch.put(report.matchId(), fill);
+        return fill;
     }
 
     private void replace(

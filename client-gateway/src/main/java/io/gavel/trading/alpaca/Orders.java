@@ -3,26 +3,22 @@ package io.gavel.trading.alpaca;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.schema.OrdType;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.Convention;
 import io.gavel.trading.OrderChange;
 import io.gavel.trading.OrderId;
 import io.gavel.trading.OrderRequest;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
-import io.gavel.trading.records.Execution;
-import io.gavel.trading.records.RecordsQuery;
-import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.http.Errors;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import static io.gavel.trading.alpaca.AlpacaJson.name;
@@ -35,6 +31,8 @@ final class Orders
 {
     /** Each look at an order reads all its reports, so a chain of replaces has to end. */
     private static final int REPLACES_MAX = 1_000;
+    /** Changes of the other leg that a replace may be overtaken by. */
+    private static final int REPLACE_TRIES = 3;
 
     private Orders()
     {
@@ -73,23 +71,35 @@ final class Orders
         return submit(caller, request);
     }
 
-    /** Answers the order as it was accepted, so a request that is sent again gets the same answer. */
+    /** Answers a new order as it was accepted, and one that is sent again as it stands. */
     static CompletableFuture<ObjectNode> submit(final Caller caller, final OrderRequest request)
     {
         request.accountId = caller.accountId();
-        return caller.service().place(caller.participantId(), request)
-            .thenCompose(accepted -> caller.service().outcome(caller.participantId(), accepted))
-            .thenApply(executions ->
+        request.deadline = caller.deadline();
+        request.following(Convention.AMOUNT_BEFORE_FEE, Convention.FUNDS_REQUIRED, Convention.STOP_MUST_WAIT);
+        return caller.service().placed(caller.participantId(), request).thenCompose(placed -> placed.isRepeat() ?
+            caller.read(history ->
+            {
+                final AlpacaOrder order = history.orderOfClient(request.clOrdId);
+                // Who has cancelled an order knows that it was placed, so he means a new one.
+                if (order.record.isWithdrawn())
+                {
+                    throw Errors.rejected(RejectReason.DUPLICATE_CL_ORD_ID);
+                }
+                return history.json(order, true);
+            }) :
+            caller.service().outcome(caller.participantId(), placed.acceptance()).thenApply(executions ->
             {
                 final OrderGroup group = new OrderGroup();
                 group.apply(executions.get(0));
                 return group.json(group.parent(), true);
-            });
+            }));
     }
 
     static CompletableFuture<ObjectNode> get(final Caller caller, final Parameters url)
     {
-        return caller.read(history -> history.json(history.order(url.text("id")), true));
+        final boolean isNested = "true".equals(url.choice("nested", "true", "false"));
+        return caller.read(history -> history.json(history.order(url.text("id")), isNested));
     }
 
     static CompletableFuture<ObjectNode> getByClientId(final Caller caller, final Parameters url)
@@ -98,42 +108,14 @@ final class Orders
         return caller.read(history -> history.json(history.orderOfClient(clientOrderId), true));
     }
 
-    static CompletableFuture<List<ObjectNode>> list(final Caller caller, final Parameters url)
+    static CompletableFuture<ObjectNode> replace(final Caller caller, final String id, final Parameters body)
     {
-        final String status = url.choice("status", "open", "closed", "all");
-        final String side = url.choice("side", "all", "buy", "sell");
-        final List<String> classes = url.list("asset_class");
-        final List<Listing> instruments = url.list("symbols").stream().distinct()
-            .flatMap(symbol -> Assets.find(caller.service(), symbol).stream()).toList();
-        final Predicate<AlpacaOrder> wanted = order ->
-            ("all".equals(status) || "open".equals(status) == order.isOpen()) &&
-            ("all".equals(side) || side.equals(order.side())) &&
-            (!url.has("symbols") || instruments.contains(order.record.last().instrument())) &&
-            (classes.isEmpty() || classes.contains("all") ||
-                classes.contains(Assets.classOf(order.record.last().instrument())));
-        final boolean isNested = url.flag("nested");
-        final int limit = url.count("limit", 50, 500);
-        final boolean isAscending = "asc".equals(url.choice("direction", "desc", "asc"));
-        check(!url.has("after_order_id") || !url.has("before_order_id"), "give after_order_id or before_order_id");
-        final boolean isForwards = url.has("after_order_id") || isAscending && !url.has("before_order_id");
-        final String fromId = url.text(isForwards ? "after_order_id" : "before_order_id");
-
-        return caller.read(history ->
-        {
-            final RecordsQuery query = history.query(url, isForwards)
-                .instrument(1 == instruments.size() ? instruments.get(0).instrumentId() : 0);
-            return inOrder(isForwards == isAscending,
-                scan(history, "open".equals(status) ? query.open(true) : query, fromId, isForwards).filter(wanted)
-                .filter(order ->
-                {
-                    final OrderGroup group = history.group(order.id.number());
-                    return !(isNested && group.isLeg(order) && wanted.test(group.parent()));
-                })
-                .limit(limit).map(order -> history.json(order, isNested))).toList();
-        });
+        return replace(caller, id, body, REPLACE_TRIES);
     }
 
-    static CompletableFuture<ObjectNode> replace(final Caller caller, final String id, final Parameters body)
+    /** Each replace renames the venue's order. So one that names it as it was read fails where another came first. */
+    private static CompletableFuture<ObjectNode> replace(
+        final Caller caller, final String id, final Parameters body, final int tries)
     {
         final String clientOrderId = clientOrderId(body);
         return caller.read(history -> history.group(history.order(id).id.number())).thenCompose(group ->
@@ -146,13 +128,16 @@ final class Orders
             {
                 check(isSame(body.positive("qty"), next.qty) && isSame(change.price(), next.limitPrice) &&
                     isSame(change.stopPrice(), next.stopPrice), "client_order_id must be unique");
+                return CompletableFuture.completedFuture(group.json(next, true));
             }
-            final CompletableFuture<Long> replacedSeq = isSentAgain ?
-                CompletableFuture.completedFuture(old.record.last().eventSeq()) : caller.service()
-                .change(caller.participantId(), OrderId.of(old.record.orderId()), change)
-                .thenApply(Execution::eventSeq);
-            return replacedSeq.thenCompose(eventSeq -> caller.readAsOf(eventSeq,
-                history -> history.json(history.group(old.id.number()).newest(old.id.kind()), true)));
+            final String name = old.record.last().clOrdId();
+            final OrderId asRead = name.isEmpty() ? OrderId.of(old.record.orderId()) : OrderId.ofClient(name);
+            return caller.service()
+                .change(caller.participantId(), asRead, change, caller.deadline(), Convention.STOP_MUST_WAIT)
+                .thenCompose(replaced -> caller.readAsOf(replaced.eventSeq(),
+                    history -> history.json(history.group(old.id.number()).newest(old.id.kind()), true)))
+                .exceptionallyCompose(failure -> tries > 1 && "UNKNOWN_ORDER".equals(Errors.of(failure).code()) ?
+                    replace(caller, id, body, tries - 1) : CompletableFuture.failedFuture(failure));
         });
     }
 
@@ -165,7 +150,7 @@ final class Orders
 
     static CompletableFuture<List<JsonNode>> cancelAll(final Caller caller)
     {
-        return caller.service().cancelAll(caller.participantId(), caller.accountId(), null)
+        return caller.cancelAll()
             .thenCompose(cancelled -> caller.read(history -> cancelled.stream()
                 .flatMap(record -> history.ordersOf(record)
                     .filter(order -> order.record.last().eventSeq() == record.last().eventSeq()))
@@ -247,30 +232,6 @@ final class Orders
             isHeld ? null : limit, null == qty ? null : qty.add(filledByOtherLeg), stop, null, null, clientOrderId);
     }
 
-    /** The orders of a query that follow the one with an id; all of them where the id is null. */
-    private static Stream<AlpacaOrder> scan(
-        final History history, final RecordsQuery query, final String fromId, final boolean isForwards)
-    {
-        final AlpacaOrder from = null == fromId ? null : history.order(fromId);
-        if (null != from)
-        {
-            // Its order of the venue is read again, as that may have more versions and legs to list.
-            query.from(from.record.placedNs(), history.placedSeq(from.record));
-        }
-        return history.scan(RecordsReader::orders, query).flatMap(record ->
-        {
-            final List<AlpacaOrder> orders = inOrder(isForwards, history.ordersOf(record)).toList();
-            return orders.stream().skip(null == from ? 0 : orders.indexOf(from) + 1);
-        });
-    }
-
-    private static <T> Stream<T> inOrder(final boolean isForwards, final Stream<T> items)
-    {
-        final Deque<T> ordered = new ArrayDeque<>();
-        items.forEachOrdered(isForwards ? ordered::addLast : ordered::addFirst);
-        return ordered.stream();
-    }
-
     private static AlpacaOrder open(final AlpacaOrder order)
     {
         if (!order.isOpen())
@@ -288,8 +249,8 @@ final class Orders
     private static String clientOrderId(final Parameters parameters)
     {
         final String id = parameters.text("client_order_id");
-        check(null == id || id.matches("[!-~]{1,36}"),
+        check(id.matches("[!-~]{1,36}"),
             "client_order_id: expected at most 36 printable ASCII characters without spaces");
-        return null == id ? UUID.randomUUID().toString() : id;
+        return id;
     }
 }

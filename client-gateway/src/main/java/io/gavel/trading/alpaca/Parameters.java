@@ -29,10 +29,10 @@ final class Parameters
         .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
     private static final Instant TIME_MAX = Instant.parse("2200-01-01T00:00:00Z");
 
-    private final JsonNode fields;
+    private final ObjectNode fields;
     private final Set<String> asked = new HashSet<>();
 
-    private Parameters(final JsonNode fields)
+    private Parameters(final ObjectNode fields)
     {
         this.fields = fields;
     }
@@ -53,9 +53,12 @@ final class Parameters
         }
     }
 
-    static Parameters ofUrl(final Context context)
+    /** Refuses a query with other names than these. */
+    static Parameters ofUrl(final Context context, final String... names)
     {
         final ObjectNode fields = AlpacaJson.object();
+        context.queryParamMap().keySet().forEach(name ->
+            check(List.of(names).contains(name), name + " is not supported in this URL: leave it out"));
         context.queryParamMap().forEach((name, values) -> fields.put(name, String.join(",", values)));
         context.pathParamMap().forEach(fields::put);
         return new Parameters(fields);
@@ -94,13 +97,23 @@ final class Parameters
     Parameters object(final String name)
     {
         check(has(name) && fields.get(name).isObject(), name + ": expected an object");
-        return new Parameters(fields.get(name));
+        return new Parameters((ObjectNode)fields.get(name));
     }
 
     String text(final String name)
     {
         check(!fields.path(name).isContainerNode(), name + ": expected a text or a number");
         return has(name) ? fields.get(name).asText() : null;
+    }
+
+    /** Gives a field that is absent a value. */
+    String textOrElse(final String name, final String absent)
+    {
+        if (!has(name))
+        {
+            fields.put(name, absent);
+        }
+        return text(name);
     }
 
     /** An array, or a text with commas; empty where it is absent. */

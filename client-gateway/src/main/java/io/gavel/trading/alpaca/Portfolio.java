@@ -110,7 +110,6 @@ final class Portfolio
         final BigDecimal share = null == percentage ? BigDecimal.ONE : percentage.movePointLeft(2);
         check(null == qty || null == percentage, "expected either qty or percentage");
         check(share.compareTo(BigDecimal.ONE) <= 0, "percentage: expected at most 100");
-        url.require("symbol").refuseOthers();
         return holding(caller, url)
             .thenCompose(holding -> sell(caller, holding, null == qty ? wholeLots(holding, share) : qty));
     }
@@ -118,9 +117,8 @@ final class Portfolio
     /** Sells one position after the other; one that fails is told in its row, and does not stop the rest. */
     static CompletableFuture<ArrayNode> closeAll(final Caller caller, final Parameters url)
     {
-        final CompletableFuture<?> freed = url.flag("cancel_orders") ?
-            caller.service().cancelAll(caller.participantId(), caller.accountId(), null) :
-            CompletableFuture.completedFuture(null);
+        final CompletableFuture<?> freed =
+            url.flag("cancel_orders") ? caller.cancelAll() : CompletableFuture.completedFuture(null);
         return freed.thenCompose(cancelled -> holdings(caller)).thenCompose(holdings ->
         {
             final ArrayNode rows = TradingJson.MAPPER.createArrayNode();
@@ -130,7 +128,7 @@ final class Portfolio
                 sold = sold.thenCompose(before -> sell(caller, holding, wholeLots(holding, BigDecimal.ONE)))
                     .handle((order, failure) ->
                     {
-                        final ApiException error = null == failure ? null : Errors.of(failure);
+                        final ApiException error = null == failure ? null : AlpacaJson.ofCommand(Errors.of(failure));
                         rows.addObject().put("symbol", holding.symbol())
                             .put("status", null == error ? 200 : AlpacaJson.status(error))
                             .set("body", null == error ? order : AlpacaJson.error(error));

@@ -49,12 +49,13 @@ final class ApiSession implements Consumer<String>
         final Answer answer = new Answer();
         try
         {
-            final JsonNode message = Wire.parse(text);
+            final JsonNode message = Wire.parseSigned(text);
             answer.id = Wire.id(message);
             final Parameters request = Parameters.ofJson(message.path("params"));
             answer.hasLimits = "true".equals(request.option("returnRateLimits", "true", "false"));
             final String keyId = request.has("apiKey") ? request.text("apiKey") : null;
             final Endpoint endpoint = endpoint(message.path("method").asText().replaceFirst("^v3/", ""), answer);
+            answer.isCommand = KeyRights.TRADE == endpoint.rights();
             requests.patiently(endpoints.call(endpoint, request, keyId, peer.address(), used -> answer.weight = used))
                 .whenComplete(answer::send);
         }
@@ -69,8 +70,17 @@ final class ApiSession implements Consumer<String>
         return switch (method)
         {
             case "userDataStream.subscribe.signature" ->
-                new Endpoint(null, null, any -> 2, KeyRights.READ, (key, request) -> subscribe(key, answer));
-            case "userDataStream.unsubscribe" -> new Endpoint(null, null, any -> 2, null, (key, any) -> unsubscribe());
+                new Endpoint(null, null, any -> 2, KeyRights.READ, (key, request) ->
+                {
+                    request.requireAllRead();
+                    return subscribe(key, answer);
+                });
+            case "userDataStream.unsubscribe" -> new Endpoint(null, null, any -> 2, null, (key, request) ->
+            {
+                request.option("subscriptionId", "0");
+                request.requireAllRead();
+                return unsubscribe();
+            });
             default -> Optional.ofNullable(endpoints.byMethod.get(method)).orElseThrow(() ->
                 Refusal.error(-1020, "This operation is not supported: see docs/trading/BINANCE.md."));
         };
@@ -108,6 +118,7 @@ final class ApiSession implements Consumer<String>
         private final AtomicBoolean isSent = new AtomicBoolean();
         private JsonNode id;
         private boolean hasLimits;
+        private boolean isCommand;
         private long weight;
         private Runnable onRefusal;
 
@@ -125,7 +136,7 @@ final class ApiSession implements Consumer<String>
             else
             {
                 Optional.ofNullable(onRefusal).ifPresent(Runnable::run);
-                final Refusal refusal = Refusal.of(failure);
+                final Refusal refusal = isCommand ? Refusal.ofCommand(failure) : Refusal.of(failure);
                 with(json, "status", refusal.status(), "error", refusal.json());
             }
             peer.send(hasLimits ? with(json, "rateLimits", endpoints.weights.json("count", weight)) : json);

@@ -9,6 +9,7 @@ import io.gavel.trading.http.Peer;
 import io.gavel.trading.http.Requests;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +27,8 @@ public final class BinanceDialect implements Dialect
 {
     private static final Pattern PATHS = Pattern.compile("/([sfd]?api|ws|ws-api|stream)(/.*)?");
     private static final Object NO_SYMBOLS = Map.of("symbols", List.of());
-    /** ccxt asks for wallets, margin and futures when it loads the markets. The venue has none. */
+    /** ccxt asks for margin and futures when it loads the markets. The venue has none. */
     private static final Map<String, Object> CONSTANTS = Map.of(
-        "/sapi/v1/capital/config/getall", List.of(),
         "/sapi/v1/margin/allPairs", List.of(),
         "/sapi/v1/margin/isolated/allPairs", List.of(),
         "/sapi/v1/equity/market/exchangeInfo", NO_SYMBOLS,
@@ -70,6 +70,7 @@ public final class BinanceDialect implements Dialect
     {
         endpoints.byMethod.values().forEach(endpoint ->
             routes.addHttpHandler(endpoint.verb(), "/api/v3/" + endpoint.path(), context -> call(endpoint, context)));
+        endpoints.ofWallet.forEach(endpoint -> routes.get(endpoint.path(), context -> call(endpoint, context)));
         CONSTANTS.forEach((path, json) -> routes.get(path, context -> requests.answer(context, completedFuture(json))));
         routes.post("/api/v3/userDataStream", context ->
         {
@@ -91,7 +92,7 @@ public final class BinanceDialect implements Dialect
     @Override
     public void refuse(final Context context, final ApiException error)
     {
-        final Refusal refusal = Refusal.of(error);
+        final Refusal refusal = HandlerType.GET == context.method() ? Refusal.of(error) : Refusal.ofCommand(error);
         context.status(refusal.status()).contentType("application/json").result(TradingJson.text(refusal.json()));
     }
 

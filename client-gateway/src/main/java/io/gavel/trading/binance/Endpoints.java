@@ -8,7 +8,9 @@ import io.gavel.trading.keys.Key;
 import io.gavel.venue.Listing;
 import io.javalin.http.HandlerType;
 
+import java.math.BigDecimal;
 import java.net.InetAddress;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,8 @@ final class Endpoints
     final Weights weights;
     /** By their names in the WebSocket API. */
     final Map<String, Endpoint> byMethod = new LinkedHashMap<>();
+    /** By their whole paths. The WebSocket API does not have them. */
+    final List<Endpoint> ofWallet;
 
     private final TradingService service;
     private final Requests requests;
@@ -54,7 +58,9 @@ final class Endpoints
         this.requests = requests;
         this.symbols = symbols;
         weights = new Weights(requests.requestsPerSecond());
-        final Orders orders = new Orders(service, symbols);
+        final OrderQueries queries = new OrderQueries(service, symbols);
+        final Wallet wallet = new Wallet(service, symbols);
+        final Orders orders = new Orders(service, symbols, queries, wallet);
 
         open("ping", "ping", any -> 1, any -> completedFuture(object()));
         open("time", "time", any -> 1, any -> completedFuture(object("serverTime", System.currentTimeMillis())));
@@ -81,13 +87,20 @@ final class Endpoints
         signed(DELETE, "order", "order.cancel", any -> 1, orders::cancel);
         signed(DELETE, "orderList", "orderList.cancel", any -> 1, orders::cancelList);
         signed(DELETE, "openOrders", "openOrders.cancelAll", any -> 1, orders::cancelAll);
-        signed(GET, "order", "order.status", any -> 4, orders::order);
-        signed(GET, "orderList", "orderList.status", any -> 4, orders::list);
-        signed(GET, "openOrders", "openOrders.status", oneOrAll(6, 80), orders::openOrders);
-        signed(GET, "openOrderList", "openOrderLists.status", any -> 6, orders::openLists);
-        signed(GET, "allOrders", "allOrders", any -> 20, orders::allOrders);
-        signed(GET, "myTrades", "myTrades", request -> request.has("orderId") ? 5 : 20, orders::myTrades);
-        signed(GET, "account", "account.status", any -> 20, this::account);
+        signed(GET, "order", "order.status", any -> 4, queries::order);
+        signed(GET, "orderList", "orderList.status", any -> 4, queries::list);
+        signed(GET, "openOrders", "openOrders.status", oneOrAll(6, 80), queries::openOrders);
+        signed(GET, "openOrderList", "openOrderLists.status", any -> 6, queries::openLists);
+        signed(GET, "allOrders", "allOrders", any -> 20, queries::allOrders);
+        signed(GET, "myTrades", "myTrades", request -> request.has("orderId") ? 5 : 20, queries::myTrades);
+        signed(GET, "account", "account.status", any -> 20, wallet::account);
+        signed(GET, "account/commission", "account.commission", any -> 20, wallet::commission);
+
+        ofWallet = List.of(
+            new Endpoint(GET, "/sapi/v1/system/status", any -> 1, null, (key, request) -> wallet.status()),
+            new Endpoint(GET, "/sapi/v1/asset/tradeFee", any -> 1, KeyRights.READ, wallet::tradeFees),
+            new Endpoint(GET, "/sapi/v1/asset/assetDetail", any -> 1, KeyRights.READ, wallet::assetDetails),
+            new Endpoint(GET, "/sapi/v1/capital/config/getall", any -> 10, KeyRights.READ, wallet::coins));
     }
 
     private void open(final String path, final String method, final ToIntFunction<Parameters> weight,
@@ -120,8 +133,24 @@ final class Endpoints
         final long usedWeight = weights.add(from, endpoint.weight.applyAsInt(request), nowMs);
         onWeight.accept(usedWeight);
         weights.requireWithinLimit(usedWeight, nowMs);
-        final Key key = null == endpoint.rights ? null : admit(request, keyId, from, endpoint.rights);
-        return endpoint.handler.apply(key, request);
+        if (null == endpoint.rights)
+        {
+            request.passOver("timestamp", "recvWindow", "signature");
+            return allRead(request, endpoint.handler.apply(null, request));
+        }
+        final Key key = admit(request, keyId, from, endpoint.rights);
+        return allRead(request, service.turns().take(key.participantId(), KeyRights.TRADE == endpoint.rights,
+            () -> endpoint.handler.apply(key, request)));
+    }
+
+    /** Withholds the answer to a question that was not heard in full. Commands check that before they are sent. */
+    private static CompletableFuture<?> allRead(final Parameters request, final CompletableFuture<?> answer)
+    {
+        return answer.thenApply(value ->
+        {
+            request.requireAllRead();
+            return value;
+        });
     }
 
     private Key admit(final Parameters request, final String keyId, final InetAddress from, final KeyRights rights)
@@ -133,13 +162,13 @@ final class Endpoints
         final String signature = request.text("signature");
         final long timestamp = request.number("timestamp", 0, Long.MAX_VALUE);
         final long timeMs = timestamp < MICROSECONDS_MIN ? timestamp : timestamp / 1_000;
-        final long windowMs =
-            request.has("recvWindow") ? request.number("recvWindow", 1, WINDOW_MS_MAX) : WINDOW_MS_DEFAULT;
+        final long windowMs = request.has("recvWindow") ? windowMs(request.decimal("recvWindow")) : WINDOW_MS_DEFAULT;
         final long ageMs = System.currentTimeMillis() - timeMs;
         if (ageMs > windowMs || ageMs < -AHEAD_MS_MAX)
         {
             throw Refusal.error(-1021, "Timestamp for this request is outside of the recvWindow.");
         }
+        request.deadline = service.deadline(Instant.ofEpochMilli(timeMs + windowMs));
         final byte[] text = request.signedText();
         final Key key = requests.admit(keyId, each -> each.isSigned(text, signature), from, rights);
         try
@@ -158,20 +187,29 @@ final class Endpoints
         return key;
     }
 
+    private static long windowMs(final BigDecimal asked)
+    {
+        if (asked.compareTo(BigDecimal.ONE) < 0 || asked.compareTo(BigDecimal.valueOf(WINDOW_MS_MAX)) > 0)
+        {
+            throw Parameters.illegal("recvWindow", "1 to " + WINDOW_MS_MAX);
+        }
+        return asked.longValue();
+    }
+
     private CompletableFuture<?> exchangeInfo(final Parameters request)
     {
+        final boolean isSpot = !request.has("permissions") || request.text("permissions").contains("SPOT");
+        final boolean showsSets = "true".equals(request.option("showPermissionSets", "true", "false"));
+        final String status =
+            request.has("symbolStatus") ? request.choice("symbolStatus", -1122, "TRADING", "HALT", "BREAK") : null;
         return service.tradingStates().thenApply(states ->
         {
             final Set<Listing> wanted = Set.copyOf(symbols.selected(request));
             return object("timezone", "UTC", "serverTime", System.currentTimeMillis(), "rateLimits", weights.json(),
                 "exchangeFilters", List.of(), "symbols", states.instruments().stream()
-                .filter(state -> wanted.contains(state.instrument())).map(TradingAnswers::symbol).toList());
+                .filter(state -> isSpot && wanted.contains(state.instrument())).map(TradingAnswers::symbol)
+                .filter(symbol -> null == status || status.equals(symbol.get("status")))
+                .map(symbol -> showsSets ? symbol : Wire.with(symbol, "permissionSets", List.of())).toList());
         });
-    }
-
-    private CompletableFuture<?> account(final Key key, final Parameters request)
-    {
-        final boolean omitsZeros = "true".equals(request.option("omitZeroBalances", "false", "true"));
-        return service.account(key.participantId(), 0).thenApply(main -> TradingAnswers.account(main, omitsZeros));
     }
 }

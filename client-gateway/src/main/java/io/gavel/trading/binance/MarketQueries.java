@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,13 +57,15 @@ final class MarketQueries
         final long endMs = request.endTimeMs();
         final int limit = request.limit(500);
         // The gateway selects by whole seconds, so it may send many trades that are not wanted.
-        final int pageSize = request.has("startTime") || request.has("endTime") ? 1_000 : limit;
+        final int pageSize = request.isTimed() ? 1_000 : limit;
         final String path = path("trades", symbols.of(request), "limit=" + pageSize + "&startTime=" + startMs / 1_000 +
             "&endTime=" + (endMs / 1_000 + 1) + (isForward ? "&after=" : "&cursor="));
         final Predicate<JsonNode> isWanted = trade -> !trade.get("busted").asBoolean() &&
             MarketAnswers.timeMs(trade) >= startMs && MarketAnswers.timeMs(trade) <= endMs;
-        return pages(path, Long.toString(isForward ? afterId : Long.MAX_VALUE), "trades", isWanted, limit)
-            .thenApply(trades -> trades.limit(limit).sorted(by("matchId")).map(translation).toList());
+        return pages(path, Long.toString(isForward ? afterId : Long.MAX_VALUE), "trades", isWanted,
+            request.isTimed() ? limit + Parameters.LIMIT_MAX : limit)
+            .thenApply(trades -> Wire.page(trades, limit, request.isTimed(), MarketAnswers::timeMs).stream()
+                .sorted(by("matchId")).map(translation).toList());
     }
 
     CompletableFuture<?> klines(final Parameters request)
@@ -80,14 +81,12 @@ final class MarketQueries
                 .thenApply(all -> all.stream().skip(Math.max(0, all.size() - limit)).map(Kline::row).toList());
         }
         final long from = Math.max(0, interval.endOf(Math.floorDiv(request.startTimeMs() - 1, 1_000)));
-        final LongFunction<CompletableFuture<List<JsonNode>>> beginningAt = start ->
-            candles(instrument, interval, start, Math.min(to, start + limit * interval.seconds()), limit + 1);
-        // Clients find the beginning of the history by a time long before it.
-        return beginningAt.apply(from).thenCompose(found -> !found.isEmpty() ? completedFuture(found) :
-            get("trades", instrument, "after=0&limit=1&startTime=" + from).thenCompose(first ->
-            first.get("trades").isEmpty() ? completedFuture(found) :
-            beginningAt.apply(interval.startOf(MarketAnswers.timeMs(first.get("trades").get(0)) / 1_000))))
-            .thenApply(found -> interval.join(found).stream().limit(limit).map(Kline::row).toList());
+        final int count = limit * interval.parts();
+        final String path = path("candles", instrument, "direction=forward&interval=" + interval.part().text() +
+            "&startTime=" + from + "&endTime=" + to + "&limit=" + Math.min(1_000, count) + "&cursor=");
+        return from >= to ? completedFuture(List.of()) :
+            pages(path, Long.toString(from), "candles", candle -> true, count)
+            .thenApply(found -> interval.join(found.toList()).stream().limit(limit).map(Kline::row).toList());
     }
 
     /** The newest candles of a time, enough for a number of klines, oldest first. */

@@ -6,6 +6,7 @@ import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.trading.Convention;
 import io.gavel.trading.OrderRequest;
 import io.gavel.trading.keys.Key;
 import io.gavel.venue.Listing;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 /** Reads a new order from Binance's parameters. */
 final class OrderForm
 {
-    static final List<String> TYPES = List.of("LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT");
+    static final List<String> TYPES = List.of(
+        "LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT");
     static final List<String> SELF_TRADE_MODES =
         List.of("NONE", "EXPIRE_MAKER", "EXPIRE_TAKER", "EXPIRE_BOTH", "DECREMENT");
     static final long PRICE_TICKS_MAX = (1L << 40) - 1;
@@ -29,7 +31,7 @@ final class OrderForm
     final String responseType;
     final Listing instrument;
 
-    private final OrderRequest order = new OrderRequest();
+    private final OrderRequest order = new OrderRequest().following(Convention.values());
     private final Parameters request;
     private final Key key;
 
@@ -39,6 +41,7 @@ final class OrderForm
         this.request = request;
         this.instrument = instrument;
         responseType = request.option("newOrderRespType", "FULL", "RESULT", "ACK");
+        order.deadline = request.deadline;
         order.symbol = instrument.symbol();
         order.side = Side.valueOf(request.choice("side", -1117, "BUY", "SELL"));
         order.timeInForce = TimeInForce.GTC;
@@ -74,14 +77,22 @@ final class OrderForm
             }
             case "STOP_LOSS" -> stop(OrdType.STOP);
             case "STOP_LOSS_LIMIT" -> stop(OrdType.STOP_LIMIT);
+            case "TAKE_PROFIT", "TAKE_PROFIT_LIMIT" ->
+            {
+                order.ordType = type.endsWith("LIMIT") ? OrdType.LIMIT_IF_TOUCHED : OrdType.MARKET_IF_TOUCHED;
+                order.stopPrice = price("stopPrice");
+            }
             default ->
             {
                 order.ordType = OrdType.LIMIT;
                 order.postOnly = "LIMIT_MAKER".equals(type) ? PostOnly.REJECT : null;
-                order.displayQty = request.has("icebergQty") ? quantity("icebergQty") : null;
             }
         }
-        order.price = type.contains("LIMIT") ? price("price") : null;
+        if (type.contains("LIMIT"))
+        {
+            order.price = price("price");
+            order.displayQty = request.has("icebergQty") ? quantity("icebergQty") : null;
+        }
         if (type.endsWith("LIMIT"))
         {
             order.timeInForce = TimeInForce.valueOf(request.choice("timeInForce", -1115, "GTC", "IOC", "FOK"));
@@ -134,7 +145,11 @@ final class OrderForm
     /** An order without an id is named after its signed text, so that a replay at another gateway places nothing. */
     private OrderRequest named(final String... names)
     {
-        final List<String> ids = Stream.of(names).filter(request::has).map(request::clientId).toList();
+        final List<String> ids = Stream.of(names).filter(request::has).map(request::clientId).distinct().toList();
+        if (ids.size() > 1)
+        {
+            throw Refusal.error(-1106, "A list has one client id for all: send one of " + List.of(names) + ".");
+        }
         order.clOrdId = !ids.isEmpty() ? ids.get(0) : UUID.nameUUIDFromBytes((key.keyId() + " " +
             new String(request.signedText(), StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8)).toString();
         request.requireAllRead();

@@ -6,6 +6,7 @@ import io.gavel.gateway.republish.ApiException;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,12 +19,17 @@ import java.util.stream.Collectors;
 /** The parameters of a request, by REST or WebSocket, and the text that its signature is over. */
 final class Parameters
 {
+    static final int LIMIT_MAX = 1_000;
+
     private static final String SIGNATURE = "signature";
     // Nanoseconds of a later time overflow.
     private static final long TIME_MS_MAX = Long.MAX_VALUE / 1_000_000 - 1;
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,19}");
     private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,20}(\\.[0-9]{1,20})?");
     private static final Pattern CLIENT_ID = Pattern.compile("[.A-Z:/a-z0-9_-]{1,36}");
+
+    /** After which the venue does not execute the request. It is known once the signature is checked. */
+    Instant deadline;
 
     private final Map<String, String> values = new TreeMap<>();
     private final Set<String> unread = new TreeSet<>();
@@ -147,7 +153,13 @@ final class Parameters
     /** Rows to answer with. More than 1,000 are cut to that, as Binance does. */
     int limit(final int absent)
     {
-        return has("limit") ? (int)Math.min(1_000, number("limit", 1, Long.MAX_VALUE)) : absent;
+        return has("limit") ? (int)Math.min(LIMIT_MAX, number("limit", 1, Long.MAX_VALUE)) : absent;
+    }
+
+    /** Whether the client pages by time, and so will go on with the millisecond behind the last row. */
+    boolean isTimed()
+    {
+        return has("startTime") || has("endTime");
     }
 
     long startTimeMs()
@@ -161,7 +173,13 @@ final class Parameters
         return Math.min(TIME_MS_MAX, has("endTime") ? number("endTime", 0, Long.MAX_VALUE) : Long.MAX_VALUE);
     }
 
-    /** Refuses a command with a term that would have no effect. */
+    /** Takes parameters that change nothing. */
+    void passOver(final String... names)
+    {
+        List.of(names).forEach(unread::remove);
+    }
+
+    /** Refuses a request with a term that would have no effect. */
     void requireAllRead()
     {
         if (!unread.isEmpty())
@@ -180,7 +198,7 @@ final class Parameters
         return value;
     }
 
-    private static ApiException illegal(final String name, final String range)
+    static ApiException illegal(final String name, final String range)
     {
         return Refusal.error(
             -1100, "Illegal characters found in parameter '" + name + "'; legal range is '" + range + "'.");

@@ -37,6 +37,18 @@ record Refusal(int status, int code, String message, Object data)
         return new Refusal(400, code, message).exception();
     }
 
+    /**
+     * A command that may have been executed gets the one answer that all clients take for "unknown": ccxt looks at the
+     * code, Hummingbot at the status and the first sentence.
+     */
+    static Refusal ofCommand(final Throwable failure)
+    {
+        final ApiException error = Errors.of(failure);
+        return OWN.equals(error.code()) || !Errors.leavesOpen(error) ? of(error) : new Refusal(503, -1007,
+            "Unknown error, please check your request or try again later. Execution status unknown: " +
+            error.getMessage());
+    }
+
     static Refusal of(final Throwable failure)
     {
         final ApiException error = Errors.of(failure);
@@ -48,6 +60,9 @@ record Refusal(int status, int code, String message, Object data)
                 new Refusal(401, -2015, "Invalid API-key, IP, or permissions for action: " + detail);
             case "WRONG_SIGNATURE" -> new Refusal(400, -1022, "Signature for this request is not valid.");
             case "REPLAYED" -> new Refusal(400, -1021, detail);
+            case "DEADLINE_PASSED" ->
+                new Refusal(400, -1021, "Timestamp for this request is outside of the recvWindow.");
+            case "STOP_WOULD_TRIGGER" -> new Refusal(400, -2010, "Stop price would trigger immediately.");
             case "UNKNOWN_SYMBOL", "UNKNOWN_INSTRUMENT" -> new Refusal(400, -1121, "Invalid symbol.");
             case "UNKNOWN_ORDER" -> new Refusal(400, -2011, "Unknown order sent.");
             case "DUPLICATE_CL_ORD_ID" -> new Refusal(400, -2010, "Duplicate order sent.");

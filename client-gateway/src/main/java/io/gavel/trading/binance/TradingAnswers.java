@@ -3,7 +3,6 @@ package io.gavel.trading.binance;
 import io.gavel.client.Account;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.TradingState;
-import io.gavel.schema.AccountStatus;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Liquidity;
@@ -17,12 +16,14 @@ import io.gavel.trading.records.OrderRecord;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 import static io.gavel.trading.binance.Wire.millis;
 import static io.gavel.trading.binance.Wire.object;
+import static io.gavel.trading.binance.Wire.padded;
 import static io.gavel.trading.binance.Wire.with;
 
 /** Writes instruments, orders, trades and accounts as Binance does. */
@@ -32,13 +33,15 @@ final class TradingAnswers
     {
     }
 
-    static Object symbol(final TradingState state)
+    static Map<String, Object> symbol(final TradingState state)
     {
         final Listing listing = state.instrument();
         final int baseDecimals = listing.base().decimals();
         final int quoteDecimals = listing.quote().decimals();
+        final BigDecimal tick = padded(listing.tick());
+        final BigDecimal lot = padded(listing.lot());
         final Object[] lots =
-            {"minQty", listing.lot(), "maxQty", listing.quantity(OrderForm.ORDER_LOTS_MAX), "stepSize", listing.lot()};
+            {"minQty", lot, "maxQty", padded(listing.quantity(OrderForm.ORDER_LOTS_MAX)), "stepSize", lot};
         final String status = switch (state.phase())
         {
             case HALTED -> "HALT";
@@ -46,11 +49,11 @@ final class TradingAnswers
             default -> "TRADING";
         };
         final List<Object> filters = List.of(
-            object("filterType", "PRICE_FILTER", "minPrice", listing.tick(),
-                "maxPrice", listing.price(OrderForm.PRICE_TICKS_MAX), "tickSize", listing.tick()),
+            object("filterType", "PRICE_FILTER", "minPrice", tick,
+                "maxPrice", padded(listing.price(OrderForm.PRICE_TICKS_MAX)), "tickSize", tick),
             with(object("filterType", "LOT_SIZE"), lots),
             with(object("filterType", "MARKET_LOT_SIZE"), lots),
-            object("filterType", "MIN_NOTIONAL", "minNotional", listing.tick().multiply(listing.lot()),
+            object("filterType", "MIN_NOTIONAL", "minNotional", padded(listing.tick().multiply(listing.lot())),
                 "applyToMarket", false, "avgPriceMins", 0));
         return object("symbol", Symbols.name(listing), "status", status,
             "baseAsset", listing.base().symbol(), "baseAssetPrecision", baseDecimals,
@@ -64,22 +67,14 @@ final class TradingAnswers
             "allowedSelfTradePreventionModes", OrderForm.SELF_TRADE_MODES);
     }
 
-    static Object account(final Account account, final boolean omitsZeros)
-    {
-        return object("canTrade", AccountStatus.VERIFIED == account.status() && !account.isKilled(),
-            "canWithdraw", false, "canDeposit", false, "updateTime", System.currentTimeMillis(), "accountType", "SPOT",
-            "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
-            .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
-            .toList(), "permissions", List.of("SPOT"), "uid", account.accountId());
-    }
-
     static Map<String, Object> acknowledgement(final ExecutionReport report)
     {
         return with(ids(report), "orderListId", listId(report), "transactTime", millis(report.timeNs()));
     }
 
-    static Map<String, Object> order(final OrderRecord order)
+    static Map<String, Object> order(final OrderRecord recorded)
     {
+        final OrderRecord order = recorded.standing();
         final ExecutionReport last = order.last();
         return with(acknowledgement(last), "price", last.price(), "origQty", last.orderQty(),
             "executedQty", last.cumQty(), "cummulativeQuoteQty", order.cost(),
@@ -90,18 +85,27 @@ final class TradingAnswers
             "workingTime", isWorking(last) ? millis(order.placedNs()) : -1);
     }
 
-    static Map<String, Object> cancelled(final OrderRecord order)
+    /** The id of the cancel is null where it has none. */
+    static Map<String, Object> cancelled(final OrderRecord order, final String cancelId)
     {
-        return with(order(order), "origClientOrderId", order.last().clOrdId());
+        final String clOrdId = order.last().clOrdId();
+        return with(order(order), "origClientOrderId", clOrdId, "clientOrderId", null == cancelId ? clOrdId : cancelId);
+    }
+
+    static Object orderList(final ExecutionReport first, final OrderRecord order)
+    {
+        return orderList(first, order, null);
     }
 
     /** The venue's one order as a list of two with the same id. The first report has both legs' prices. */
-    static Object orderList(final ExecutionReport first, final OrderRecord order)
+    static Object orderList(final ExecutionReport first, final OrderRecord order, final String cancelId)
     {
         final BigDecimal stopLimit = order.terms().stopLimitPrice();
-        final Map<String, Object> stop = with(order(order), "type", null == stopLimit ? "STOP_LOSS" : "STOP_LOSS_LIMIT",
+        final Map<String, Object> leg = null == cancelId ? order(order) : cancelled(order, cancelId);
+        final Map<String, Object> stop = with(new LinkedHashMap<>(leg),
+            "type", null == stopLimit ? "STOP_LOSS" : "STOP_LOSS_LIMIT",
             "price", orZero(stopLimit), "stopPrice", first.stopPrice(), "orderListId", listId(first));
-        final Map<String, Object> limit = with(order(order),
+        final Map<String, Object> limit = with(leg,
             "type", "LIMIT_MAKER", "price", first.price(), "stopPrice", "0", "orderListId", listId(first));
         // Fills are shown once, at the leg that is in force.
         final boolean isTriggered = OrdType.ONE_CANCELS_OTHER != order.last().ordType();
@@ -116,37 +120,52 @@ final class TradingAnswers
             "orders", List.of(ids(first), ids(first)), "orderReports", List.of(stop, limit));
     }
 
-    static Object fill(final ExecutionReport trade)
+    /** The trades among an order's reports, as they stand. */
+    static List<Object> fills(final List<Execution> reports)
     {
-        return with(amounts(trade), "tradeId", trade.matchId());
+        final Map<Long, Object> fills = new LinkedHashMap<>();
+        for (final Execution each : reports)
+        {
+            final ExecutionReport report = each.report();
+            if (ExecType.TRADE_CANCEL == report.execType())
+            {
+                fills.remove(report.matchId());
+            }
+            else if (ExecType.TRADE == report.execType() || ExecType.TRADE_CORRECT == report.execType())
+            {
+                fills.put(report.matchId(), with(amounts(report), "tradeId", report.matchId()));
+            }
+        }
+        return List.copyOf(fills.values());
     }
 
-    static Object trade(final ExecutionReport trade)
+    /** A trade as it was made, with the amounts that it has now. */
+    static Object trade(final ExecutionReport trade, final ExecutionReport now)
     {
-        return with(amounts(trade), "symbol", Symbols.name(trade.instrument()), "id", trade.matchId(),
+        return with(amounts(now), "symbol", Symbols.name(trade.instrument()), "id", trade.matchId(),
             "orderId", Wire.foldOrderId(trade.orderId()), "orderListId", listId(trade),
-            "quoteQty", trade.lastPx().multiply(trade.lastQty()), "time", millis(trade.timeNs()),
+            "quoteQty", now.lastPx().multiply(now.lastQty()), "time", millis(trade.timeNs()),
             "isBuyer", Side.BUY == trade.side(), "isMaker", Liquidity.MAKER == trade.liquidity(), "isBestMatch", true);
     }
 
     /** The event of the user data stream; none for a report that Binance has no word for. */
     static Optional<Object> executionReport(final Execution execution)
     {
-        final ExecutionReport report = execution.report();
-        final String type = switch (report.execType())
+        final String type = switch (execution.report().execType())
         {
             case NEW, TRIGGERED -> "NEW";
             case TRADE -> "TRADE";
             case REPLACED, RESTATED -> "REPLACED";
-            case CANCELED, EXPIRED ->
-                CancelReason.SELF_TRADE == report.cancelReason() ? "TRADE_PREVENTION" : status(report);
+            case CANCELED, EXPIRED -> CancelReason.SELF_TRADE == execution.report().cancelReason() ?
+                "TRADE_PREVENTION" : status(execution.report());
             default -> null;
         };
         if (null == type)
         {
             return Optional.empty();
         }
-        final OrderRecord order = execution.order();
+        final OrderRecord order = execution.order().standing();
+        final ExecutionReport report = order.last();
         final boolean isTrade = ExecType.TRADE == report.execType();
         final BigDecimal traded = isTrade ? report.lastQty() : BigDecimal.ZERO;
         return Optional.of(object("e", "executionReport", "E", System.currentTimeMillis(),
@@ -204,6 +223,8 @@ final class TradingAnswers
             case MARKET -> "MARKET";
             case STOP -> "STOP_LOSS";
             case STOP_LIMIT -> "STOP_LOSS_LIMIT";
+            case MARKET_IF_TOUCHED -> "TAKE_PROFIT";
+            case LIMIT_IF_TOUCHED -> "TAKE_PROFIT_LIMIT";
             default -> PostOnly.REJECT == postOnly || PostOnly.REPRICE == postOnly ? "LIMIT_MAKER" : "LIMIT";
         };
     }
@@ -217,8 +238,12 @@ final class TradingAnswers
     /** False for a stop that waits. */
     private static boolean isWorking(final ExecutionReport report)
     {
-        return OrdType.STOP != report.ordType() && OrdType.STOP_LIMIT != report.ordType() ||
-            ExecType.TRIGGERED == report.execType() || report.cumQtyLots() > 0;
+        return switch (report.ordType())
+        {
+            case STOP, STOP_LIMIT, MARKET_IF_TOUCHED, LIMIT_IF_TOUCHED ->
+                ExecType.TRIGGERED == report.execType() || report.cumQtyLots() > 0;
+            default -> true;
+        };
     }
 
     private static BigDecimal orZero(final BigDecimal value)

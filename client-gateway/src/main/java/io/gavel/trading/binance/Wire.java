@@ -1,15 +1,22 @@
 package io.gavel.trading.binance;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.gavel.trading.TradingJson;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -40,6 +47,23 @@ final class Wire
     static BigDecimal decimal(final JsonNode object, final String name)
     {
         return new BigDecimal(object.path(name).asText("0"));
+    }
+
+    /** With Binance's eight decimals at least. Clients count the digits behind the point of a step. */
+    static BigDecimal padded(final BigDecimal value)
+    {
+        return value.setScale(Math.max(8, value.scale()));
+    }
+
+    /** The first rows; of a client who pages by time also up to 1,000 more of the last one's millisecond. */
+    static <T> List<T> page(
+        final Stream<T> rows, final int limit, final boolean isTimed, final ToLongFunction<T> timeMs)
+    {
+        final List<T> page = new ArrayList<>();
+        rows.limit(isTimed ? limit + Parameters.LIMIT_MAX : limit)
+            .takeWhile(row -> page.size() < limit || timeMs.applyAsLong(row) == timeMs.applyAsLong(page.get(limit - 1)))
+            .forEachOrdered(page::add);
+        return page;
     }
 
     static long millis(final long timeNs)
@@ -73,6 +97,27 @@ final class Wire
         catch (final JsonProcessingException ex)
         {
             throw Refusal.error(-1135, "Invalid JSON request: " + ex.getOriginalMessage());
+        }
+    }
+
+    /** Parses a signed message. A number with a point stays the text that its sender has signed. */
+    static JsonNode parseSigned(final String text)
+    {
+        try (JsonParser parser = new JsonParserDelegate(TradingJson.MAPPER.createParser(text))
+        {
+            @Override
+            public JsonToken nextToken() throws IOException
+            {
+                final JsonToken token = super.nextToken();
+                return JsonToken.VALUE_NUMBER_FLOAT == token ? JsonToken.VALUE_STRING : token;
+            }
+        })
+        {
+            return Objects.<JsonNode>requireNonNullElse(TradingJson.MAPPER.readTree(parser), NullNode.instance);
+        }
+        catch (final IOException ex)
+        {
+            throw Refusal.error(-1135, "Invalid JSON request: " + ex.getMessage().lines().findFirst().orElse(""));
         }
     }
 

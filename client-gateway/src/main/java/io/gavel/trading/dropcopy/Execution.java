@@ -1,6 +1,7 @@
 package io.gavel.trading.dropcopy;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.gavel.client.query.WireEnum;
 import io.gavel.gateway.republish.Json;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -67,10 +68,10 @@ record Execution(long eventSeq, int participantId, byte[] bytes)
             json.writeNumberField("clientSeq", report.clientSeq());
             json.writeNumberField("reportSeq", report.reportSeq());
             json.writeStringField("side", EnumNames.of(report.side()));
-            json.writeStringField("ordType", EnumNames.of(report.ordType()));
+            json.writeStringField("ordType", EnumNames.of(WireEnum.ORD_TYPE.get(report.ordTypeRaw())));
             json.writeStringField("timeInForce", EnumNames.of(report.timeInForce()));
             json.writeStringField("cancelReason", EnumNames.of(report.cancelReason()));
-            json.writeStringField("rejectReason", EnumNames.of(report.rejectReason()));
+            json.writeStringField("rejectReason", EnumNames.of(WireEnum.REJECT_REASON.get(report.rejectReasonRaw())));
             json.writeNumberField("instrumentId", report.instrumentId());
             amounts(json, report, instruments.get(report.instrumentId()));
         });

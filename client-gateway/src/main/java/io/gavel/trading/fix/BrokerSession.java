@@ -19,8 +19,11 @@ import quickfix.field.BusinessRejectReason;
 import quickfix.field.DefaultApplVerID;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MsgType;
+import quickfix.field.SendingTime;
 
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -91,6 +94,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             }
             try
             {
+                orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC));
                 orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, TradingService.FROM_NOW));
             }
             catch (final IllegalArgumentException | CompletionException | GavelException e)
@@ -120,20 +124,36 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
                 }
             }
             case MsgType.ORDER_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST -> orders.take(message);
-            case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(message);
-            case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(message);
-            case MsgType.SECURITY_LIST_REQUEST -> Securities.list(message, service.instruments(), link::send);
+            case MsgType.TRADING_SESSION_STATUS_REQUEST, MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_LIST_REQUEST ->
+                answer(type, message);
             case MsgType.SECURITY_DEFINITION_REQUEST ->
             {
                 if (link.version() != FixVersion.FIX42)
                 {
                     throw new UnsupportedMessageType();
                 }
-                Securities.define(message, service.instruments(), link::send);
+                answer(type, message);
             }
             // To reject a reject could go on for ever.
             case MsgType.BUSINESS_MESSAGE_REJECT -> link.log().onErrorEvent("the broker rejects: " + message);
             default -> throw new UnsupportedMessageType();
+        }
+    }
+
+    private void answer(final String type, final Message question) throws FieldNotFound
+    {
+        final Optional<String> refusal = RequestFields.refusal(question);
+        if (refusal.isPresent())
+        {
+            link.send(reports.businessReject(question, BusinessRejectReason.OTHER, refusal.get()));
+            return;
+        }
+        switch (type)
+        {
+            case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(question);
+            case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(question);
+            case MsgType.SECURITY_LIST_REQUEST -> Securities.list(question, service.instruments(), link::send);
+            default -> Securities.define(question, service.instruments(), link::send);
         }
     }
 

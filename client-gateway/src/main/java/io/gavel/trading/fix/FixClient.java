@@ -7,6 +7,7 @@ import quickfix.field.MDReqID;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.OrigClOrdID;
 import quickfix.field.RefSeqNum;
 import quickfix.field.SecurityReqID;
 import quickfix.field.SubscriptionRequestType;
@@ -82,7 +83,10 @@ public final class FixClient implements AutoCloseable
         /** Whether it rejects a request, or has its id. Anything answers a request that has no id. */
         public boolean answers(final Wire request)
         {
-            return request.get(MsgSeqNum.FIELD).equals(get(RefSeqNum.FIELD)) || IntStream.of(REQUEST_IDS)
+            final boolean isOfSuccessor = MsgType.ORDER_STATUS_REQUEST.equals(request.get(MsgType.FIELD)) &&
+                null != get(OrigClOrdID.FIELD) && get(OrigClOrdID.FIELD).equals(request.get(ClOrdID.FIELD));
+            return isOfSuccessor || request.get(MsgSeqNum.FIELD).equals(get(RefSeqNum.FIELD)) ||
+                IntStream.of(REQUEST_IDS)
                 .filter(tag -> null != request.get(tag)).allMatch(tag -> request.get(tag).equals(get(tag)));
         }
 

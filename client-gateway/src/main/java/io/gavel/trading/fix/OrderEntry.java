@@ -1,14 +1,19 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.BackPressureException;
+import io.gavel.client.CancelOrder;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.client.Report;
+import io.gavel.client.TradingHours;
+import io.gavel.client.TradingState;
 import io.gavel.client.UnknownSymbolException;
+import io.gavel.client.VersionMismatchException;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.OrderId;
 import io.gavel.trading.TradingService;
@@ -19,12 +24,17 @@ import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.venue.Listing;
 import quickfix.Message;
+import quickfix.field.ClOrdID;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MassStatusReqType;
 import quickfix.field.MsgType;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.Symbol;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +44,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -46,11 +57,14 @@ final class OrderEntry
     private static final int READ_TRIES = 20;
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
+    /** By which the broker's clock is behind this machine's. */
+    Duration brokerLag = Duration.ZERO;
+
     private final TradingService service;
     private final int participantId;
     private final Reports reports;
     // The open orders that this connection has reported, by ClOrdID. Their replaces need no look-up.
-    private final Map<String, ExecutionReport> open = new HashMap<>();
+    private final Map<String, OrderRecord> open = new HashMap<>();
 
     /** Without messages, the report of the event is the answer. Else they are, once the event was reported. */
     record Outcome(long eventSeq, List<Message> messages)
@@ -76,7 +90,7 @@ final class OrderEntry
     void onReported(final OrderRecord order)
     {
         open.remove(order.last().origClOrdId());
-        open.compute(order.last().clOrdId(), (id, before) -> order.isOpen() ? order.last() : null);
+        open.compute(order.last().clOrdId(), (id, before) -> order.isOpen() ? order : null);
     }
 
     /**
@@ -89,51 +103,103 @@ final class OrderEntry
     {
         try
         {
+            final Optional<String> unsupported = RequestFields.refusal(request.message());
+            if (unsupported.isPresent())
+            {
+                return refuse(request, new Refusal(RejectReason.INVALID_ORD_TYPE, unsupported.get(), 0), afterSeq);
+            }
             return switch (request.type())
             {
-                case MsgType.ORDER_STATUS_REQUEST -> read(reader -> status(request, order(reader, request)));
+                case MsgType.ORDER_STATUS_REQUEST -> status(request);
                 case MsgType.ORDER_MASS_STATUS_REQUEST -> massStatus(request);
-                default -> request.isStale() && !request.is(MsgType.ORDER_CANCEL_REQUEST) ?
-                    refuse(request, new Refusal(RejectReason.CLIENT_SEQ_TOO_OLD,
-                    "the session was away for too long: send it again if you still mean it", 0), afterSeq) :
-                    command(request).handle((answer, failure) -> outcome(request, answer, failure, afterSeq))
-                    .thenCompose(outcome -> outcome);
+                default -> command(request, afterSeq);
             };
         }
-        catch (final IllegalArgumentException | ArithmeticException | CommandRejectedException | CompletionException e)
+        catch (final IllegalArgumentException | ArithmeticException | CommandRejectedException |
+            VersionMismatchException | CompletionException e)
         {
             return outcome(request, null, e, afterSeq);
         }
     }
 
-    private CompletableFuture<? extends Report> command(final Request request)
+    private CompletableFuture<Outcome> command(final Request request, final long afterSeq)
+    {
+        final Instant deadline = request.deadline(service.patience()).map(time -> time.plus(brokerLag)).orElse(null);
+        if (deadline != null && deadline.isBefore(Instant.now()))
+        {
+            return refuse(request, new Refusal(
+                request.isInDoubt() ? RejectReason.CLIENT_SEQ_TOO_OLD : RejectReason.DEADLINE_PASSED,
+                "it was sent too long ago: send it anew if you still mean it", 0), afterSeq);
+        }
+        final Function<GavelClient, CompletableFuture<Report>> command = switch (request.type())
+        {
+            case MsgType.ORDER_SINGLE -> send(GavelClient::placeOrder, newOrder(request));
+            case MsgType.ORDER_CANCEL_REQUEST -> cancel(request);
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> send(GavelClient::replaceOrder, replace(request));
+            default -> send(GavelClient::massCancel, MassCancel.all()
+                .symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()));
+        };
+        return service.command(participantId, deadline, command)
+            .handle((answer, failure) -> outcome(request, answer, failure, afterSeq)).thenCompose(outcome -> outcome);
+    }
+
+    private static <T> Function<GavelClient, CompletableFuture<Report>> send(
+        final BiFunction<GavelClient, T, CompletableFuture<? extends Report>> method, final T argument)
+    {
+        return trader -> method.apply(trader, argument).thenApply(Report.class::cast);
+    }
+
+    private NewOrder newOrder(final Request request)
+    {
+        final NewOrder order = terms(request).newOrder(service.knowsConditions());
+        final long accountId = request.accountId();
+        return order.account(accountId != 0 ? accountId : OrderFlow.await(service.mainAccountId(participantId)));
+    }
+
+    /** A venue with older rules takes one id alone. */
+    private Function<GavelClient, CompletableFuture<Report>> cancel(final Request request)
     {
         final OrderId id = request.target();
-        switch (request.type())
+        final OrderRecord namesake = open.get(request.text(ClOrdID.FIELD));
+        if (namesake != null && namesake.orderId() != id.orderId() && !namesake.last().clOrdId().equals(id.clOrdId()))
         {
-            case MsgType.ORDER_SINGLE:
-                final NewOrder order = request.newOrder();
-                instrument(request.text(Symbol.FIELD));
-                final long accountId = request.accountId();
-                order.account(accountId != 0 ? accountId : OrderFlow.await(service.mainAccountId(participantId)));
-                return service.command(participantId, trader -> trader.placeOrder(order));
-
-            case MsgType.ORDER_CANCEL_REQUEST:
-                return service.command(participantId, trader -> id.clOrdId() == null ?
-                    trader.cancelOrder(id.orderId()) : trader.cancelOrderByClOrdId(id.clOrdId()));
-
-            case MsgType.ORDER_CANCEL_REPLACE_REQUEST:
-                final ExecutionReport known = open.get(request.text(OrigClOrdID.FIELD));
-                final ReplaceOrder replace = request.replace(
-                    known != null && (id.clOrdId() != null || id.orderId() == known.orderId()) ? known :
-                    OrderFlow.await(service.order(participantId, id)).last());
-                return service.command(participantId, trader -> trader.replaceOrder(replace));
-
-            default:
-                final MassCancel filter = MassCancel.all().symbol(request.scope(MassCancelRequestType.FIELD))
-                    .side(Mapping.SIDE.read(request.message())).account(request.accountId());
-                return service.command(participantId, trader -> trader.massCancel(filter));
+            throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
         }
+        final CancelOrder cancel =
+            id.clOrdId() == null ? CancelOrder.of(id.orderId()) : CancelOrder.ofClOrdId(id.clOrdId());
+        if (service.knowsConditions())
+        {
+            request.given(OrigClOrdID.FIELD).ifPresent(cancel::clOrdId);
+            request.given(Symbol.FIELD).ifPresent(symbol -> cancel.symbol(instrument(symbol).symbol()));
+            cancel.side(request.side()).account(request.accountId());
+        }
+        return send(GavelClient::cancelOrder, cancel);
+    }
+
+    private ReplaceOrder replace(final Request request)
+    {
+        final OrderId id = request.target();
+        final OrderRecord known = open.get(request.text(OrigClOrdID.FIELD));
+        final OrderRecord order = known != null && (id.clOrdId() != null || id.orderId() == known.orderId()) ? known :
+            OrderFlow.await(service.order(participantId, id));
+        final String name = request.given(OrigClOrdID.FIELD).orElse(null);
+        if (id.clOrdId() == null && name != null && !name.equals(order.last().clOrdId()))
+        {
+            throw new CommandRejectedException("the two ids do not fit", RejectReason.ORDER_MISMATCH);
+        }
+        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order, service.knowsConditions());
+    }
+
+    private OrderTerms terms(final Request request)
+    {
+        return new OrderTerms(request, this::instrument, this::zone);
+    }
+
+    private ZoneId zone(final Listing instrument)
+    {
+        final int groupId = OrderFlow.await(service.tradingStates()).instruments().stream()
+            .filter(state -> instrument.equals(state.instrument())).findAny().map(TradingState::groupId).orElse(0);
+        return OrderFlow.await(service.tradingHours(groupId)).map(TradingHours::zone).orElse(ZoneOffset.UTC);
     }
 
     private Listing instrument(final String symbol)
@@ -154,10 +220,15 @@ final class OrderEntry
         final Request request, final Report answer, final Throwable failure, final long afterSeq)
     {
         final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof VersionMismatchException)
+        {
+            return refuse(request, new Refusal(RejectReason.UNSUPPORTED_VERSION, cause.getMessage(), 0), afterSeq);
+        }
         if (cause instanceof IllegalArgumentException || cause instanceof ArithmeticException)
         {
-            return refuse(request, new Refusal(cause instanceof UnknownSymbolException ?
-                RejectReason.UNKNOWN_INSTRUMENT : request.fault(service::instrument), cause.getMessage(), 0), afterSeq);
+            final RejectReason reason = cause instanceof UnknownSymbolException ? RejectReason.UNKNOWN_INSTRUMENT :
+                new OrderTerms(request, service::instrument, null).fault();
+            return refuse(request, new Refusal(reason, cause.getMessage(), 0), afterSeq);
         }
         if (cause instanceof CommandRejectedException e && e.reason() != RejectReason.CLIENT_SEQ_TOO_OLD)
         {
@@ -185,7 +256,9 @@ final class OrderEntry
 
     CompletableFuture<Outcome> refuse(final Request request, final Refusal refusal, final long afterSeq)
     {
-        if (request.is(MsgType.ORDER_SINGLE) && !request.isInDoubt() && !request.isPossResend())
+        // The venue looks at the id first. So any other refusal of its own says that no order has the id.
+        final boolean isOfNoOrder = refusal.eventSeq() != 0 && refusal.reason() != RejectReason.DUPLICATE_CL_ORD_ID;
+        if (request.is(MsgType.ORDER_SINGLE) && isOfNoOrder && !request.isInDoubt() && !request.isPossResend())
         {
             return completedFuture(new Outcome(null, reports.refused(request, refusal, null)));
         }
@@ -194,8 +267,14 @@ final class OrderEntry
             .orElseGet(() ->
             {
                 final OrderRecord order = order(reader, request);
-                return request.isPossResend() && done(reader, request, 0).isPresent() ?
-                    status(request, order) : new Outcome(order, reports.refused(request, refusal, order));
+                if (request.isPossResend() && done(reader, request, 0).isPresent())
+                {
+                    return status(request, order);
+                }
+                final boolean isTold = order != null && (order.isOpen() || request.isAboutAnother() ||
+                    order.orderId() > 0 && refusal.reason() == RejectReason.DUPLICATE_CL_ORD_ID);
+                final OrderRecord told = isTold ? order : null;
+                return new Outcome(told, reports.refused(request, refusal, told));
             }));
     }
 
@@ -218,10 +297,7 @@ final class OrderEntry
 
     private Stream<ExecutionReport> executions(final RecordsReader reader, final long orderId, final long afterSeq)
     {
-        final LongFunction<List<Execution>> behind =
-            eventSeq -> reader.executions(participantId, orderId, eventSeq, RecordsQuery.LIMIT_MAX);
-        return Stream.iterate(behind.apply(afterSeq), page -> !page.isEmpty(),
-            page -> behind.apply(page.get(page.size() - 1).eventSeq())).flatMap(List::stream).map(Execution::report);
+        return reader.allExecutions(participantId, orderId, afterSeq).map(Execution::report);
     }
 
     private OrderRecord order(final RecordsReader reader, final Request request)
@@ -229,6 +305,13 @@ final class OrderEntry
         final OrderId id = request.target();
         return (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
             reader.order(participantId, id.clOrdId())).orElse(null);
+    }
+
+    private CompletableFuture<Outcome> status(final Request request)
+    {
+        final Predicate<OrderRecord> isDescribed = request.description();
+        return read(reader ->
+            status(request, Optional.ofNullable(order(reader, request)).filter(isDescribed).orElse(null)));
     }
 
     private Outcome status(final Request request, final OrderRecord order)
@@ -242,7 +325,7 @@ final class OrderEntry
         final String symbol = request.scope(MassStatusReqType.FIELD);
         final RecordsQuery query = new RecordsQuery(participantId, request.accountId()).open(true).oldestFirst()
             .instrument(symbol == null ? 0 : instrument(symbol).instrumentId())
-            .side(Mapping.SIDE.read(request.message())).limit(RecordsQuery.LIMIT_MAX);
+            .side(request.side()).limit(RecordsQuery.LIMIT_MAX);
         return read(reader ->
         {
             final List<OrderRecord> orders = Stream.iterate(reader.orders(query.after(null)), Objects::nonNull,

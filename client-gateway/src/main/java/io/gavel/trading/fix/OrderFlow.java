@@ -22,6 +22,8 @@ import quickfix.field.ExecRefID;
 import quickfix.field.MsgType;
 import quickfix.field.PossResend;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,6 +103,12 @@ final class OrderFlow implements AccountListener, AutoCloseable
     static <T> T await(final CompletableFuture<T> answer)
     {
         return (answer.isDone() ? answer : answer.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)).join();
+    }
+
+    /** Takes the time that the broker's clock shows now. */
+    void onClock(final Instant time)
+    {
+        entry.brokerLag = Duration.between(time, Instant.now());
     }
 
     /** Goes on where the store ends, or replays from behind an ExecID unless that is {@code FROM_NOW}. */

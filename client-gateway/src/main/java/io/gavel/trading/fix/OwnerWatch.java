@@ -51,7 +51,7 @@ final class OwnerWatch
         if (answer == null || changes != askedAt)
         {
             askedAt = changes;
-            isRefused = CompletableFuture.completedFuture(participantId).thenCompose(service::identity)
+            isRefused = CompletableFuture.completedFuture(participantId).thenCompose(service::identityNow)
                 .handle((identity, failure) -> failure == null ? Boolean.FALSE :
                     failure.getCause() instanceof QueryRejectedException ? Boolean.TRUE : null);
         }

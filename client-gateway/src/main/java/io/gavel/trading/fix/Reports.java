@@ -96,14 +96,18 @@ final class Reports
     Message execution(final Execution execution, final Request request)
     {
         final ExecutionReport event = execution.report();
-        final Message report = order(execution.order(), event.execType(), Long.toString(event.eventSeq()));
+        // A change that came by another way, and kept the ClOrdID, answers no replace request.
+        final boolean isUnsolicited = event.execType() == ExecType.REPLACED &&
+            (event.origClOrdId().isEmpty() || event.origClOrdId().equals(event.clOrdId()));
+        final Message report = order(
+            execution.order(), isUnsolicited ? ExecType.RESTATED : event.execType(), Long.toString(event.eventSeq()));
         setTime(report, TransactTime.FIELD, Instant.ofEpochSecond(0, event.timeNs()));
         if (request != null && request.is(MsgType.ORDER_CANCEL_REQUEST))
         {
             echo(request, report, ClOrdID.FIELD);
             report.setString(OrigClOrdID.FIELD, event.clOrdId());
         }
-        else if (!event.origClOrdId().isEmpty())
+        else if (!event.origClOrdId().isEmpty() && !isUnsolicited)
         {
             report.setString(OrigClOrdID.FIELD, event.origClOrdId());
         }
@@ -120,6 +124,10 @@ final class Reports
         {
             report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY);
         }
+        else if (isUnsolicited)
+        {
+            report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.VERBAL_CHANGE);
+        }
         else if (event.execType() == ExecType.TRIGGERED && version != FixVersion.FIX50SP2)
         {
             report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.BROKER_OPTION);
@@ -132,6 +140,10 @@ final class Reports
     {
         final Message report = order(order, ExecType.ORDER_STATUS, STATUS_EXEC_ID);
         echo(request, report, OrdStatusReqID.FIELD, MassStatusReqID.FIELD);
+        // The order may have been replaced since it had the id that is asked for.
+        request.given(ClOrdID.FIELD).filter(asked -> !asked.equals(order.last().clOrdId()))
+            .filter(asked -> request.target().clOrdId() != null)
+            .ifPresent(asked -> report.setString(OrigClOrdID.FIELD, asked));
         return report;
     }
 
@@ -179,7 +191,7 @@ final class Reports
             }
             case MsgType.ORDER_MASS_STATUS_REQUEST ->
                 businessReject(request.message(), BusinessRejectReason.OTHER, refusal.text);
-            default -> noOrder(request, refusal);
+            default -> order != null ? besideOrder(request, refusal, order) : noOrder(request, refusal);
         };
     }
 
@@ -199,7 +211,12 @@ final class Reports
         final Message reject = message(MsgType.ORDER_CANCEL_REJECT);
         echo(request, reject, ClOrdID.FIELD, OrigClOrdID.FIELD);
         reject.setString(OrderID.FIELD, orderId(order));
-        Mapping.ORD_STATUS.write(reject, order == null ? OrdStatus.REJECTED : order.last().ordStatus(), version);
+        if (order != null && order.orderId() > 0 && !order.last().clOrdId().isEmpty())
+        {
+            reject.setString(OrigClOrdID.FIELD, order.last().clOrdId());
+        }
+        Mapping.ORD_STATUS.write(
+            reject, order == null ? OrdStatus.REJECTED : order.standing().last().ordStatus(), version);
         reject.setChar(CxlRejResponseTo.FIELD, request.is(MsgType.ORDER_CANCEL_REQUEST) ?
             CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);
         if (refusal.reason == RejectReason.UNKNOWN_ORDER && order != null && !order.isOpen())
@@ -210,6 +227,17 @@ final class Reports
         reject.setInt(CxlRejReason.FIELD, CxlRejReason.BROKER_EXCHANGE_OPTION);
         Mapping.CXL_REJ_REASON.write(reject, refusal.reason, version);
         return explained(reject, refusal);
+    }
+
+    /** The refusal of a request with the ClOrdID of an order. Brokers take its status for that order's. */
+    private Message besideOrder(final Request request, final Refusal refusal, final OrderRecord order)
+    {
+        final Message report = request.is(MsgType.ORDER_SINGLE) ?
+            order(order, ExecType.REJECTED, rejectionId(refusal.eventSeq)) : status(request, order);
+        echo(request, report, ClOrdID.FIELD);
+        setTime(report, TransactTime.FIELD, Instant.now());
+        Mapping.ORD_REJ_REASON.write(report, refusal.reason, version);
+        return explained(report, refusal);
     }
 
     private Message noOrder(final Request request, final Refusal refusal)
@@ -224,8 +252,9 @@ final class Reports
         return explained(report, refusal);
     }
 
-    private Message order(final OrderRecord order, final ExecType type, final String execId)
+    private Message order(final OrderRecord recorded, final ExecType type, final String execId)
     {
+        final OrderRecord order = recorded.standing();
         final ExecutionReport last = order.last();
         // Only the bust of a trade whose order the records have forgotten has no status.
         final Message report =
@@ -304,6 +333,10 @@ final class Reports
                 case ORDER_STATUS -> ExecTransType.STATUS;
                 default -> ExecTransType.NEW;
             });
+            if (type == ExecType.REPLACED && status == OrdStatus.NEW)
+            {
+                report.setChar(Mapping.ORD_STATUS.tag, quickfix.field.OrdStatus.REPLACED);
+            }
         }
         Mapping.EXEC_TYPE.write(report, type, version);
         return report;

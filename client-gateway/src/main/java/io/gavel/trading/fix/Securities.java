@@ -47,8 +47,9 @@ final class Securities
         final int type = request.getInt(SecurityListRequestType.FIELD);
         final boolean isServed =
             SecurityListRequestType.SYMBOL == type || SecurityListRequestType.ALL_SECURITIES == type;
-        final List<Listing> found =
-            !isServed ? List.of() : SecurityListRequestType.SYMBOL == type ? named(request, all) : all;
+        final boolean isNarrowed = SecurityListRequestType.SYMBOL == type ||
+            request.getOptionalString(Symbol.FIELD).filter(Request::isGiven).isPresent();
+        final List<Listing> found = !isServed ? List.of() : isNarrowed ? named(request, all) : all;
         final boolean isFix50 = FixVersions.BEGINSTRING_FIXT11.equals(request.getHeader().getString(BeginString.FIELD));
         for (int from = 0; from < Math.max(1, found.size()); from += FRAGMENT_SIZE)
         {

@@ -11,6 +11,7 @@ import io.gavel.client.FencedException;
 import io.gavel.client.GavelException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.UnknownSymbolException;
+import io.gavel.client.VersionMismatchException;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.RejectReason;
@@ -70,6 +71,10 @@ public final class Errors
         {
             return new ApiException(404, "UNKNOWN_SYMBOL", "no instrument '" + e.symbol() + "' is traded here");
         }
+        if (failure instanceof VersionMismatchException)
+        {
+            return new ApiException(422, "UNSUPPORTED_VERSION", failure.getMessage());
+        }
         if (failure instanceof IllegalArgumentException)
         {
             return ApiException.invalidParameter(failure.getMessage());
@@ -105,6 +110,12 @@ public final class Errors
         return new ApiException(500, "INTERNAL_ERROR", "the gateway failed, and has logged why");
     }
 
+    /** Whether a command that ends in an error may have been executed. */
+    public static boolean leavesOpen(final ApiException error)
+    {
+        return error.httpStatus() >= 500 && !RejectReason.DEADLINE_PASSED.name().equals(error.code());
+    }
+
     static void log(final Throwable failure)
     {
         LOGGER.log(System.Logger.Level.ERROR, "a request failed", failure);
@@ -124,6 +135,8 @@ public final class Errors
             case UNKNOWN_ORDER -> new ApiException(404, reason.name(), "you have no such order, or it is not open");
             case DUPLICATE_CL_ORD_ID ->
                 new ApiException(409, reason.name(), "another order has this id: take a new one for each order");
+            case DEADLINE_PASSED ->
+                unavailable(reason.name(), "it came after its deadline, and was not done: send it with a new one");
             case CLIENT_SEQ_TOO_OLD -> ofVenue(new TimeoutException());
             case UNKNOWN_ACCOUNT, ACCOUNT_NOT_OWNED ->
                 new ApiException(404, "UNKNOWN_ACCOUNT", "no such account: GET /v1/accounts lists yours");

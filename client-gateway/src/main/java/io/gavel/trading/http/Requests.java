@@ -85,6 +85,12 @@ public final class Requests
         return client;
     }
 
+    /** Whether nobody can overhear what comes from an address without TLS. */
+    public boolean isPrivate(final InetAddress from)
+    {
+        return from.isLoopbackAddress() || settings.plainNetworks.test(from);
+    }
+
     /** Reads the body, once. */
     public byte[] body(final Context context)
     {
@@ -105,6 +111,12 @@ public final class Requests
         {
             throw new ApiException(400, "MALFORMED_REQUEST", "the body broke off");
         }
+    }
+
+    /** Whether a body says nothing. Some clients send an empty object with every request. */
+    public static boolean isBlank(final byte[] body)
+    {
+        return List.of("", "{}", "null").contains(new String(body, StandardCharsets.UTF_8).strip());
     }
 
     /**

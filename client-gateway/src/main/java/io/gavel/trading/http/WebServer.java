@@ -82,6 +82,8 @@ public final class WebServer implements AutoCloseable
         public int connections = 1_000;
         /** Load balancers, whose X-Forwarded-For and X-Forwarded-Proto are believed. */
         public Networks trustedProxies = new Networks(List.of());
+        /** From where a secret may come without TLS, besides loopback. */
+        public Networks plainNetworks = new Networks(List.of());
         /** How long a request waits for the venue. */
         public Duration patience = Duration.ofSeconds(10);
         /** How long a client may take to send its next request, or to read an answer. */

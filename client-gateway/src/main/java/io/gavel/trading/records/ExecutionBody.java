@@ -17,9 +17,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param baseMinor   the balance afterwards, or {@link Holdings#UNKNOWN}.
  * @param terms       the order's OrderTerms; empty where it has none.
  * @param orderReport the last report that changed the order; empty where that is this one.
+ * @param reversed    written last, and only where there is any: a row without it has none.
  */
 record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, long baseMinor, long quoteMinor,
-    byte[] terms, byte[] orderReport, byte[] report)
+    byte[] terms, byte[] orderReport, byte[] report, Reversed reversed)
 {
     static final byte[] EMPTY = {};
 
@@ -27,7 +28,8 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
     {
         final ByteBuffer from = ByteBuffer.wrap(bytes);
         return new ExecutionBody(from.getLong(), from.getLong(), from.getLong(), from.getLong(), from.getLong(),
-            from.getLong(), event(from), event(from), event(from));
+            from.getLong(), event(from), event(from), event(from),
+            from.hasRemaining() ? new Reversed(from.getLong(), from.getLong(), from.getLong()) : Reversed.NOTHING);
     }
 
     private static byte[] event(final ByteBuffer from)
@@ -39,11 +41,19 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
 
     byte[] bytes()
     {
-        return ByteBuffer.allocate(6 * Long.BYTES + 3 * Short.BYTES + terms.length + orderReport.length + report.length)
+        final boolean isReversed = !Reversed.NOTHING.equals(reversed);
+        final ByteBuffer bytes = ByteBuffer
+            .allocate((isReversed ? 9 : 6) * Long.BYTES + 3 * Short.BYTES + terms.length + orderReport.length +
+                report.length)
             .putLong(firstId).putLong(placedNs).putLong(value).putLong(feeMinor).putLong(baseMinor).putLong(quoteMinor)
             .putShort((short)terms.length).put(terms)
             .putShort((short)orderReport.length).put(orderReport)
-            .putShort((short)report.length).put(report).array();
+            .putShort((short)report.length).put(report);
+        if (isReversed)
+        {
+            bytes.putLong(reversed.lots()).putLong(reversed.value()).putLong(reversed.lotsWhileOpen());
+        }
+        return bytes.array();
     }
 
     /** The venue gives a rejected order no id: here it has the negative eventSeq of its report. */
@@ -63,7 +73,7 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
         final Listing instrument = told.instrument();
         final OrderRecord order = new OrderRecord(orderId(told), placedNs,
             0 == orderReport.length ? told : decodeReport(orderReport, catalog), value, feeMinor,
-            0 == terms.length ? Terms.NONE : Terms.of(decodeTerms(terms), instrument));
+            0 == terms.length ? Terms.NONE : Terms.of(decodeTerms(terms), instrument), reversed);
         return new Execution(told, order,
             Holdings.UNKNOWN == baseMinor ? null : instrument.base().toDecimal(baseMinor),
             Holdings.UNKNOWN == quoteMinor ? null : instrument.quote().toDecimal(quoteMinor));

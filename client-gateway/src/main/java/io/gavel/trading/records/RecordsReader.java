@@ -1,6 +1,8 @@
 package io.gavel.trading.records;
 
+import io.gavel.client.ExecutionReport;
 import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Listing;
@@ -12,8 +14,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -106,6 +110,12 @@ public final class RecordsReader
             null == wanted.isOpen ? Tables.IS_ORDER : wanted.isOpen ? Tables.IS_OPEN : "is_open = 0", wanted);
     }
 
+    /** Lists all reports but those of trades. Among them are the ones by which orders were placed and replaced. */
+    public Page<Execution> changes(final RecordsQuery wanted)
+    {
+        return page(this::execution, "body", "order_id <> 0 AND match_id = 0", wanted);
+    }
+
     /** Lists trades, and what was said of them later: each TRADE, TRADE_CANCEL and TRADE_CORRECT. */
     public Page<Execution> trades(final RecordsQuery wanted)
     {
@@ -130,6 +140,25 @@ public final class RecordsReader
         return 0 == orderId ? List.of() : sql.list(this::execution, "SELECT body FROM updates WHERE order_id = ? AND " +
             "+participant_id = ? AND id > ? ORDER BY id LIMIT ?",
             orderId, participantId, Tables.lastId(afterSeq), limit);
+    }
+
+    /** A trade as it stands: its newest correction, or the trade itself. Empty where it is busted. */
+    public Optional<ExecutionReport> standing(final ExecutionReport trade)
+    {
+        final boolean isUntouched = order(trade.participantId(), trade.orderId())
+            .map(order -> Reversed.NOTHING.equals(order.reversed())).orElse(true);
+        return isUntouched ? Optional.of(trade) :
+            sql.first(this::execution, Tables.NEWEST_OF_TRADE, trade.orderId(), trade.matchId())
+            .map(Execution::report).filter(newest -> ExecType.TRADE_CANCEL != newest.execType());
+    }
+
+    /** What {@link #executions} gives, without a limit. A page is read when the stream gets to it. */
+    public Stream<Execution> allExecutions(final int participantId, final long orderId, final long afterSeq)
+    {
+        final int limit = RecordsQuery.LIMIT_MAX;
+        return Stream.iterate(executions(participantId, orderId, afterSeq, limit), Objects::nonNull, page ->
+            page.size() < limit ? null : executions(participantId, orderId, page.get(limit - 1).eventSeq(), limit))
+            .flatMap(List::stream);
     }
 
     /** The orders that a mass cancel took out at once, by the eventSeq of its answer; none where that is 0. */

@@ -241,8 +241,8 @@ final class RecordsWriter implements ProjectionWriter
         {
             known = sql.first(row -> ExecutionBody.of(row.getBytes(1)), Tables.NEWEST_BODY, orderId).orElse(null);
         }
-        return null != known ? known : new ExecutionBody(
-            Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0, ExecutionBody.EMPTY, ExecutionBody.EMPTY, event);
+        return null != known ? known : new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
+            ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING);
     }
 
     private ExecutionBody next(
@@ -257,7 +257,23 @@ final class RecordsWriter implements ProjectionWriter
             null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.base()),
             null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.quote()),
             ExecType.NEW == execType || ExecType.REPLACED == execType ? nextTerms : before.terms(),
-            isReversal(execType) ? orderReport : ExecutionBody.EMPTY, event);
+            isReversal(execType) ? orderReport : ExecutionBody.EMPTY, event,
+            isReversal(execType) ? reversed(before.execution(catalog).order(), report) : before.reversed());
+    }
+
+    /** Adds what a bust or correction takes back of the trade as it stood. A trade that is forgotten adds nothing. */
+    private Reversed reversed(final OrderRecord order, final ExecutionReport report)
+    {
+        final Reversed before = order.reversed();
+        final long lots = ExecType.TRADE_CANCEL == report.execType() ? 0 : report.lastQtyLots();
+        return rows.stream().filter(row -> row.orderId == report.orderId() && row.matchId == report.matchId())
+            .map(row -> row.body).reduce((older, newer) -> newer)
+            .or(() -> sql.first(row -> row.getBytes(1), Tables.NEWEST_OF_TRADE, report.orderId(), report.matchId()))
+            .map(body -> ExecutionBody.of(body).execution(catalog).report())
+            .map(stood -> new Reversed(before.lots() + stood.lastQtyLots() - lots,
+                before.value() + stood.lastPxTicks() * stood.lastQtyLots() - report.lastPxTicks() * lots,
+                before.lotsWhileOpen() + (order.isOpen() ? stood.lastQtyLots() - lots : 0)))
+            .orElse(before);
     }
 
     private void onAccount(final AccountAddedDecoder event)

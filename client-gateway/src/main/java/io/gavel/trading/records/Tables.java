@@ -30,6 +30,8 @@ final class Tables
 
     /** Finds the newest update of an order. */
     static final String NEWEST_BODY = "SELECT body FROM updates WHERE order_id = ? ORDER BY id DESC LIMIT 1";
+    static final String NEWEST_OF_TRADE =
+        "SELECT body FROM updates WHERE order_id = ? AND +match_id = ? ORDER BY id DESC LIMIT 1";
 
     private Tables()
     {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.OrderChange;
+import io.gavel.trading.OrderId;
 import io.gavel.trading.OrderRequest;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.TradingService;
@@ -11,6 +12,7 @@ import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsReader;
 import io.javalin.config.RoutesConfig;
@@ -27,9 +29,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -167,6 +171,10 @@ public final class TradingRoutes implements Dialect
             final byte[] body = requests.body(context);
             final Key key = route.needed == null ? null : signed.check(context, body, route.needed);
             checkQuery(route, context.queryString());
+            if ((route.method == GET || route.method == DELETE) && !Requests.isBlank(body))
+            {
+                throw ApiException.invalidParameter("a " + route.method + " has no body: put parameters in the query");
+            }
             requests.answer(context, route.handler.apply(new Call(context, key, body)));
         }));
         requests.webSocket(server, PrivateStream.PATH, peer -> new PrivateStream(service, signed, peer));
@@ -175,12 +183,17 @@ public final class TradingRoutes implements Dialect
     // A filter that is misspelt or garbled must not be passed over: a cancel would reach all orders.
     private static void checkQuery(final Route route, final String query)
     {
+        final Set<String> given = new HashSet<>();
         for (final String pair : query == null || query.isEmpty() ? new String[0] : query.split("&"))
         {
             final String name = pair.split("=", 2)[0];
             if (!route.parameters.contains(name))
             {
                 throw ApiException.invalidParameter("unknown parameter " + name + ": expected " + route.parameters);
+            }
+            if (!given.add(name))
+            {
+                throw ApiException.invalidParameter(name + " is given twice");
             }
             if (route.method == DELETE && pair.length() <= name.length() + 1)
             {
@@ -200,8 +213,14 @@ public final class TradingRoutes implements Dialect
     private CompletableFuture<?> place(final Call call)
     {
         final OrderRequest request = call.body(OrderRequest.class);
-        return service.place(call.participantId(), request)
-            .thenApply(answer -> Documents.order(request.acceptedBy(answer)));
+        return service.placed(call.participantId(), request).thenCompose(placed ->
+        {
+            final OrderRecord accepted = request.acceptedBy(placed.acceptance());
+            // Who has cancelled it may mean a new order, and must not take this one for open.
+            return !placed.isRepeat() ? CompletableFuture.completedFuture(accepted) :
+                service.order(call.participantId(), OrderId.of(accepted.orderId()))
+                .thenApply(now -> now.isWithdrawn() ? now : accepted);
+        }).thenApply(Documents::order);
     }
 
     private CompletableFuture<?> orders(final Call call)

@@ -131,7 +131,8 @@ class AlpacaDialectTest
         final String id = client.send(200, "POST", "orders", order()).get("id").asText();
         final TradedVenue.Trader other = venue.trader();
         final Client thief = client.with(other.keyId(), other.secret());
-        List.of("GET", "PATCH", "DELETE").forEach(each -> thief.send(404, each, "orders/" + id, "{\"qty\":2}"));
+        List.of("GET", "PATCH", "DELETE")
+            .forEach(each -> thief.send(404, each, "orders/" + id, "PATCH".equals(each) ? "{\"qty\":2}" : ""));
         List.of("orders:by_client_order_id?client_order_id=mine", "orders?after_order_id=" + id,
             "account/activities?order_id=" + id).forEach(path -> thief.get(404, path));
         thief.send(422, "POST", "orders", order().put("account_id", trader.accountId()));

@@ -150,6 +150,16 @@ class BinanceClientsTest
             output);
     }
 
+    @Test
+    void shouldServeCcxtWithTheDocumentsSettingsForFreqtrade() throws IOException
+    {
+        environment.put("CONFIG",
+            Files.readString(Path.of("../docs/trading/BINANCE.md")).split("```json\n")[1].split("```")[0]);
+        rest(Side.SELL, "320.30");
+
+        NodeClients.run("freqtrade-config.mjs", environment);
+    }
+
     private long rest(final Side side, final String price)
     {
         return other.sdk().placeOrder(NewOrder.limit("AAPL", side, 10, price).account(other.accountId())).join()

@@ -116,7 +116,7 @@ class BrokerSessionTest
             broker.expect((isOld ? "20=1" : "150=H") + "|19=" + fill.getString(ExecID.FIELD));
             broker.send("35=H|11=b|54=1|55=AAPL").expect("17=0|151=8|" + (isOld ? "20=3" : "150=I"));
             broker.send("35=D|11=a|44=99|97=Y").expect("17=0|11=b|151=8");
-            broker.send("35=G|11=c|41=b|44=100|55=BTC/USD").expect("35=9|434=2|39=1|102=2");
+            broker.send("35=G|11=c|41=b|44=100|55=BTC/USD").expect("35=9|434=2|39=0|102=2");
             broker.send("35=F|11=d|41=b", "35=F|11=e|41=b", "35=F|11=f|41=x", "35=G|11=g|41=x|44=1").expect(
                 "11=d|41=b|150=4|151=0", "35=9|11=e|102=0|39=4", "35=9|11=f|102=1|37=NONE", "35=9|11=g|102=1");
             broker.send("35=D|11=h|44=1|55=NO", "35=D|11=h|44=1.001", "35=D|11=h|44=1|54=5", "35=D|11=h|1=x|44=1",

@@ -19,11 +19,13 @@ class MappingTest
     @EnumSource
     void shouldHaveAValueOfTheDictionaryForEachOfTheSchema(final FixVersion version)
     {
-        for (final Mapping<?> mapping : List.of(Mapping.SIDE, Mapping.ORD_TYPE, Mapping.TIME_IN_FORCE, Mapping.PHASE,
+        for (final Mapping<?> mapping : List.of(Mapping.SIDE, Mapping.TIME_IN_FORCE, Mapping.PHASE,
             Mapping.SELF_TRADE_PREVENTION, Mapping.SELF_TRADE_SCOPE, Mapping.ORD_STATUS, Mapping.ORD_REJ_REASON))
         {
             assertEquals(List.of(), lost(mapping, version, false));
         }
+        assertEquals(version != FixVersion.FIX42 ? List.of() :
+            List.of(OrdType.MARKET_IF_TOUCHED, OrdType.LIMIT_IF_TOUCHED), lost(Mapping.ORD_TYPE, version, false));
         assertEquals(version != FixVersion.FIX42 ? List.of() :
             List.of(ExecType.TRADE, ExecType.ORDER_STATUS, ExecType.TRADE_CANCEL, ExecType.TRADE_CORRECT),
             lost(Mapping.EXEC_TYPE, version, false));
@@ -37,8 +39,9 @@ class MappingTest
         {
             assertEquals(List.of(), lost(mapping, FixVersion.FIX50SP2, true));
         }
-        // That one has a tag of its own.
-        assertEquals(List.of(OrdType.ONE_CANCELS_OTHER), lost(Mapping.ORD_TYPE, FixVersion.FIX50SP2, true));
+        // Another tag tells these apart.
+        assertEquals(List.of(OrdType.ONE_CANCELS_OTHER, OrdType.LIMIT_IF_TOUCHED),
+            lost(Mapping.ORD_TYPE, FixVersion.FIX50SP2, true));
     }
 
     private static <E extends Enum<E>> List<E> lost(

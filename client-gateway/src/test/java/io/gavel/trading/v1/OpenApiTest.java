@@ -37,7 +37,8 @@ class OpenApiTest
         TradingRoutes.KeyRequest.class, TradingRoutes.KillSwitch.class, TradingRoutes.DeadMansTimer.class })
     void shouldListEveryFieldOfABody(final Class<?> body)
     {
-        assertEquals(Arrays.stream(body.getDeclaredFields()).map(field -> field.getName()).sorted().toList(),
+        assertEquals(Arrays.stream(body.isRecord() ? body.getDeclaredFields() : body.getFields())
+            .map(field -> field.getName()).sorted().toList(),
             OpenApi.DOCUMENT.at("/components/schemas/" + body.getSimpleName() + "/properties").properties().stream()
                 .map(Map.Entry::getKey).sorted().toList());
     }

@@ -376,8 +376,8 @@ class TradingRoutesTest
             }
             final Answer found = Awaitility.await().atMost(LONG)
                 .until(() -> send(client, "GET /v1/order?clOrdId=late"), answer -> answer.status() != 504);
-            assertEquals("NEW", found.text("ordStatus"), found::toString);
-            assertEquals(found, done(buy("late", 1, "1.00")));
+            assertEquals("DEADLINE_PASSED", found.text("rejectReason"), found::toString);
+            assertEquals("NEW", done(buy("late", 1, "1.00")).text("ordStatus"));
         }
     }
 

@@ -3,6 +3,7 @@ package io.gavel.client.query;
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.ApiKey;
+import io.gavel.client.FeeRates;
 import io.gavel.client.Identity;
 import io.gavel.client.InstrumentGroup;
 import io.gavel.client.OpenOrder;
@@ -12,6 +13,8 @@ import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.schema.*;
+import io.gavel.schema.FeeQueryEncoder;
+import io.gavel.schema.FeeReplyDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
@@ -256,6 +259,22 @@ public final class Queries
                 return 0;
             },
             (rows) -> rows.get(0));
+    }
+
+    /** The asker's fee rates. */
+    public static Query<?, ?, List<FeeRates>> fees()
+    {
+        return new Query<FeeReplyDecoder, FeeRates, List<FeeRates>>(
+            "the query for the fees", 0,
+            (id, after) -> message(new FeeQueryEncoder()).correlationId(id),
+            new FeeReplyDecoder(),
+            (reply, instruments, rows) ->
+            {
+                reply.rates().forEach((row) -> rows.add(new FeeRates(
+                    reply.participantId(), rows.size(), row.makerRate(), row.takerRate(), row.auctionRate())));
+                return 0;
+            },
+            List::copyOf);
     }
 
     /** The calendar of a group. */

@@ -8,6 +8,7 @@ import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.QueryDesk;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.*;
+import io.gavel.schema.FeeReplyDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
@@ -137,7 +138,8 @@ public final class MessageAdapter
             case AccountReplyDecoder.TEMPLATE_ID, AccountListReplyDecoder.TEMPLATE_ID, OrderReplyDecoder.TEMPLATE_ID,
                 InstrumentReplyDecoder.TEMPLATE_ID, ParticipantReplyDecoder.TEMPLATE_ID, SelfReplyDecoder.TEMPLATE_ID,
                 TradingStateReplyDecoder.TEMPLATE_ID, LimitReplyDecoder.TEMPLATE_ID, GroupReplyDecoder.TEMPLATE_ID,
-                AssetReplyDecoder.TEMPLATE_ID, ApiKeyReplyDecoder.TEMPLATE_ID, CalendarReplyDecoder.TEMPLATE_ID ->
+                AssetReplyDecoder.TEMPLATE_ID, ApiKeyReplyDecoder.TEMPLATE_ID, CalendarReplyDecoder.TEMPLATE_ID,
+                FeeReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);
             default ->
             {

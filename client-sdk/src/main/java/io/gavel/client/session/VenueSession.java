@@ -108,6 +108,12 @@ public final class VenueSession implements TransportListener
             "./gavel activate " + SchemaVersion.behaviourOf(needed), null);
     }
 
+    /** The behaviour version that the venue follows. Any thread. */
+    public int behaviourVersion()
+    {
+        return SchemaVersion.behaviourOf(adapter.versionInForce());
+    }
+
     /** Why the last attempt to open a session came to nothing; null where none did. */
     Throwable lastAttemptFailure()
     {

@@ -35,6 +35,11 @@ public final class Message
         return encoder;
     }
 
+    public static short flag(final boolean isSet)
+    {
+        return (short)(isSet ? 1 : 0);
+    }
+
     /** Ends the fixed fields after so many bytes, which may be fewer or more than the schema's. */
     public static void endFields(final MessageEncoderFlyweight encoder, final int blockLength)
     {
@@ -54,7 +59,25 @@ public final class Message
      */
     public static UnsafeBuffer bytes(final MessageEncoderFlyweight encoder, final int onBehalfOf)
     {
-        int length = SchemaVersion.rewriteAsOldest(encoder.buffer(), 0, HEADER + encoder.encodedLength());
+        return bytes(encoder, onBehalfOf, 0, 0);
+    }
+
+    /**
+     * The same for a command.
+     *
+     * @param deadlineNs log time; 0 for none.
+     * @param versionMin the schema version that its values need, where its fields do not show that.
+     */
+    public static UnsafeBuffer bytes(
+        final MessageEncoderFlyweight encoder, final int onBehalfOf, final long deadlineNs, final int versionMin)
+    {
+        int length = SchemaVersion.rewriteAsOldest(encoder.buffer(), 0, HEADER + encoder.encodedLength(),
+            Math.max(versionMin, deadlineNs == 0 ? 0 : SchemaVersion.CONDITIONS));
+        if (deadlineNs != 0)
+        {
+            encoder.buffer().putLong(length, deadlineNs, ByteOrder.LITTLE_ENDIAN);
+            length += Long.BYTES;
+        }
         if (onBehalfOf != ONESELF)
         {
             encoder.buffer().putInt(length, onBehalfOf, ByteOrder.LITTLE_ENDIAN);

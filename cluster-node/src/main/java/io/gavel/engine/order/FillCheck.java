@@ -153,22 +153,20 @@ final class FillCheck
 
     /**
      * How many lots an amount buys or sells at the prices that are in the book. Own orders that the order would take
-     * out do not count, so that it never trades at worse prices than were looked at. A buyer pays the fee on top.
+     * out do not count, so that it never trades at worse prices than were looked at. A buyer's fee is part of the
+     * amount, unless the order says that it comes on top.
      */
     int lotsFor(final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate)
     {
         final Orders orders = venue.orders();
         final boolean isBuy = Side.BUY == form.side;
-        final int rate = isBuy ? feeRate : 0;
+        final int rate = isBuy && !form.isAmountBeforeFee ? feeRate : 0;
         long leftMinor = form.amountMinor;
         int lots = 0;
         int resting = ofOrder.book().first(OpenOrders.opposite(form.side));
         for (int looked = 0; Orders.NIL != resting && looked < Limits.DRY_RUN_MAX; looked++)
         {
-            final boolean isOwn = SelfTradeScope.PARTICIPANT == form.scope ?
-                venue.accounts().participantId(accountId) == orders.participantId(resting) :
-                accountId == venue.accountId(resting);
-            if (SelfTradePrevention.CANCEL_RESTING != form.prevention || !isOwn)
+            if (!wouldCancel(form, accountId, resting))
             {
                 final long lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
                 final int open = Math.min(orders.leavesQty(resting), Limits.ORDER_LOTS_MAX - lots);
@@ -183,5 +181,38 @@ final class FillCheck
             resting = ofOrder.book().next(resting);
         }
         return lots;
+    }
+
+    /** How many of a market buy's lots a balance pays for. Lots that the book lacks cost nothing. */
+    int lotsPaidFor(
+        final OrderForm form, final Instrument ofOrder, final int accountId, final int feeRate, final long balanceMinor)
+    {
+        long leftMinor = balanceMinor;
+        int lots = 0;
+        int resting = ofOrder.book().first(Side.SELL);
+        for (int looked = 0; Orders.NIL != resting && lots < form.lots && looked < Limits.DRY_RUN_MAX; looked++)
+        {
+            if (!wouldCancel(form, accountId, resting))
+            {
+                final long lotMinor = venue.pool().priceTicks(resting) * ofOrder.tickLotMinor();
+                final int wanted = Math.min(venue.orders().leavesQty(resting), (int)form.lots - lots);
+                final long paid = leftMinor / OpenOrders.lotCostMinor(lotMinor, feeRate);
+                if (paid < wanted)
+                {
+                    return lots + (int)paid;
+                }
+                lots += wanted;
+                leftMinor -= lotMinor * wanted + FeeSchedule.feeMinor(lotMinor * wanted, feeRate);
+            }
+            resting = ofOrder.book().next(resting);
+        }
+        return (int)form.lots;
+    }
+
+    private boolean wouldCancel(final OrderForm form, final int accountId, final int resting)
+    {
+        return SelfTradePrevention.CANCEL_RESTING == form.prevention && (SelfTradeScope.PARTICIPANT == form.scope ?
+            venue.accounts().participantId(accountId) == venue.orders().participantId(resting) :
+            accountId == venue.accountId(resting));
     }
 }

@@ -52,9 +52,8 @@ final class Matcher implements MatchListener
         final Orders orders = venue.orders();
         final TradingState trading = entered.trading();
         final boolean isUntriggered = orders.isStop(slot) && !orders.isTriggered(slot);
-        final boolean isReached = isUntriggered && trading.isContinuous() && 0 != trading.lastTicks &&
-            (Side.BUY == orders.side(slot) ? trading.lastTicks >= orders.stopTicks(slot) :
-            trading.lastTicks <= orders.stopTicks(slot));
+        final boolean isReached = isUntriggered && trading.isContinuous() &&
+            OpenOrders.isReached(orders.awaitsRise(slot), orders.stopTicks(slot), entered);
         instrument = entered;
         if (TimeInForce.AT_THE_CLOSE == orders.timeInForce(slot) && TradingPhase.CLOSING_AUCTION != trading.phase())
         {
@@ -121,7 +120,7 @@ final class Matcher implements MatchListener
             openOrders.watch(slot, instrument);
         }
         else if (orders.isWatched(slot) ||
-            OpenOrders.canAwaitStop(orders.side(slot), orders.stopTicks(slot), instrument))
+            OpenOrders.canAwaitStop(orders.awaitsRise(slot), orders.stopTicks(slot), instrument))
         {
             openOrders.put(slot, instrument, Orders.PLACE_STOPS, orders.leavesQty(slot));
         }

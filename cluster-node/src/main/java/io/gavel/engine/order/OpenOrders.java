@@ -113,7 +113,7 @@ public final class OpenOrders
         }
         else if (!orders.isWatched(slot))
         {
-            instrument.trading().stops().rest(slot, opposite(side), orders.stopTicks(slot), lots);
+            instrument.trading().stops().rest(slot, stopSide(orders.awaitsRise(slot)), orders.stopTicks(slot), lots);
         }
         if (orders.isWatched(slot))
         {
@@ -133,10 +133,23 @@ public final class OpenOrders
         }
     }
 
-    /** Whether there is a level for a stop order that would wait, a buy among the sells: the best is the first then. */
-    static boolean canAwaitStop(final Side side, final long stopTicks, final Instrument instrument)
+    /** Whether there is a level for a stop order that would wait. */
+    static boolean canAwaitStop(final boolean awaitsRise, final long stopTicks, final Instrument instrument)
     {
-        return instrument.trading().stops().canRest(opposite(side), stopTicks);
+        return instrument.trading().stops().canRest(stopSide(awaitsRise), stopTicks);
+    }
+
+    // What waits for a higher price lies among the sells: the best is the first to be reached then.
+    private static Side stopSide(final boolean awaitsRise)
+    {
+        return awaitsRise ? Side.SELL : Side.BUY;
+    }
+
+    /** Whether the last trade was at a stop price or beyond. */
+    static boolean isReached(final boolean awaitsRise, final long stopTicks, final Instrument instrument)
+    {
+        final long lastTicks = instrument.trading().lastTicks;
+        return 0 != lastTicks && (awaitsRise ? lastTicks >= stopTicks : lastTicks <= stopTicks);
     }
 
     static Side opposite(final Side side)
@@ -432,8 +445,11 @@ public final class OpenOrders
     /** What a lot costs an aggressor, its fee rounded up, so that what is paid for is never too much: minor units. */
     long lotCostMinor(final int slot, final Instrument instrument, final long priceTicks)
     {
-        final long lotMinor = priceTicks * instrument.tickLotMinor();
-        final int rate = feeRate(slot, instrument, FeeSchedule.TAKER);
+        return lotCostMinor(priceTicks * instrument.tickLotMinor(), feeRate(slot, instrument, FeeSchedule.TAKER));
+    }
+
+    static long lotCostMinor(final long lotMinor, final int rate)
+    {
         return lotMinor + (0 == rate ? 0 : FeeSchedule.feeMinor(lotMinor, rate) + 1);
     }
 

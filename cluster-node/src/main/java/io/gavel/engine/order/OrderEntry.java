@@ -2,6 +2,7 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
+import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.event.ReportEncoder;
@@ -16,6 +17,7 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.engine.session.Answer;
 import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.gavel.schema.RejectReason.NONE;
@@ -57,16 +59,16 @@ public final class OrderEntry
         rows = new OrderRows(venue);
     }
 
-    /** Enters an order. Emits its acceptance or rejection, then what comes of it. */
+    /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
     public void onNewOrderSingle(
-        final NewOrderSingleDecoder command, final Participant participant, final Connection connection,
-        final Answer answer)
+        final NewOrderSingleDecoder command, final boolean isLate, final Participant participant,
+        final Connection connection, final Answer answer)
     {
         form.decode(command);
         clOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
         instrument = venue.instruments().get(command.instrumentId());
         isReduction = false;
-        final RejectReason reason = check(command.accountId(), participant, connection.participantId());
+        final RejectReason reason = check(command.accountId(), participant, connection.participantId(), isLate);
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
@@ -74,7 +76,7 @@ public final class OrderEntry
             return;
         }
         // After this point the order must be accepted.
-        participant.clOrdIds().add(clOrdId.hash());
+        participant.clOrdIds().add(historyKey(participant));
         final int slot = accept(participant, connection, command.clientSeq());
         answer.set(venue.pool().orderId(slot), venue.eventSeq(), NONE);
         matcher.enter(slot, instrument);
@@ -118,7 +120,7 @@ public final class OrderEntry
     {
         reports.rejected(connection, participant.participantId(), clientSeq, ExecType.REJECTED, reason)
             .accountId(accountId).clOrdId(clOrdId).priceTicks(form.priceTicks).orderQtyLots(form.lots)
-            .instrumentId(instrumentId).side(form.side).ordType(form.ordType)
+            .instrumentId(instrumentId).side(form.side).ordType(OrderForm.reported(form.ordType, form.isIfTouched))
             .timeInForce(form.timeInForce).stopPriceTicks(form.stopTicks);
         reports.end(connection);
     }
@@ -149,7 +151,8 @@ public final class OrderEntry
         return slot;
     }
 
-    private RejectReason check(final long account, final Participant participant, final int senderId)
+    private RejectReason check(
+        final long account, final Participant participant, final int senderId, final boolean isLate)
     {
         final int participantId = participant.participantId();
         final boolean isThere = venue.accounts().exists(account);
@@ -160,13 +163,17 @@ public final class OrderEntry
         {
             return RejectReason.RATE_EXCEEDED;
         }
-        RejectReason reason = clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : checkClOrdId(participant);
-        reason = NONE != reason ? reason : null == instrument ? RejectReason.UNKNOWN_INSTRUMENT :
+        RejectReason reason =
+            clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : checkClOrdId(participant, historyKey(participant));
+        reason = NONE != reason ? reason : isLate ? RejectReason.DEADLINE_PASSED :
+            null == instrument ? RejectReason.UNKNOWN_INSTRUMENT :
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
             form.check(venue.timeNs());
         reason = NONE != reason ? reason : risk.checkStanding((int)account, participantId, senderId);
         reason = NONE != reason ? reason : checkPhase();
         reason = NONE != reason ? reason : askMarket((int)account, participantId);
+        reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(form.awaitsRise());
+        reason = NONE != reason || !form.areFundsRequired ? reason : checkFunds((int)account, participantId);
         return NONE != reason ? reason : checkMeansAndRoom((int)account, participant);
     }
 
@@ -177,9 +184,16 @@ public final class OrderEntry
         return NONE != reason ? reason : checkRoom(participant);
     }
 
-    private RejectReason checkClOrdId(final Participant participant)
+    // An id that is used again counts together with the order that had it before. So that too is accepted once.
+    private long historyKey(final Participant participant)
     {
-        return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID : participant.clOrdIds().contains(clOrdId.hash()) ||
+        return 0 == form.reusedOrderId || !participant.clOrdIds().contains(clOrdId.hash()) ? clOrdId.hash() :
+            SaltedHash.mix(form.reusedOrderId, clOrdId.hash());
+    }
+
+    private RejectReason checkClOrdId(final Participant participant, final long historyKey)
+    {
+        return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID : participant.clOrdIds().contains(historyKey) ||
             Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
             RejectReason.DUPLICATE_CL_ORD_ID : participant.clOrdIds().isFull() ? RejectReason.CL_ORD_IDS_FULL : NONE;
     }
@@ -271,6 +285,31 @@ public final class OrderEntry
         return OrderForm.isPrice(form.stopTicks) ? NONE : RejectReason.INVALID_STOP_PRICE;
     }
 
+    private RejectReason checkStopWaits(final boolean awaitsRise)
+    {
+        return 0 != form.stopTicks && OpenOrders.isReached(awaitsRise, form.stopTicks, instrument) ?
+            RejectReason.STOP_WOULD_TRIGGER : NONE;
+    }
+
+    // Only a market buy holds nothing. One that spends all that there is gets fewer lots, to leave room for its fee.
+    private RejectReason checkFunds(final int accountId, final int participantId)
+    {
+        if (OrdType.MARKET != form.ordType || Side.BUY != form.side || 0 != priceTicks)
+        {
+            return NONE;
+        }
+        rows.find(accountId, participantId, instrument);
+        final long balanceMinor = venue.accounts().balances().available(rows.quote);
+        final int paid = fillCheck.lotsPaidFor(form, instrument, accountId,
+            venue.fees().rate(participantId, instrument.trading().feeClass, FeeSchedule.TAKER), balanceMinor);
+        if (0 == form.amountMinor ? paid < form.lots : 0 == paid || form.amountMinor > balanceMinor)
+        {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        form.lots = paid;
+        return NONE;
+    }
+
     // Whether an order, or what a replace adds to it, keeps within limits and is paid for. A new one has the slot NIL.
     private RejectReason checkMeans(final int slot, final Side side, final long heldTicks)
     {
@@ -310,16 +349,17 @@ public final class OrderEntry
         return venue.pool().isFull() ? RejectReason.ORDERS_FULL :
             form.isWatched() && !trading.watched().hasRoomFor(participant.participantId()) ?
             RejectReason.WATCHED_ORDERS_FULL :
-            mayStay && !hasLevel(place, form.isWatched(), form.side) ? RejectReason.PRICE_LEVELS_FULL :
+            mayStay && !hasLevel(place, form.isWatched(), form.side, form.awaitsRise()) ?
+            RejectReason.PRICE_LEVELS_FULL :
             mayStay && participant.openOrders() >= Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX ?
             RejectReason.TOO_MANY_OPEN_ORDERS : rows.canObtain() ? NONE : RejectReason.TOO_MANY;
     }
 
-    private boolean hasLevel(final int place, final boolean isWatched, final Side side)
+    private boolean hasLevel(final int place, final boolean isWatched, final Side side, final boolean awaitsRise)
     {
         return switch (place)
         {
-            case Orders.PLACE_STOPS -> isWatched || OpenOrders.canAwaitStop(side, form.stopTicks, instrument);
+            case Orders.PLACE_STOPS -> isWatched || OpenOrders.canAwaitStop(awaitsRise, form.stopTicks, instrument);
             case Orders.PLACE_AT_CLOSE -> instrument.trading().atClose().canRest(side, 1);
             default -> instrument.book().canRest(side, priceTicks);
         };
@@ -376,6 +416,7 @@ public final class OrderEntry
         openOrders.hold(slot, instrument);
         orders.stopTicks(slot, form.stopTicks);
         orders.displayQty(slot, (int)form.displayLots);
+        orders.instructions(slot, form);
         openOrders.expireAt(slot, form.expireTimeNs);
         if (orders.hasMoreTerms(slot))
         {
@@ -392,7 +433,14 @@ public final class OrderEntry
             return;
         }
         openOrders.tellLess(slot, instrument, shownBefore, 0);
-        matcher.enter(slot, instrument);
+        if (0 == orders.leavesQty(slot))
+        {
+            openOrders.free(slot, instrument);
+        }
+        else
+        {
+            matcher.enter(slot, instrument);
+        }
     }
 
     private RejectReason check(
@@ -407,35 +455,43 @@ public final class OrderEntry
             return RejectReason.RATE_EXCEEDED;
         }
         RejectReason reason = !clOrdId.isValid() ? RejectReason.INVALID_CL_ORD_ID :
-            clOrdId.isEmpty() ? NONE : checkClOrdId(participant);
+            clOrdId.isEmpty() ? NONE : checkClOrdId(participant, clOrdId.hash());
         reason = NONE != reason ? reason : Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
             form.amend(command, orders, slot, venue.timeNs());
-        reason = NONE != reason ? reason :
-            risk.checkStanding(venue.accountId(slot), participant.participantId(), senderId);
         if (NONE != reason)
         {
             return reason;
         }
         instrument = venue.instruments().get(orders.instrumentId(slot));
+        priceTicks = form.priceTicks;
+        if (form.lots == orders.cumQty(slot))
+        {
+            // It ends the order, which is allowed whenever a cancel is.
+            isReduction = false;
+            feeRate = orders.feeRate(slot);
+            return NONE;
+        }
         isReduction = form.isReductionOf(orders, slot);
-        reason = checkPhase(slot);
+        reason = risk.checkStanding(venue.accountId(slot), participant.participantId(), senderId);
+        reason = NONE != reason ? reason : checkPhase(slot);
+        reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(orders.awaitsRise(slot));
         if (NONE == reason)
         {
             rows.take(slot, instrument);
             reason = checkMeans(slot, orders.side(slot), orders.heldTicks(slot, priceTicks));
         }
-        return NONE != reason || hasLevel(orders.place(slot), orders.isWatched(slot), orders.side(slot)) ?
+        return NONE != reason ||
+            hasLevel(orders.place(slot), orders.isWatched(slot), orders.side(slot), orders.awaitsRise(slot)) ?
             reason : RejectReason.PRICE_LEVELS_FULL;
     }
 
     private RejectReason checkPhase(final int slot)
     {
         final Orders orders = venue.orders();
-        priceTicks = form.priceTicks;
         final RejectReason closed = checkOpen();
         return NONE != closed || orders.isMarket(slot) ? closed :
             priceTicks != orders.priceTicks(slot) && isOutsideCollar(priceTicks) ? RejectReason.PRICE_OUTSIDE_COLLAR :
-            isReduction ? NONE : checkPostOnly(orders.side(slot), orders.postOnly(slot));
+            isReduction ? NONE : checkPostOnly(orders.side(slot), form.postOnly);
     }
 
     /** Takes an order out. Emits the report CANCELED and OrderDeleted, or CANCEL_REJECTED. */
@@ -445,16 +501,29 @@ public final class OrderEntry
     {
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
         final int slot = openOrders.find(participant.participantId(), command.orderId(), origClOrdId);
-        if (Orders.NIL == slot)
+        final RejectReason reason = Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
+            command.actingVersion() < SchemaVersion.CONDITIONS || fits(command, slot) ? NONE :
+            RejectReason.ORDER_MISMATCH;
+        if (NONE != reason)
         {
-            answer.set(0, venue.eventSeq() + 1, RejectReason.UNKNOWN_ORDER);
+            answer.set(0, venue.eventSeq() + 1, reason);
             reports.rejected(connection, participant.participantId(), command.clientSeq(), ExecType.CANCEL_REJECTED,
-                RejectReason.UNKNOWN_ORDER).orderId(command.orderId()).clOrdId(origClOrdId);
+                reason).orderId(command.orderId()).clOrdId(origClOrdId);
             reports.end(connection);
             return;
         }
         answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
         openOrders.end(slot, connection, command.clientSeq(), ExecType.CANCELED, CancelReason.REQUESTED);
+    }
+
+    private boolean fits(final OrderCancelRequestDecoder command, final int slot)
+    {
+        final Orders orders = venue.orders();
+        return (0 == command.accountId() || command.accountId() == venue.accountId(slot)) &&
+            (0 == command.instrumentId() || command.instrumentId() == orders.instrumentId(slot)) &&
+            (0 == command.side() || command.side() == orders.side(slot).value()) &&
+            (0 == command.orderId() || 0 == command.origClOrdIdLength() ||
+            slot == orders.find(orders.participantId(slot), origClOrdId));
     }
 
     /**

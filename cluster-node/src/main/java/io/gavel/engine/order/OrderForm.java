@@ -12,7 +12,9 @@ final class OrderForm
     private static final short NULL_RAW = 255;
 
     Side side;
+    // An order if touched is a STOP or STOP_LIMIT here.
     OrdType ordType;
+    boolean isIfTouched;
     TimeInForce timeInForce;
     SelfTradePrevention prevention;
     SelfTradeScope scope;
@@ -31,11 +33,16 @@ final class OrderForm
     long stopLossTicks;
     long stopLossLimitTicks;
     long parentOrderId;
+    long reusedOrderId;
+    boolean isAmountBeforeFee;
+    boolean areFundsRequired;
+    boolean mustStopWait;
     // Stands for the terms of an order that ends before them.
     private final NewOrderSingleDecoder noTerms = new NewOrderSingleDecoder().wrap(
         new NewOrderSingleEncoder().wrap(new UnsafeBuffer(new byte[NewOrderSingleDecoder.BLOCK_LENGTH]), 0)
             .selfTradeScope(SelfTradeScope.NULL_VAL).buffer(), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
     private final BracketDecoder bracket = new BracketDecoder();
+    private boolean knowsConditions;
     private RejectReason reason;
 
     void decode(final NewOrderSingleDecoder command)
@@ -43,13 +50,13 @@ final class OrderForm
         final NewOrderSingleDecoder terms =
             command.encodedLength() <= NewOrderSingleDecoder.stopPriceTicksEncodingOffset() ? noTerms : command;
         side = side(command.sideRaw());
-        ordType = decode(Orders.TYPES, command.ordTypeRaw(), OrdType.NULL_VAL);
+        knowsConditions = command.actingVersion() >= SchemaVersion.CONDITIONS;
+        decodeType(command.ordTypeRaw());
+        decodeConditions(terms);
         timeInForce = decode(Orders.TIMES, command.timeInForceRaw(), TimeInForce.NULL_VAL);
         prevention = decode(Orders.PREVENTIONS, terms.selfTradePreventionRaw(), SelfTradePrevention.NULL_VAL);
         postOnly = decode(Orders.POST_ONLY, terms.postOnlyRaw(), PostOnly.NULL_VAL);
-        final short scopeRaw = terms.selfTradeScopeRaw();
-        scope = 1 == scopeRaw || NULL_RAW == scopeRaw ? SelfTradeScope.ACCOUNT :
-            2 == scopeRaw ? SelfTradeScope.PARTICIPANT : SelfTradeScope.NULL_VAL;
+        scope = scope(terms.selfTradeScopeRaw());
         priceTicks = command.priceTicks();
         lots = command.quantityLots();
         stopTicks = orZero(terms.stopPriceTicks());
@@ -71,6 +78,29 @@ final class OrderForm
             stopLossTicks = orZero(bracket.stopLossTicks());
             stopLossLimitTicks = orZero(bracket.stopLossLimitTicks());
         }
+    }
+
+    private void decodeType(final short raw)
+    {
+        final boolean isMarketIfTouched = OrdType.MARKET_IF_TOUCHED.value() == raw;
+        isIfTouched = knowsConditions && (isMarketIfTouched || OrdType.LIMIT_IF_TOUCHED.value() == raw);
+        ordType = !isIfTouched ? decode(Orders.TYPES, raw, OrdType.NULL_VAL) :
+            isMarketIfTouched ? OrdType.STOP : OrdType.STOP_LIMIT;
+    }
+
+    private void decodeConditions(final NewOrderSingleDecoder terms)
+    {
+        final boolean hasAny = terms.actingVersion() >= SchemaVersion.CONDITIONS;
+        reusedOrderId = hasAny ? terms.reusedOrderId() : 0;
+        isAmountBeforeFee = hasAny && 0 != terms.amountBeforeFee();
+        areFundsRequired = hasAny && 0 != terms.fundsRequired();
+        mustStopWait = hasAny && 0 != terms.stopMustWait();
+    }
+
+    /** The type by which reports name an order. */
+    static OrdType reported(final OrdType type, final boolean isIfTouched)
+    {
+        return !isIfTouched ? type : OrdType.STOP == type ? OrdType.MARKET_IF_TOUCHED : OrdType.LIMIT_IF_TOUCHED;
     }
 
     /** Takes the exit for what an entry has traded. The form must be one that is used for exits only. */
@@ -96,6 +126,12 @@ final class OrderForm
     private static <E> E decode(final E[] table, final short raw, final E unknown)
     {
         return NULL_RAW == raw ? table[0] : raw < table.length ? table[raw] : unknown;
+    }
+
+    private static SelfTradeScope scope(final short raw)
+    {
+        return 1 == raw || NULL_RAW == raw ? SelfTradeScope.ACCOUNT :
+            2 == raw ? SelfTradeScope.PARTICIPANT : SelfTradeScope.NULL_VAL;
     }
 
     static Side side(final short raw)
@@ -131,13 +167,19 @@ final class OrderForm
             RejectReason.INVALID_EXPIRE_TIME);
         require(SelfTradePrevention.NULL_VAL != prevention && SelfTradeScope.NULL_VAL != scope,
             RejectReason.INVALID_SELF_TRADE_PREVENTION);
-        require(PostOnly.NONE == postOnly || PostOnly.NULL_VAL != postOnly && OrdType.LIMIT == ordType && mayRest() &&
-            0 == minLots, RejectReason.INVALID_POST_ONLY);
+        require(PostOnly.NONE == postOnly || mayPostOnly(ordType) && mayRest() && 0 == minLots,
+            RejectReason.INVALID_POST_ONLY);
         if (isOfBracket())
         {
             checkBracket();
         }
         return reason;
+    }
+
+    private boolean mayPostOnly(final OrdType type)
+    {
+        return OrdType.LIMIT == type ? PostOnly.NULL_VAL != postOnly :
+            knowsConditions && OrdType.ONE_CANCELS_OTHER == type && PostOnly.REJECT == postOnly;
     }
 
     private void checkBracket()
@@ -165,6 +207,12 @@ final class OrderForm
         final boolean isWaitingStop = Orders.PLACE_STOPS == orders.place(slot) || isOneCancelsOther;
         final boolean isPlain =
             command.encodedLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
+        knowsConditions = !isPlain && command.actingVersion() >= SchemaVersion.CONDITIONS;
+        if (knowsConditions && 0 != command.endsIfFilled() && command.orderQtyLots() > 0 &&
+            command.orderQtyLots() <= orders.cumQty(slot))
+        {
+            return endAsFilled(orders, slot);
+        }
         final long newStopTicks = isPlain ? 0 : orZero(command.stopPriceTicks());
         final long newDisplayLots = isPlain ? 0 : orZero(command.displayQtyLots());
         final long newExpireTimeNs = isPlain ? 0 : orZero(command.expireTimeNs());
@@ -189,7 +237,49 @@ final class OrderForm
         require(0 == newExpireTimeNs || TimeInForce.GTD == orders.timeInForce(slot) && newExpireTimeNs > nowNs,
             RejectReason.INVALID_EXPIRE_TIME);
         require(isPeaks(lots - orders.cumQty(slot), displayLots), RejectReason.INVALID_DISPLAY_QTY);
+        keepInstructions(orders, slot);
+        mustStopWait = knowsConditions && 0 != command.stopMustWait() && stopTicks != orders.stopTicks(slot);
+        if (knowsConditions)
+        {
+            amendInstructions(command, orders, slot);
+        }
         return reason;
+    }
+
+    // Nothing is left that other terms could apply to.
+    private RejectReason endAsFilled(final Orders orders, final int slot)
+    {
+        lots = orders.cumQty(slot);
+        priceTicks = orders.priceTicks(slot);
+        stopTicks = orders.stopTicks(slot);
+        displayLots = orders.displayQty(slot);
+        expireTimeNs = orders.expireTimeNs(slot);
+        keepInstructions(orders, slot);
+        return RejectReason.NONE;
+    }
+
+    private void keepInstructions(final Orders orders, final int slot)
+    {
+        prevention = orders.prevention(slot);
+        scope = orders.scope(slot);
+        postOnly = orders.postOnly(slot);
+    }
+
+    private void amendInstructions(final OrderCancelReplaceRequestDecoder command, final Orders orders, final int slot)
+    {
+        if (0 != command.selfTradeScope() || 0 != command.selfTradePrevention())
+        {
+            prevention = decode(Orders.PREVENTIONS, command.selfTradePrevention(), SelfTradePrevention.NULL_VAL);
+            scope = scope(command.selfTradeScope());
+            require(SelfTradePrevention.NULL_VAL != prevention && SelfTradeScope.NULL_VAL != scope,
+                RejectReason.INVALID_SELF_TRADE_PREVENTION);
+        }
+        if (0 != command.postOnly())
+        {
+            postOnly = decode(Orders.POST_ONLY, command.postOnly(), PostOnly.NULL_VAL);
+            require(mayPostOnly(orders.ordType(slot)) && orders.mayRest(slot) && 0 == orders.minQty(slot),
+                RejectReason.INVALID_POST_ONLY);
+        }
     }
 
     /** Whether the amended terms only lower the open quantity of an order, which keeps its place then. */
@@ -210,7 +300,7 @@ final class OrderForm
     {
         if (0 != trailTicks || 0 != trailBps)
         {
-            return isStop() && (0 == stopTicks || isPrice(stopTicks)) &&
+            return isStop() && !isIfTouched && (0 == stopTicks || isPrice(stopTicks)) &&
                 (0 == trailBps ? isPrice(trailTicks) : 0 == trailTicks && trailBps > 0 && trailBps < 10_000);
         }
         return isOneCancelsOther() ? isBeyond(side, stopTicks, priceTicks) :
@@ -242,6 +332,12 @@ final class OrderForm
     boolean isStop()
     {
         return OrdType.STOP == ordType || OrdType.STOP_LIMIT == ordType;
+    }
+
+    /** As {@link Orders#awaitsRise(int)}. */
+    boolean awaitsRise()
+    {
+        return Side.BUY == side ^ isIfTouched;
     }
 
     boolean isOneCancelsOther()

@@ -83,6 +83,8 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int WATCHED = 1 << 19;
     private static final int PEAK_GONE = 1 << 20;
     private static final int OF_BRACKET = 1 << 21;
+    private static final int IF_TOUCHED = 1 << 22;
+    private static final int POST_ONLY_MASK = 3 << POST_ONLY_SHIFT;
 
     // Fields of a bracket, in longs.
     private static final int PARENT = 0;
@@ -189,9 +191,20 @@ public final class Orders implements ExpiryQueue.Terms
     static int flags(final OrderForm form)
     {
         return form.side.ordinal() | form.timeInForce.value() << TIF_SHIFT | form.ordType.value() << TYPE_SHIFT |
-            form.prevention.value() << STP_SHIFT | form.postOnly.value() << POST_ONLY_SHIFT |
-            (SelfTradeScope.PARTICIPANT == form.scope ? SCOPE_PARTICIPANT : 0) |
+            instructionFlags(form) | (form.isIfTouched ? IF_TOUCHED : 0) |
             (form.isIceberg() ? ICEBERG : 0) | (form.isWatched() ? WATCHED : 0);
+    }
+
+    private static int instructionFlags(final OrderForm form)
+    {
+        return form.prevention.value() << STP_SHIFT | form.postOnly.value() << POST_ONLY_SHIFT |
+            (SelfTradeScope.PARTICIPANT == form.scope ? SCOPE_PARTICIPANT : 0);
+    }
+
+    /** Takes post-only and self-trade prevention from a replace. */
+    void instructions(final int slot, final OrderForm form)
+    {
+        put(slot, FLAGS, flags(slot) & ~(7 << STP_SHIFT | SCOPE_PARTICIPANT | POST_ONLY_MASK) | instructionFlags(form));
     }
 
     public void fill(final int slot, final int lots)
@@ -562,7 +575,13 @@ public final class Orders implements ExpiryQueue.Terms
     /** Its type, as it was entered; a ONE_CANCELS_OTHER order is a STOP or STOP_LIMIT order once it is triggered. */
     public OrdType ordType(final int slot)
     {
-        return TYPES[(flags(slot) & TYPE_MASK) >> TYPE_SHIFT];
+        return OrderForm.reported(TYPES[(flags(slot) & TYPE_MASK) >> TYPE_SHIFT], 0 != (flags(slot) & IF_TOUCHED));
+    }
+
+    /** Whether its stop price is reached from below: that of a buy stop, and of a sell if touched. */
+    boolean awaitsRise(final int slot)
+    {
+        return Side.BUY == side(slot) ^ 0 != (flags(slot) & IF_TOUCHED);
     }
 
     /** Whether it has no limit price of its own. */
@@ -587,7 +606,7 @@ public final class Orders implements ExpiryQueue.Terms
     {
         final long limitTicks = stopLimitTicks(slot);
         final OrdType ordType = 0 == limitTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
-        put(slot, FLAGS, flags(slot) & ~TYPE_MASK | ordType.value() << TYPE_SHIFT);
+        put(slot, FLAGS, flags(slot) & ~(TYPE_MASK | POST_ONLY_MASK) | ordType.value() << TYPE_SHIFT);
         putLong(slot, PRICE, limitTicks);
     }
 
@@ -709,7 +728,7 @@ public final class Orders implements ExpiryQueue.Terms
     /** Whether it has terms for which an ExecutionReport has no field. */
     boolean hasMoreTerms(final int slot)
     {
-        return 0 != (flags(slot) & (ICEBERG | OF_BRACKET | 3 << POST_ONLY_SHIFT) | minQty(slot) | expireTimeNs(slot)) ||
+        return 0 != (flags(slot) & (ICEBERG | OF_BRACKET | POST_ONLY_MASK) | minQty(slot) | expireTimeNs(slot)) ||
             isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot));
     }
 

@@ -7,6 +7,7 @@ import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.engine.calendar.TradingCalendar;
+import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
@@ -21,6 +22,8 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.schema.*;
+import io.gavel.schema.FeeQueryDecoder;
+import io.gavel.schema.FeeReplyEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -119,6 +122,7 @@ public final class Queries
                 onAccountListQuery(message.decode(new AccountListQueryDecoder()));
             case OrderQueryDecoder.TEMPLATE_ID -> onOrderQuery(message.decode(new OrderQueryDecoder()));
             case OpenOrdersQueryDecoder.TEMPLATE_ID -> onOpenOrdersQuery(message.decode(new OpenOrdersQueryDecoder()));
+            case FeeQueryDecoder.TEMPLATE_ID -> onFeeQuery();
             default -> onLimitQuery(message.decode(new LimitQueryDecoder()));
         }
     }
@@ -159,6 +163,21 @@ public final class Queries
             .ofParticipantId(asker.ofParticipantId()).role(asker.role()).name(asker.credential().name())
             .killed(flag(venue.killSwitches().isKilled(Scope.PARTICIPANT, asker.participantId())))
             .eventSeq(venue.eventSeq()));
+    }
+
+    private void onFeeQuery()
+    {
+        final int id = asker.seenParticipantId();
+        final FeeSchedule fees = venue.fees();
+        final FeeReplyEncoder reply = begin(new FeeReplyEncoder()).participantId(id);
+        final FeeReplyEncoder.RatesEncoder rows = reply.ratesCount(FeeSchedule.CLASSES);
+        for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
+        {
+            rows.next().makerRate(fees.rate(id, feeClass, FeeSchedule.MAKER))
+                .takerRate(fees.rate(id, feeClass, FeeSchedule.TAKER))
+                .auctionRate(fees.rate(id, feeClass, FeeSchedule.AUCTION));
+        }
+        send(reply);
     }
 
     private void onInstrumentQuery(final InstrumentQueryDecoder query)

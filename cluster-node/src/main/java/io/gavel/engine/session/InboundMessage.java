@@ -1,6 +1,7 @@
 package io.gavel.engine.session;
 
 import io.gavel.schema.*;
+import io.gavel.schema.FeeQueryDecoder;
 import io.gavel.schema.SetStrictDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -39,7 +40,7 @@ public final class InboundMessage
             new AccountQueryDecoder(), new AccountListQueryDecoder(), new OpenOrdersQueryDecoder(),
             new InstrumentQueryDecoder(), new ParticipantQueryDecoder(), new AssetQueryDecoder(),
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
-            new ApiKeyQueryDecoder(), new CalendarQueryDecoder());
+            new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder());
         add(ADMIN, Kind.ADMIN, 0,
             new AddInstrumentDecoder(), new AddParticipantDecoder(), new AddAssetDecoder(), new AddAccountDecoder(),
             new AdjustBalanceDecoder(), new TransferDecoder(), new HashStateDecoder(), new CloseDayDecoder(),
@@ -65,6 +66,7 @@ public final class InboundMessage
     private boolean hasFirstField;
     private boolean isForAnother;
     private int onBehalfOf;
+    private long deadlineNs;
 
     private static void add(
         final Shape[] shapes, final Kind kind, final int clOrdIds, final MessageDecoderFlyweight... messages)
@@ -117,13 +119,22 @@ public final class InboundMessage
         final int at = Kind.RESUME == kind ? ResumeDecoder.correlationIdEncodingOffset() : 0;
         hasFirstField = bodyLength >= at + Long.BYTES;
         firstField = hasFirstField ? buffer.getLong(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) : 0;
-        final int end = end(bodyLength, shape.clOrdIds);
+        final int end = readDeadline(end(bodyLength, shape.clOrdIds), bodyLength);
         onBehalfOf = bodyLength == end + Integer.BYTES ? buffer.getInt(bodyOffset + end, ByteOrder.LITTLE_ENDIAN) : 0;
         // Nobody acts for the first operator: zeros are what lies behind a frame whose length is wrong.
         isForAnother = Kind.RESUME != kind && 0 != onBehalfOf;
         reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
             (fullLength == blockLength || isOtherForm()) && (bodyLength == end || isForAnother) ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
+    }
+
+    // Gives the offset behind the deadline. Zeros are none, and leave the message too long.
+    private int readDeadline(final int at, final int bodyLength)
+    {
+        final boolean mayHaveOne = bodyLength - at >= Long.BYTES && version.number() >= SchemaVersion.CONDITIONS &&
+            (Kind.ORDER == kind || Kind.ADMIN == kind);
+        deadlineNs = mayHaveOne ? buffer.getLong(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) : 0;
+        return deadlineNs > 0 ? at + Long.BYTES : at;
     }
 
     // An order may end before its rare terms, and a new one may have a bracket behind them.
@@ -182,6 +193,12 @@ public final class InboundMessage
     public int onBehalfOf(final int senderId)
     {
         return isForAnother ? onBehalfOf : senderId;
+    }
+
+    /** Whether a whole command has a deadline that lies before a log time. */
+    public boolean isLate(final long nowNs)
+    {
+        return 0 != deadlineNs && deadlineNs < nowNs;
     }
 
     /** What the message is about: UNKNOWN where it can't be told. */

@@ -46,6 +46,10 @@ public final class ServerOptions
         description = "Load balancers whose X-Forwarded-For and X-Forwarded-Proto are believed.")
     private List<String> trustedProxies = List.of();
 
+    @Option(names = "--plain-networks", split = ",", paramLabel = "NETWORK",
+        description = "Networks that nobody overhears. Like this machine, they may send Alpaca's secret without TLS.")
+    private List<String> plainNetworks = List.of();
+
     /**
      * Checks the options, and sets them.
      *
@@ -68,6 +72,7 @@ public final class ServerOptions
         try
         {
             settings.trustedProxies = new Networks(trustedProxies);
+            settings.plainNetworks = new Networks(plainNetworks);
             settings.tls = !isSelfSigned ? tls(certificate, key, output) :
                 Certificates.forJdk(Certificates.selfSigned(Files.createDirectories(directory), host));
         }

@@ -23,7 +23,7 @@ public final class ActivateCommand extends OperatorCommand
     private static final long POLL_MS = 100;
 
     @Parameters(index = "0", paramLabel = "VERSION",
-        description = "The behaviour version after the one that ./gavel status shows.")
+        description = "A behaviour version above the one that ./gavel status shows.")
     private int version;
 
     @Option(names = "--timeout", defaultValue = "30s", paramLabel = "DURATION",
@@ -48,7 +48,11 @@ public final class ActivateCommand extends OperatorCommand
     @Override
     protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
     {
-        AdminReports.resultOf(operator.activateBehaviour(version, knownUpTo));
+        // The venue takes one step at a time.
+        for (int next = Math.min(client.behaviourVersion() + 1, version); next <= version; next++)
+        {
+            AdminReports.resultOf(operator.activateBehaviour(next, knownUpTo));
+        }
         awaitNodes();
         done(Output.object().put("behaviourVersion", version).put("nodes", members.nodes().size()),
             "behaviour " + version + " holds on all " + members.nodes().size() + " nodes");

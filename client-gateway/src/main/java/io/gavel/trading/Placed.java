@@ -1,0 +1,12 @@
+package io.gavel.trading;
+
+import io.gavel.client.ExecutionReport;
+
+/**
+ * An order that the venue has.
+ *
+ * @param isRepeat whether an earlier request placed it.
+ */
+public record Placed(ExecutionReport acceptance, boolean isRepeat)
+{
+}

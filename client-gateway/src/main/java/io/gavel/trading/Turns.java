@@ -1,0 +1,33 @@
+package io.gavel.trading;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a participant's reads behind his earlier requests. It is for requests that look an order up before they send a
+ * command: the trading service does not know of that command until then. For any thread.
+ */
+public final class Turns
+{
+    // Each completes when all of a participant's requests so far have ended.
+    private final Map<Integer, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+
+    /** Runs a command at once, and a read once the earlier commands have ended. */
+    public CompletableFuture<?> take(
+        final int participantId, final boolean isCommand, final Supplier<CompletableFuture<?>> request)
+    {
+        if (!isCommand)
+        {
+            final CompletableFuture<?> before = underWay.get(participantId);
+            return before == null ? request.get() : before.thenCompose(ended -> request.get());
+        }
+        final CompletableFuture<?> answer = request.get();
+        // Whoever sent the request is told of its failure.
+        final CompletableFuture<?> all =
+            underWay.merge(participantId, answer.handle((value, failure) -> null), CompletableFuture::allOf);
+        all.thenRun(() -> underWay.remove(participantId, all));
+        return answer;
+    }
+}

@@ -1,0 +1,101 @@
+package io.gavel.trading;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.Identity;
+import io.gavel.client.Report;
+import io.gavel.venue.SchemaVersion;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
+final class VenueLink
+{
+    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
+    private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
+    private final VenueClock clock = new VenueClock();
+    private final GavelClient client;
+    private final Duration patience;
+
+    VenueLink(final GavelClient client, final Duration patience)
+    {
+        this.client = client;
+        this.patience = patience;
+    }
+
+    boolean knowsConditions()
+    {
+        return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.CONDITIONS;
+    }
+
+    /**
+     * Sends a command for a participant. A venue with older rules gets it without its deadline.
+     *
+     * @param deadline by this machine's clock; null for none.
+     */
+    <T> CompletableFuture<T> send(
+        final int participantId, final Instant deadline, final Function<GavelClient, CompletableFuture<T>> command)
+    {
+        final GavelClient trader = client.onBehalfOf(participantId);
+        final long askedNs = System.nanoTime();
+        return underWay(command.apply(
+            deadline == null || !knowsConditions() ? trader : trader.withDeadline(clock.toLogTime(deadline)))
+            .thenApply(answer ->
+            {
+                if (answer instanceof Report report)
+                {
+                    clock.onAnswer(report.timeNs(), askedNs, System.nanoTime());
+                }
+                return answer;
+            }));
+    }
+
+    /** Lets questions wait for a command, or for what leads to one: the client library's queries would overtake it. */
+    <T> CompletableFuture<T> underWay(final CompletableFuture<T> answer)
+    {
+        unanswered.add(answer);
+        return answer.whenComplete((value, failure) -> unanswered.remove(answer));
+    }
+
+    int unansweredCount()
+    {
+        return unanswered.size();
+    }
+
+    /** Asks for a participant, once the commands that are under way are answered. */
+    <T> CompletableFuture<T> ask(final int participantId, final Function<GavelClient, CompletableFuture<T>> question)
+    {
+        final GavelClient trader = client.onBehalfOf(participantId);
+        return unanswered.isEmpty() ? question.apply(trader) : newestSeq().thenCompose(seq -> question.apply(trader));
+    }
+
+    /** The venue's newest event, once it has answered the commands that are under way. */
+    CompletableFuture<Long> newestSeq()
+    {
+        return newestSeq.ask();
+    }
+
+    private CompletableFuture<Long> askNewestSeq()
+    {
+        // A command that failed is told of to whoever sent it.
+        return CompletableFuture.allOf(unanswered.toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
+            .thenCompose(answered -> self()).thenApply(Identity::eventSeq)
+            .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Who the gateway is. The answer also sets the clock. */
+    CompletableFuture<Identity> self()
+    {
+        final long askedNs = System.nanoTime();
+        return client.self().thenApply(self ->
+        {
+            clock.onAnswer(self.timeNs(), askedNs, System.nanoTime());
+            return self;
+        });
+    }
+}

@@ -1,0 +1,32 @@
+package io.gavel.trading.binance;
+
+import io.gavel.trading.records.OrderRecord;
+
+/**
+ * How a request names an order. Given both ids, the order must have both.
+ *
+ * @param orderId the venue's; 0 where it is not given.
+ * @param clOrdId the client's; null where it is not given.
+ */
+record OrderIds(long orderId, String clOrdId)
+{
+    static OrderIds of(final Parameters request, final String venuesName, final String clientsName)
+    {
+        final String clOrdId = request.has(clientsName) ? request.clientId(clientsName) : null;
+        return new OrderIds(null == clOrdId || request.has(venuesName) ? orderId(request, venuesName) : 0, clOrdId);
+    }
+
+    static long orderId(final Parameters request, final String name)
+    {
+        return Wire.foldOrderId(request.number(name, 1, Long.MAX_VALUE));
+    }
+
+    OrderRecord check(final OrderRecord order)
+    {
+        if (0 != orderId && null != clOrdId && !clOrdId.equals(order.last().clOrdId()))
+        {
+            throw Refusal.error(-2039, "Client order ID is not correct for this order ID.");
+        }
+        return order;
+    }
+}

@@ -1,0 +1,207 @@
+package io.gavel.trading.binance;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.OrdType;
+import io.gavel.trading.TradingService;
+import io.gavel.trading.keys.Key;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.RecordsQuery;
+import io.gavel.trading.records.RecordsQuery.Cursor;
+import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.records.RecordsReader.Page;
+import io.gavel.venue.Listing;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Binance's questions about orders and trades. All are about the key's main account. */
+final class OrderQueries
+{
+    private static final int PAGE_ENDS_MAX = 10_000;
+
+    private final TradingService service;
+    private final Symbols symbols;
+    /** The last order of recent pages, by the id that a client sends to go on behind them. */
+    private final Map<NextId, Long> pageEnds = Collections.synchronizedMap(new LinkedHashMap<>()
+    {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(final Map.Entry<NextId, Long> eldest)
+        {
+            return size() > PAGE_ENDS_MAX;
+        }
+    });
+
+    private record NextId(int participantId, int instrumentId, long id)
+    {
+    }
+
+    OrderQueries(final TradingService service, final Symbols symbols)
+    {
+        this.service = service;
+        this.symbols = symbols;
+    }
+
+    CompletableFuture<?> order(final Key key, final Parameters request)
+    {
+        return find(key, symbols.of(request), OrderIds.of(request, "orderId", "origClientOrderId"))
+            .thenApply(order -> TradingAnswers.order(order.orElseThrow(OrderQueries::doesNotExist)));
+    }
+
+    CompletableFuture<?> list(final Key key, final Parameters request)
+    {
+        return find(key, null, OrderIds.of(request, "orderListId", "origClientOrderId"))
+            .thenApply(order -> order.orElseThrow(OrderQueries::doesNotExist))
+            .thenCompose(order -> firstOfList(key, order).thenApply(first -> TradingAnswers.orderList(first, order)));
+    }
+
+    CompletableFuture<?> openOrders(final Key key, final Parameters request)
+    {
+        return open(key, request).thenApply(orders -> orders.stream().map(TradingAnswers::order).toList());
+    }
+
+    CompletableFuture<?> openLists(final Key key, final Parameters request)
+    {
+        return open(key, request).thenApply(orders -> orders.stream()
+            .filter(order -> OrdType.ONE_CANCELS_OTHER == order.last().ordType())
+            .map(order -> TradingAnswers.orderList(order.last(), order)).toList());
+    }
+
+    private CompletableFuture<List<OrderRecord>> open(final Key key, final Parameters request)
+    {
+        final int instrumentId = request.has("symbol") ? symbols.of(request).instrumentId() : 0;
+        return read(key, instrumentId, (records, query) ->
+            rows(query.open(true).oldestFirst(), RecordsQuery.LIMIT_MAX, records::orders).toList());
+    }
+
+    /** The venue's ids do not ascend, so "from an orderId" means: from the place of that order. */
+    CompletableFuture<?> allOrders(final Key key, final Parameters request)
+    {
+        final long fromId = request.has("orderId") ? request.number("orderId", 0, Long.MAX_VALUE) : 0;
+        final boolean isForward = request.has("orderId") || request.has("startTime");
+        final int limit = request.limit(500);
+        final int instrumentId = symbols.of(request).instrumentId();
+        return read(key, instrumentId, (records, query) ->
+        {
+            if (fromId > 1)
+            {
+                query.after(place(records, new NextId(key.participantId(), instrumentId, fromId)));
+            }
+            final List<OrderRecord> page = page(request, isForward, OrderRecord::placedNs,
+                rows(during(request, query, isForward), limit, records::orders).filter(each -> each.orderId() > 0));
+            if (!page.isEmpty())
+            {
+                final long lastId = page.get(page.size() - 1).orderId();
+                final long highest = page.stream().mapToLong(each -> Wire.foldOrderId(each.orderId())).max().orElse(0);
+                pageEnds.put(new NextId(key.participantId(), instrumentId, highest + 1), lastId);
+                pageEnds.put(new NextId(key.participantId(), instrumentId, Wire.foldOrderId(lastId) + 1), lastId);
+            }
+            return page.stream().map(TradingAnswers::order).toList();
+        });
+    }
+
+    /**
+     * Clients go on with the last id that they have, plus one, which may be the id of any other order. Where this
+     * gateway has not served the page before, the earlier of the two places loses no order.
+     */
+    private Cursor place(final RecordsReader records, final NextId from)
+    {
+        final Long pageEnd = pageEnds.get(from);
+        final long named = null == pageEnd ? Wire.foldOrderId(from.id) : 0;
+        return Stream.of(named, null == pageEnd ? Wire.foldOrderId(from.id - 1) : pageEnd)
+            .flatMap(id -> records.executions(from.participantId, id, 0, 1).stream()).map(Execution::report)
+            .min(Comparator.comparingLong(ExecutionReport::eventSeq))
+            .map(first -> Cursor.behind(first.timeNs(), first.eventSeq() - (named == first.orderId() ? 1 : 0)))
+            .orElseThrow(OrderQueries::doesNotExist);
+    }
+
+    /** Binance has no busts or corrections, so each trade is shown as it stands. */
+    CompletableFuture<?> myTrades(final Key key, final Parameters request)
+    {
+        final long orderId = request.has("orderId") ? OrderIds.orderId(request, "orderId") : 0;
+        final long fromId = request.has("fromId") ? request.number("fromId", 0, Long.MAX_VALUE) : 0;
+        final boolean isForward = request.has("fromId") || request.has("startTime");
+        final int limit = request.limit(500);
+        return read(key, symbols.of(request).instrumentId(), (records, query) -> page(request, isForward,
+            trade -> trade.getKey().timeNs(),
+            rows(during(request, query, isForward).order(orderId).fromMatchId(fromId), limit, records::trades)
+                .map(Execution::report).filter(made -> ExecType.TRADE == made.execType())
+                .flatMap(made -> records.standing(made).map(now -> Map.entry(made, now)).stream()))
+            .stream().map(trade -> TradingAnswers.trade(trade.getKey(), trade.getValue())).toList());
+    }
+
+    private static RecordsQuery during(final Parameters request, final RecordsQuery query, final boolean isForward)
+    {
+        return (isForward ? query.oldestFirst() : query)
+            .between(request.startTimeMs() * 1_000_000, (request.endTimeMs() + 1) * 1_000_000);
+    }
+
+    private <T> CompletableFuture<T> read(
+        final Key key, final int instrumentId, final BiFunction<RecordsReader, RecordsQuery, T> question)
+    {
+        final int participantId = key.participantId();
+        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
+            question.apply(records, new RecordsQuery(participantId, accountId).instrument(instrumentId))));
+    }
+
+    /** All rows of a query. Behind the first so many, a page is read when the stream gets to it. */
+    private static <T> Stream<T> rows(
+        final RecordsQuery query, final int first, final Function<RecordsQuery, Page<T>> pages)
+    {
+        return Stream.iterate(pages.apply(query.limit(first)), Objects::nonNull,
+            page -> null == page.next() ? null : pages.apply(query.after(page.next()).limit(RecordsQuery.LIMIT_MAX)))
+            .flatMap(page -> page.rows().stream());
+    }
+
+    /** The oldest or the newest rows that are asked for. Binance lists both oldest first. */
+    private static <T> List<T> page(
+        final Parameters request, final boolean isForward, final ToLongFunction<T> timeNs, final Stream<T> rows)
+    {
+        final List<T> page =
+            Wire.page(rows, request.limit(500), request.isTimed(), row -> Wire.millis(timeNs.applyAsLong(row)));
+        if (!isForward)
+        {
+            Collections.reverse(page);
+        }
+        return page;
+    }
+
+    /** An order that was accepted: Binance keeps no others. A null instrument is any. */
+    CompletableFuture<Optional<OrderRecord>> find(final Key key, final Listing instrument, final OrderIds ids)
+    {
+        final int participantId = key.participantId();
+        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
+            (0 == ids.orderId() ?
+            records.order(participantId, ids.clOrdId()) : records.order(participantId, ids.orderId()))
+            .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&
+            (null == instrument || instrument.equals(order.last().instrument())))
+            .map(ids::check)));
+    }
+
+    CompletableFuture<ExecutionReport> firstOfList(final Key key, final OrderRecord order)
+    {
+        return service.read(records -> records.executions(key.participantId(), order.orderId(), 0, 1))
+            .thenApply(first -> first.stream().map(Execution::report)
+            .filter(report -> OrdType.ONE_CANCELS_OTHER == report.ordType()).findFirst()
+            .orElseThrow(() -> Refusal.error(-2011, "Order list does not exist.")));
+    }
+
+    private static ApiException doesNotExist()
+    {
+        return Refusal.error(-2013, "Order does not exist.");
+    }
+}

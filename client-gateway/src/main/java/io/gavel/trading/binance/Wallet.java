@@ -1,0 +1,156 @@
+package io.gavel.trading.binance;
+
+import io.gavel.client.Account;
+import io.gavel.client.FeeRates;
+import io.gavel.client.TradingState;
+import io.gavel.schema.AccountStatus;
+import io.gavel.trading.TradingService;
+import io.gavel.trading.keys.Key;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+
+import static io.gavel.trading.binance.Wire.object;
+import static io.gavel.trading.binance.Wire.with;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Binance's questions about balances, fee rates and assets. Nothing is deposited or withdrawn through this API. */
+final class Wallet
+{
+    private static final int STATUS_PATIENCE_SECONDS = 2;
+    private static final int MILLIONTHS_PER_BASIS_POINT = 100;
+    private static final Object NO_DISCOUNT =
+        object("enabledForAccount", false, "enabledForSymbol", false, "discountAsset", "", "discount", rate(0));
+
+    private final TradingService service;
+    private final Symbols symbols;
+
+    Wallet(final TradingService service, final Symbols symbols)
+    {
+        this.service = service;
+        this.symbols = symbols;
+    }
+
+    /** Binance has one rate for an account. This is the highest that any instrument costs. */
+    CompletableFuture<?> account(final Key key, final Parameters request)
+    {
+        final boolean omitsZeros = "true".equals(request.option("omitZeroBalances", "false", "true"));
+        final CompletableFuture<Map<String, Object>> fees = !service.knowsConditions() ? completedFuture(object()) :
+            rates(key).thenApply(all ->
+            {
+                final int maker = highest(all, FeeRates::makerRate);
+                final int taker = highest(all, FeeRates::takerRate);
+                return object("makerCommission", basisPoints(maker), "takerCommission", basisPoints(taker),
+                    "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
+            });
+        return service.account(key.participantId(), 0).thenCombine(fees, (account, json) -> with(json,
+            "canTrade", AccountStatus.VERIFIED == account.status() && !account.isKilled(),
+            "canWithdraw", false, "canDeposit", false, "updateTime", System.currentTimeMillis(), "accountType", "SPOT",
+            "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
+                .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
+                .toList(),
+            "permissions", List.of("SPOT"), "uid", account.accountId()));
+    }
+
+    CompletableFuture<?> commission(final Key key, final Parameters request)
+    {
+        final Listing instrument = symbols.of(request);
+        return rates(key).thenApply(all -> all.get(instrument)).thenApply(rates -> object(
+            "symbol", Symbols.name(instrument), "standardCommission", bySide(rates.makerRate(), rates.takerRate()),
+            "specialCommission", bySide(0, 0), "taxCommission", bySide(0, 0), "discount", NO_DISCOUNT));
+    }
+
+    CompletableFuture<?> commissionOfOrder(final Key key, final Listing instrument)
+    {
+        return rates(key).thenApply(all -> all.get(instrument)).thenApply(rates -> object(
+            "standardCommissionForOrder", byRole(rates.makerRate(), rates.takerRate()),
+            "specialCommissionForOrder", byRole(0, 0), "taxCommissionForOrder", byRole(0, 0), "discount", NO_DISCOUNT));
+    }
+
+    CompletableFuture<?> tradeFees(final Key key, final Parameters request)
+    {
+        final List<Listing> wanted = symbols.selected(request);
+        return rates(key).thenApply(all -> wanted.stream().filter(all::containsKey).map(each -> object(
+            "symbol", Symbols.name(each), "makerCommission", rate(all.get(each).makerRate()),
+            "takerCommission", rate(all.get(each).takerRate()))).toList());
+    }
+
+    CompletableFuture<?> assetDetails(final Key key, final Parameters request)
+    {
+        final String wanted = request.has("asset") ? request.text("asset") : null;
+        return service.assets().thenApply(assets ->
+        {
+            final Map<String, Object> details = object();
+            assets.stream().filter(each -> null == wanted || wanted.equals(each.symbol())).forEach(each -> details.put(
+                each.symbol(), object("minWithdrawAmount", each.toDecimal(1), "withdrawFee", 0,
+                    "depositStatus", false, "withdrawStatus", false)));
+            return details;
+        });
+    }
+
+    CompletableFuture<?> coins(final Key key, final Parameters request)
+    {
+        return service.assets().thenCombine(service.account(key.participantId(), 0), (assets, account) ->
+            assets.stream().map(asset ->
+            {
+                final Account.Balance balance = account.balance(asset.symbol());
+                return object("coin", asset.symbol(), "name", asset.symbol(), "free", balance.available(),
+                    "locked", balance.held(), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable", "0",
+                    "storage", "0", "isLegalMoney", false, "trading", true, "depositAllEnable", false,
+                    "withdrawAllEnable", false, "networkList", List.of());
+            }).toList());
+    }
+
+    /** The venue is in maintenance while the market is halted, and while it does not answer. */
+    CompletableFuture<?> status()
+    {
+        return service.tradingStates().thenApply(states -> !states.isMarketHalted() && !states.isMarketKilled())
+            .completeOnTimeout(false, STATUS_PATIENCE_SECONDS, TimeUnit.SECONDS)
+            .thenApply(isUp -> object("status", isUp ? 0 : 1, "msg", isUp ? "normal" : "system_maintenance"));
+    }
+
+    private CompletableFuture<Map<Listing, FeeRates>> rates(final Key key)
+    {
+        return service.fees(key.participantId()).thenCombine(service.tradingStates(), (byClass, states) ->
+        {
+            final Map<Listing, FeeRates> rates = new LinkedHashMap<>();
+            for (final TradingState state : states.instruments())
+            {
+                rates.put(state.instrument(), byClass.get(state.feeClass()));
+            }
+            return rates;
+        });
+    }
+
+    private static int highest(final Map<Listing, FeeRates> rates, final ToIntFunction<FeeRates> which)
+    {
+        return rates.values().stream().mapToInt(which).max().orElse(0);
+    }
+
+    /** Rounded up, as Binance's are whole numbers. */
+    private static int basisPoints(final int millionths)
+    {
+        return (millionths + MILLIONTHS_PER_BASIS_POINT - 1) / MILLIONTHS_PER_BASIS_POINT;
+    }
+
+    private static Map<String, Object> byRole(final int maker, final int taker)
+    {
+        return object("maker", rate(maker), "taker", rate(taker));
+    }
+
+    private static Object bySide(final int maker, final int taker)
+    {
+        return with(byRole(maker, taker), "buyer", rate(0), "seller", rate(0));
+    }
+
+    private static BigDecimal rate(final int millionths)
+    {
+        return Wire.padded(BigDecimal.valueOf(millionths, 6));
+    }
+}

@@ -1,0 +1,273 @@
+package io.gavel.trading.fix;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.NewOrder;
+import io.gavel.client.ReplaceOrder;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.OrdType;
+import io.gavel.schema.PostOnly;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SelfTradePrevention;
+import io.gavel.schema.SelfTradeScope;
+import io.gavel.schema.TimeInForce;
+import io.gavel.trading.Convention;
+import io.gavel.trading.OrderId;
+import io.gavel.trading.OrderRequest;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.venue.Listing;
+import quickfix.Message;
+import quickfix.field.CashOrderQty;
+import quickfix.field.ClOrdID;
+import quickfix.field.Currency;
+import quickfix.field.DisplayQty;
+import quickfix.field.EffectiveTime;
+import quickfix.field.ExecInst;
+import quickfix.field.ExpireDate;
+import quickfix.field.ExpireTime;
+import quickfix.field.MaxFloor;
+import quickfix.field.MinQty;
+import quickfix.field.MsgType;
+import quickfix.field.OrderQty;
+import quickfix.field.Price;
+import quickfix.field.SendingTime;
+import quickfix.field.StopPx;
+import quickfix.field.Symbol;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+import static io.gavel.trading.fix.SessionDefinition.expect;
+
+/**
+ * The terms of a NewOrderSingle or a replace, read for the venue. An IllegalArgumentException says what is wrong.
+ *
+ * @param instruments by symbol.
+ * @param zones       in which the days of an instrument count.
+ */
+record OrderTerms(Request request, Function<String, Listing> instruments, Function<Listing, ZoneId> zones)
+{
+    private static final int DECIMAL_LENGTH_MAX = 40;
+
+    /** The venue's reason for refusing a request that could not be sent to it. */
+    RejectReason fault()
+    {
+        RejectReason reason = RejectReason.INVALID_SIDE;
+        try
+        {
+            Mapping.SIDE.read(message());
+            if (request.is(MsgType.ORDER_SINGLE) || request.is(MsgType.ORDER_CANCEL_REPLACE_REQUEST))
+            {
+                reason = RejectReason.INVALID_ORD_TYPE;
+                ordType();
+                reason = RejectReason.INVALID_TIME_IN_FORCE;
+                timeInForce();
+                reason = RejectReason.INVALID_POST_ONLY;
+                postOnly();
+                reason = RejectReason.UNKNOWN_INSTRUMENT;
+                final Listing instrument = instrument();
+                reason = RejectReason.INVALID_QUANTITY;
+                Optional.ofNullable(decimal(OrderQty.FIELD)).ifPresent(instrument::toLots);
+                reason = RejectReason.INVALID_PRICE;
+                Optional.ofNullable(decimal(Price.FIELD)).ifPresent(instrument::toTicks);
+                reason = RejectReason.INVALID_STOP_PRICE;
+                Optional.ofNullable(stopPrice()).ifPresent(instrument::toTicks);
+            }
+            return RejectReason.MALFORMED_COMMAND;
+        }
+        catch (final IllegalArgumentException | ArithmeticException e)
+        {
+            return reason;
+        }
+    }
+
+    /** The order without its account. A venue that knows conditions keeps the fee out of CashOrderQty. */
+    NewOrder newOrder(final boolean knowsConditions)
+    {
+        final OrderRequest order =
+            new OrderRequest().following(Convention.AMOUNT_BEFORE_FEE, Convention.FUNDS_REQUIRED);
+        order.clOrdId = text(ClOrdID.FIELD);
+        order.symbol = text(Symbol.FIELD);
+        order.side = Mapping.SIDE.read(message());
+        order.ordType = ordType();
+        order.timeInForce = timeInForce();
+        order.orderQty = decimal(OrderQty.FIELD);
+        order.amount = decimal(CashOrderQty.FIELD);
+        order.price = decimal(Price.FIELD);
+        order.stopPrice = stopPrice();
+        order.stopLimitPrice = decimal(UserTags.STOP_LIMIT_PX);
+        order.trail = decimal(UserTags.TRAIL_PX);
+        order.trailBps = message().getOptionalString(UserTags.TRAIL_BPS).map(Integer::valueOf).orElse(null);
+        order.displayQty = displayQty();
+        order.minQty = decimal(MinQty.FIELD);
+        order.expireTime = expireTime();
+        order.selfTradePrevention = Mapping.SELF_TRADE_PREVENTION.read(message());
+        order.selfTradeScope = Mapping.SELF_TRADE_SCOPE.read(message());
+        order.takeProfitPrice = decimal(UserTags.TAKE_PROFIT_PX);
+        order.stopLossPrice = decimal(UserTags.STOP_LOSS_PX);
+        order.stopLossLimitPrice = decimal(UserTags.STOP_LOSS_LIMIT_PX);
+        order.postOnly = postOnly();
+        checkCurrencyAndStart();
+        return order.toNewOrder(instrument(), knowsConditions);
+    }
+
+    /** A term that is left out stays as it is. Only the shown quantity does not. */
+    ReplaceOrder replace(final OrderId id, final OrderRecord recorded, final boolean knowsConditions)
+    {
+        final ExecutionReport order = recorded.last();
+        expect(order.symbol().equals(text(Symbol.FIELD)) && order.side() == Mapping.SIDE.read(message()) &&
+            (timeInForce() == null || timeInForce() == order.timeInForce()) && keepsTypeOf(order),
+            "a replace can't change Symbol, Side, OrdType or TimeInForce");
+        expect(request.accountId() == 0 || request.accountId() == order.accountId(),
+            "a replace can't change Account (1)");
+        final BigDecimal minQty = Objects.requireNonNullElse(recorded.terms().minQty(), BigDecimal.ZERO);
+        expect(decimal(MinQty.FIELD) == null || decimal(MinQty.FIELD).compareTo(minQty) == 0,
+            "a replace can't change MinQty (110)");
+        checkCurrencyAndStart();
+        // The broker counts without the trades that were taken back, and the venue with them.
+        final BigDecimal quantity = decimal(OrderQty.FIELD);
+        final ReplaceOrder replace = id.toReplace().symbol(order.symbol()).clOrdId(text(ClOrdID.FIELD))
+            .quantity(quantity == null ? null : quantity.add(order.instrument().quantity(recorded.reversed().lots())))
+            .price(decimal(Price.FIELD)).stopPrice(stopPrice()).expireTime(expireTime())
+            .displayQuantity(Objects.requireNonNullElse(displayQty(), BigDecimal.ZERO));
+        if (postOnly() != null && (recorded.terms().postOnly() == null ||
+            message().isSetField(UserTags.POST_ONLY_REPRICE) && postOnly() != recorded.terms().postOnly()))
+        {
+            replace.postOnly(postOnly());
+        }
+        final SelfTradePrevention prevention = Mapping.SELF_TRADE_PREVENTION.read(message());
+        final SelfTradeScope scope = Mapping.SELF_TRADE_SCOPE.read(message());
+        if (prevention != null || scope != null)
+        {
+            replace.selfTradePrevention(prevention, scope == null ? SelfTradeScope.ACCOUNT : scope);
+        }
+        return knowsConditions ? replace.endIfFilled() : replace;
+    }
+
+    /** A stop that has become a limit order may be called either. */
+    private boolean keepsTypeOf(final ExecutionReport order)
+    {
+        final boolean isPair = order.ordType() == OrdType.ONE_CANCELS_OTHER;
+        final boolean isWorking = order.execType() == ExecType.TRIGGERED || order.cumQtyLots() > 0;
+        return ordType() == order.ordType() ||
+            ordType() == OrdType.LIMIT && order.priceTicks() != 0 && (isPair || isWorking) ||
+            ordType() == OrdType.ONE_CANCELS_OTHER && order.stopPriceTicks() != 0 && isWorking;
+    }
+
+    private void checkCurrencyAndStart()
+    {
+        final Listing instrument = instrument();
+        final String currency = text(Currency.FIELD);
+        expect(currency == null || currency.equals(instrument.quote().symbol()) ||
+            currency.equals(instrument.base().symbol()) && !message().isSetField(CashOrderQty.FIELD),
+            "Currency (15): expected " + instrument.quote().symbol());
+        final Instant start = Request.time(message(), EffectiveTime.FIELD);
+        expect(start == null || !start.isAfter(Request.time(message().getHeader(), SendingTime.FIELD)),
+            "EffectiveTime (168) after SendingTime is not supported: send the order when it is to work");
+    }
+
+    private OrdType ordType()
+    {
+        final OrdType type = switch (text(Mapping.ORD_TYPE.tag))
+        {
+            case Request.MARKET_ON_CLOSE -> OrdType.MARKET;
+            case Request.LIMIT_ON_CLOSE -> OrdType.LIMIT;
+            default -> Mapping.ORD_TYPE.read(message());
+        };
+        return type == OrdType.LIMIT && message().isSetField(UserTags.OCO_STOP_PX) ? OrdType.ONE_CANCELS_OTHER :
+            type == OrdType.MARKET_IF_TOUCHED && message().isSetField(Price.FIELD) ? OrdType.LIMIT_IF_TOUCHED : type;
+    }
+
+    private TimeInForce timeInForce()
+    {
+        final TimeInForce given = Mapping.TIME_IN_FORCE.read(message());
+        if (!List.of(Request.MARKET_ON_CLOSE, Request.LIMIT_ON_CLOSE).contains(text(Mapping.ORD_TYPE.tag)))
+        {
+            return given;
+        }
+        expect(given == null || given == TimeInForce.DAY || given == TimeInForce.AT_THE_CLOSE,
+            "TimeInForce (59) does not go with an order on close: leave it out");
+        return TimeInForce.AT_THE_CLOSE;
+    }
+
+    /** An ExpireDate is the last day on which the order can trade. */
+    private Instant expireTime()
+    {
+        final String date = text(ExpireDate.FIELD);
+        if (date == null)
+        {
+            return Request.time(message(), ExpireTime.FIELD);
+        }
+        expect(!message().isSetField(ExpireTime.FIELD), "expected ExpireDate (432) or ExpireTime (126), not both");
+        try
+        {
+            return LocalDate.parse(date, DateTimeFormatter.BASIC_ISO_DATE).plusDays(1)
+                .atStartOfDay(zones.apply(instrument())).toInstant();
+        }
+        catch (final DateTimeParseException e)
+        {
+            throw new IllegalArgumentException("ExpireDate (432): expected a date as 20260130", e);
+        }
+    }
+
+    private PostOnly postOnly()
+    {
+        final String instruction = text(ExecInst.FIELD);
+        expect(instruction == null || Request.POST_ONLY.equals(instruction),
+            "ExecInst: only 6, post only, is supported");
+        return "Y".equals(text(UserTags.POST_ONLY_REPRICE)) ? PostOnly.REPRICE :
+            instruction == null ? null : PostOnly.REJECT;
+    }
+
+    private BigDecimal stopPrice()
+    {
+        return either(UserTags.OCO_STOP_PX, StopPx.FIELD);
+    }
+
+    private BigDecimal displayQty()
+    {
+        final BigDecimal shown = either(DisplayQty.FIELD, MaxFloor.FIELD);
+        expect(shown == null || shown.signum() != 0, "MaxFloor (111) or DisplayQty (1138) of 0: no order is hidden");
+        return shown;
+    }
+
+    /** The value of two tags that mean the same. */
+    private BigDecimal either(final int tag, final int otherTag)
+    {
+        final BigDecimal value = decimal(tag);
+        final BigDecimal other = decimal(otherTag);
+        expect(value == null || other == null || value.compareTo(other) == 0,
+            "the tags " + tag + " and " + otherTag + " differ: leave one out");
+        return value == null ? other : value;
+    }
+
+    private BigDecimal decimal(final int tag)
+    {
+        final String text = text(tag);
+        // Dividing takes the square of the length.
+        expect(text == null || text.length() <= DECIMAL_LENGTH_MAX, "expected numbers of at most 40 characters");
+        return text == null ? null : new BigDecimal(text);
+    }
+
+    private Listing instrument()
+    {
+        return instruments.apply(String.valueOf(text(Symbol.FIELD)));
+    }
+
+    private String text(final int tag)
+    {
+        return request.text(tag);
+    }
+
+    private Message message()
+    {
+        return request.message();
+    }
+}

@@ -1,0 +1,62 @@
+package io.gavel.trading.fix;
+
+import io.gavel.trading.TwoTraders;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import quickfix.ConfigError;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+
+/** The trader of each test has a FIX session. */
+abstract class BrokerAtVenue extends TwoTraders
+{
+    @TempDir
+    static Path directory;
+    private static FixAcceptor acceptor;
+
+    Broker broker;
+
+    @BeforeAll
+    static void launchAcceptor() throws IOException
+    {
+        final FixAcceptor.Settings settings = new FixAcceptor.Settings();
+        settings.directory = directory;
+        acceptor = FixAcceptor.launch(settings, venue.gateway().service(), null);
+    }
+
+    @AfterAll
+    static void closeAcceptor()
+    {
+        CloseHelper.close(acceptor);
+    }
+
+    @AfterEach
+    void closeBroker()
+    {
+        CloseHelper.close(broker);
+    }
+
+    Broker logOn(final FixVersion version) throws IOException, ConfigError
+    {
+        final SessionDefinition session = new SessionDefinition();
+        session.compId = "BROKER" + trader.participantId();
+        session.participantId = trader.participantId();
+        new SessionRegistry(directory).put(session);
+        broker = new Broker(version, session.compId)
+            .logOn(acceptor.port(), "553=" + trader.keyId() + "|554=" + trader.secret());
+        return broker;
+    }
+
+    static String inSeconds(final long seconds)
+    {
+        return DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss").withZone(ZoneOffset.UTC)
+            .format(Instant.now().plusSeconds(seconds));
+    }
+}
