@@ -1,9 +1,9 @@
 package io.gavel.chaos.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
+import io.gavel.venue.Listing;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,12 +22,12 @@ final class HistoryCheck
     {
     }
 
-    static void check(final URI gateway, final long eventSeq, final long trades, final Violations violations)
-        throws InterruptedException
+    static void check(final URI gateway, final List<Listing> instruments, final long eventSeq, final long trades,
+        final Violations violations) throws InterruptedException
     {
         await(gateway.resolve("/v1/status"), status -> status.path("historyEventSeq").asLong() >= eventSeq);
         final List<Long> matchIds = new ArrayList<>();
-        for (final String symbol : TradingLoad.SYMBOLS)
+        for (final String symbol : instruments.stream().map(Listing::symbol).toList())
         {
             String cursor = "";
             while (cursor != null)

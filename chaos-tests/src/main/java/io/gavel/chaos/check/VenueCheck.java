@@ -120,7 +120,8 @@ public final class VenueCheck implements AutoCloseable
         // Like the traders' lists, the history is read whole each time. That is too much for the drills of hours.
         if (venue.isGatewayAlive() && venue.hasClientGateway())
         {
-            HistoryCheck.check(venue.gatewayUri(), eventSeq, model.trades().trades(), violations);
+            HistoryCheck.check(venue.gatewayUri(), load.operator().instruments(),
+                eventSeq, model.trades().trades(), violations);
         }
         return new Result(violations, commands, events,
             model.orders().orders(), model.trades().trades(), eventSeq, hash.hash());
@@ -196,7 +197,8 @@ public final class VenueCheck implements AutoCloseable
                 .forEach(known::add);
         }
         model.answers().logs().forEach((connection, log) -> violations.check(
-            known.contains(connection) || log.executed().isEmpty(), DIVERGED, connection + ": " +
+            known.contains(connection) || log.executed().isEmpty() ||
+            load.selfChecking().contains(connection.participantId()), DIVERGED, connection + ": " +
             log.executed().size() + " commands were executed, and no broker of the drill has this connection"));
         model.answers().forget();
         model.orders().forget();

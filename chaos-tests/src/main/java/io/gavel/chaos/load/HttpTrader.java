@@ -103,7 +103,7 @@ public final class HttpTrader extends GatewayTrader
         else
         {
             reply = insist("GET", ORDER, "clOrdId=" + clOrdId, "");
-            if (reply.isUnknownOrder())
+            if (reply.isUnknownOrder() || "REJECTED".equals(reply.body().path("ordStatus").asText()))
             {
                 answers.add(new Entry(Claim.ABSENT, clOrdId, 0));
                 return;
@@ -156,7 +156,10 @@ public final class HttpTrader extends GatewayTrader
     {
         final boolean isWhole = new Patience(STREAM_PATIENCE, RETRY_MS).await(() -> stream.seq() >= lastEventSeq);
         return new HttpJournal(isWhole ? name : name + " (whose stream is stuck: " + stream.lastEnd() + ")",
-            List.copyOf(answers), stream.reports(), list("orders", "status=all&limit=1000", HttpJournal.Order::of),
+            List.copyOf(answers), stream.reports(),
+            // An order that came after its deadline is listed as rejected, with an id below 0.
+            list("orders", "status=all&limit=1000", HttpJournal.Order::of).stream()
+                .filter(order -> order.orderId() > 0).toList(),
             list("executions", "limit=1000", HttpJournal.Report::of));
     }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Speaks {@code /v1} with one key, as its documentation has it and without the gateway's code. Any thread may call. */
+/** Speaks the dialects with one key, as their documents have it and without the gateway's code. For any thread. */
 final class SignedHttp
 {
     // Longer than the gateway's patience: a request that is given up here might still be on its way to the gateway.
@@ -62,12 +62,29 @@ final class SignedHttp
         throws InterruptedException
     {
         final String timeUs = nowUs();
+        return exchange(method, path + (query.isEmpty() ? "" : "?" + query), body, "Gavel-Key", key.key().keyId(),
+            "Gavel-Time", timeUs, "Gavel-Signature", sign(method, path, query, timeUs, body));
+    }
+
+    /** The query has its timestamp. */
+    Reply binance(final String method, final String path, final String query) throws InterruptedException
+    {
+        final String target = path + "?" + query + "&signature=" + sign(query);
+        return exchange(method, target, "", "X-MBX-APIKEY", key.key().keyId());
+    }
+
+    Reply alpaca(final String method, final String path, final String body) throws InterruptedException
+    {
+        return exchange(method, path, body, "APCA-API-KEY-ID", key.key().keyId(), "APCA-API-SECRET-KEY", key.secret());
+    }
+
+    private Reply exchange(final String method, final String target, final String body, final String... headers)
+        throws InterruptedException
+    {
         try
         {
             final HttpResponse<String> response = HTTP.send(
-                HttpRequest.newBuilder(URI.create(url + path + (query.isEmpty() ? "" : "?" + query))).timeout(TIMEOUT)
-                    .header("Gavel-Key", key.key().keyId()).header("Gavel-Time", timeUs)
-                    .header("Gavel-Signature", sign(method, path, query, timeUs, body))
+                HttpRequest.newBuilder(URI.create(url + target)).timeout(TIMEOUT).headers(headers)
                     .method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
                 HttpResponse.BodyHandlers.ofString());
             return new Reply(response.statusCode(), Output.JSON.readTree(response.body()));

@@ -15,7 +15,9 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -39,6 +41,7 @@ public final class TradingLoad implements AutoCloseable
     private final List<Broker> brokers = new ArrayList<>();
     private final List<GatewayTrader> gatewayTraders = new ArrayList<>();
     private final List<Journal> journals = new ArrayList<>();
+    private final Set<Integer> selfChecking = new HashSet<>();
     private volatile Consumer<String> watcher = line ->
     {
     };
@@ -160,7 +163,7 @@ public final class TradingLoad implements AutoCloseable
         watcher = newWatcher;
     }
 
-    private static long done(final CompletableFuture<AdminReport> future) throws Exception
+    static long done(final CompletableFuture<AdminReport> future) throws Exception
     {
         final AdminReport report = future.get(30, TimeUnit.SECONDS);
         if (report.isRejected())
@@ -192,6 +195,12 @@ public final class TradingLoad implements AutoCloseable
     public List<GatewayTrader> gatewayTraders()
     {
         return gatewayTraders;
+    }
+
+    /** The participants that a drill has added, and whose commands it checks itself. */
+    public Set<Integer> selfChecking()
+    {
+        return selfChecking;
     }
 
     /** Of how many the clock measures the answers: 1 or more. */

@@ -48,6 +48,7 @@ public final class DrillCatalog
             "kill -9 of the client gateway under FIX sessions, at times with the leader; QuickFIX/J initiators resume",
             30, KillDrills::fixGateway).ownVenue(() -> new VenueContext().withClientGateway().withFix()),
         OutsideBroker.drill(),
+        OutageRetries.drill(),
         new Drill("broker-kill",
             "kill -9 of a broker's process; it comes back with its journal, resolves all, and gets what it missed",
             1, KillDrills::broker),
