@@ -24,7 +24,8 @@ class MixedBuildsTest
     private static final NodeBuild NOW = new NodeBuild("00000009", NodeBuild.read().major(), Behaviour.FIRST);
     private static final int NEW_BEHAVIOUR = NOW.behaviourVersionMax() + 1;
     private static final NodeBuild NEXT = new NodeBuild("0000000a", NOW.major(), NEW_BEHAVIOUR);
-    private static final NodeBuild OTHER_MAJOR = new NodeBuild("0000000b", NOW.major() + 1, NEW_BEHAVIOUR);
+    private static final NodeBuild OTHER_MAJOR =
+        new NodeBuild("0000000b", NOW.major() + 1, NodeBuild.newestBehaviour());
 
     @Test
     void shouldUpgradeNodeByNodeAndStopAnOlderBuildAfterTheActivation()
