@@ -154,7 +154,11 @@ public final class ScriptedVenue implements VenueSide
         buffer.setMemory(end, missing, (byte)0xFF);
         buffer.putBytes(end + missing, message, end, message.length - end);
         decoder.wrap(buffer, HEADER, header.blockLength() + missing, header.version());
-        final String absent = "\\w+=(-1|NULL_VAL|255|" + Integer.MIN_VALUE + "|" + Long.MIN_VALUE + ")\\|";
+        final boolean isPlain = header.blockLength() < SchemaVersion.of(header.version())
+            .blockLength(header.schemaId(), header.templateId(), decoder.sbeBlockLength());
+        // A field of a later version shows its null value.
+        final String absent = "\\w+=(" + (isPlain ? "-1|NULL_VAL|" : "") + "255|" + Integer.MIN_VALUE + "|" +
+            Long.MIN_VALUE + ")\\|";
         final String text = decoder.toString().replaceAll(0 == missing ? "^$" : absent, "");
         return text.substring(text.indexOf("):") + 2);
     }

@@ -165,14 +165,16 @@ final class OrderEntry
         {
             throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
         }
+        if (!service.knowsConditions())
+        {
+            return trader -> (id.clOrdId() == null ? trader.cancelOrder(id.orderId()) :
+                trader.cancelOrderByClOrdId(id.clOrdId())).thenApply(Report.class::cast);
+        }
         final CancelOrder cancel =
             id.clOrdId() == null ? CancelOrder.of(id.orderId()) : CancelOrder.ofClOrdId(id.clOrdId());
-        if (service.knowsConditions())
-        {
-            request.given(OrigClOrdID.FIELD).ifPresent(cancel::clOrdId);
-            request.given(Symbol.FIELD).ifPresent(symbol -> cancel.symbol(instrument(symbol).symbol()));
-            cancel.side(request.side()).account(request.accountId());
-        }
+        request.given(OrigClOrdID.FIELD).ifPresent(cancel::clOrdId);
+        request.given(Symbol.FIELD).ifPresent(symbol -> cancel.symbol(instrument(symbol).symbol()));
+        cancel.side(request.side()).account(request.accountId());
         return send(GavelClient::cancelOrder, cancel);
     }
 

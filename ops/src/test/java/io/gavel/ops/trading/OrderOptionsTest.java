@@ -18,6 +18,7 @@ import io.gavel.schema.SelfQueryDecoder;
 import io.gavel.schema.SelfReplyEncoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.venue.SchemaVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -102,7 +103,8 @@ class OrderOptionsTest
         final NewOrderSingleDecoder order = new NewOrderSingleDecoder();
         venue.lastCommand(order);
         final BracketDecoder bracket = new BracketDecoder().wrap(order.buffer(),
-            order.offset() + order.sbeBlockLength(), BracketDecoder.BLOCK_LENGTH, BracketDecoder.SCHEMA_VERSION);
+            order.offset() + SchemaVersion.FIRST.bracketOffset(), BracketDecoder.BLOCK_LENGTH,
+            BracketDecoder.SCHEMA_VERSION);
         assertEquals(30, bracket.takeProfitTicks());
         assertEquals(10, bracket.stopLossTicks());
         assertEquals(9, bracket.stopLossLimitTicks());
