@@ -34,7 +34,7 @@ public final class TradedVenue implements AutoCloseable
 
     private static final char[] PASSWORD = "secret".toCharArray();
 
-    private final TestCluster cluster = TestCluster.launch(1);
+    private final TestCluster cluster;
     private final AtomicInteger traders = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final GavelClient operator;
@@ -53,6 +53,13 @@ public final class TradedVenue implements AutoCloseable
 
     public TradedVenue()
     {
+        this(TestCluster.launch(1));
+    }
+
+    /** On these nodes, which it closes. */
+    public TradedVenue(final TestCluster nodes)
+    {
+        cluster = nodes;
         operator = GavelClient.connect(context("operator").password(cluster.operatorPassword()));
         done(operator().addAsset("USD", 4));
         done(operator().addAsset("AAPL", 0));

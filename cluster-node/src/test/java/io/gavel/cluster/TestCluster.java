@@ -95,6 +95,12 @@ public final class TestCluster implements AutoCloseable
         }
     }
 
+    /** Starts three nodes of a build that knows the rules up to a behaviour version, and waits for a leader. */
+    public static TestCluster launchKnowing(final int behaviourVersionMax)
+    {
+        return launch(new NodeBuild("00000009", NodeBuild.read().major(), behaviourVersionMax));
+    }
+
     /** Nodes that have not started yet, so that a test can fill their {@link #dataDir(int)} first. */
     public static TestCluster stopped(final int size)
     {
