@@ -156,6 +156,10 @@ public final class ReplaceOrder
     /** Gives the order another instruction, as {@link NewOrder#selfTradePrevention}. Needs behaviour 3. */
     public ReplaceOrder selfTradePrevention(final SelfTradePrevention mode, final SelfTradeScope scope)
     {
+        if (mode == null || scope == null)
+        {
+            throw new InvalidOrderException("selfTradePrevention " + mode + " with scope " + scope + ": expected both");
+        }
         selfTradePrevention = mode.value();
         selfTradeScope = scope.value();
         return this;

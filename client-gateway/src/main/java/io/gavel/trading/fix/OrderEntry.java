@@ -35,11 +35,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -54,6 +56,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** Hands a session's requests to the venue, and finds out what became of each. For the link's thread. */
 final class OrderEntry
 {
+    /** The venue gives any other reason only once it has found a new order's id free. */
+    private static final Set<RejectReason> ID_MAY_BE_TAKEN =
+        EnumSet.of(RejectReason.NOT_PERMITTED, RejectReason.RATE_EXCEEDED, RejectReason.DUPLICATE_CL_ORD_ID);
     private static final int READ_TRIES = 20;
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
@@ -258,8 +263,7 @@ final class OrderEntry
 
     CompletableFuture<Outcome> refuse(final Request request, final Refusal refusal, final long afterSeq)
     {
-        // The venue looks at the id first. So any other refusal of its own says that no order has the id.
-        final boolean isOfNoOrder = refusal.eventSeq() != 0 && refusal.reason() != RejectReason.DUPLICATE_CL_ORD_ID;
+        final boolean isOfNoOrder = refusal.eventSeq() != 0 && !ID_MAY_BE_TAKEN.contains(refusal.reason());
         if (request.is(MsgType.ORDER_SINGLE) && isOfNoOrder && !request.isInDoubt() && !request.isPossResend())
         {
             return completedFuture(new Outcome(null, reports.refused(request, refusal, null)));

@@ -118,7 +118,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         return order.toNewOrder(instrument(), knowsConditions);
     }
 
-    /** A term that is left out stays as it is. Only the shown quantity does not. */
+    /** A term that is left out stays as it is. */
     ReplaceOrder replace(final OrderId id, final OrderRecord recorded, final boolean knowsConditions)
     {
         final ExecutionReport order = recorded.last();

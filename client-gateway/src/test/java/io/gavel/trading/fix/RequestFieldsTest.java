@@ -1,5 +1,8 @@
 package io.gavel.trading.fix;
 
+import io.gavel.client.RiskLimit;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import quickfix.DataDictionary;
 import quickfix.Message;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
+import static io.gavel.trading.TradedVenue.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,6 +101,23 @@ class RequestFieldsTest extends BrokerAtVenue
             "leave it out");
         broker.send("35=D|11=a|40=1|167=CS|15=USD|100=GAVEL|58=hello|528=A|168=" + inSeconds(-5))
             .expect("150=0", "39=2");
+    }
+
+    @Test
+    void shouldRefuseASelfTradeScopeWithoutItsMode() throws Exception
+    {
+        logOn(FixVersion.FIX44).send("35=D|11=a|44=99").expect("150=0");
+        broker.send("35=G|11=b|41=a|44=98|20005=A").expect("35=9|39=0");
+        broker.send("35=D|11=c|44=98|20005=P").expect("150=8|39=8");
+    }
+
+    @Test
+    void shouldNotCallALiveOrderRejectedWhereItsDuplicateExceedsTheRate() throws Exception
+    {
+        done(venue.operator().risk()
+            .setLimit(new RiskLimit(Scope.PARTICIPANT, trader.participantId(), LimitType.ORDER_RATE, null, 1, 1)));
+        logOn(FixVersion.FIX44).send("35=D|11=a|44=99", "35=D|11=a|44=99", "35=D|11=a|44=99")
+            .expect("150=0", "150=8|39=0|151=10", "150=8|39=0|151=10|20002=RATE_EXCEEDED");
     }
 
     @Test
