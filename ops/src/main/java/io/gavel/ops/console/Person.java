@@ -13,11 +13,14 @@ import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import org.agrona.CloseHelper;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /** Somebody who is logged on. All his browsers share one session with the venue. For any thread. */
 final class Person implements AutoCloseable, ConnectionListener
 {
+    private static final long RECONNECT_SECONDS = 3;
     private static final System.Logger LOGGER = System.getLogger(Person.class.getName());
 
     private final String name;
@@ -25,6 +28,8 @@ final class Person implements AutoCloseable, ConnectionListener
     private volatile Role role;
     private volatile GavelClient client;
     private volatile boolean isConnected;
+    // Completes when the SDK has found the next leader, or has had the time for it.
+    private volatile CompletableFuture<Void> reconnection = CompletableFuture.completedFuture(null);
     private volatile boolean isEnded;
     private volatile boolean isRevoked;
 
@@ -112,8 +117,10 @@ final class Person implements AutoCloseable, ConnectionListener
         return isRevoked;
     }
 
+    /** Waits out a change of the leader. In a longer outage it refuses at once. */
     GavelClient client()
     {
+        reconnection.join();
         if (!isConnected())
         {
             throw venueAway();
@@ -130,6 +137,7 @@ final class Person implements AutoCloseable, ConnectionListener
     public void onConnected(final Connected connected)
     {
         isConnected = true;
+        reconnection.complete(null);
         // The venue ends the sessions of who gets another role, and the SDK logs on again.
         if (client != null)
         {
@@ -146,6 +154,10 @@ final class Person implements AutoCloseable, ConnectionListener
     @Override
     public void onDisconnected(final Disconnection disconnection)
     {
+        if (isConnected)
+        {
+            reconnection = new CompletableFuture<Void>().completeOnTimeout(null, RECONNECT_SECONDS, TimeUnit.SECONDS);
+        }
         isConnected = false;
     }
 
