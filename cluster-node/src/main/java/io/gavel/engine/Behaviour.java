@@ -14,6 +14,9 @@ public final class Behaviour
     /** Brings strict venues, and commands that change credentials. */
     public static final int SECOND = 2;
 
+    /** Brings capacity, delisting, and days that roll. */
+    public static final int FIFTH = 5;
+
     // Newest version that this build can execute.
     private final int versionMax;
     private int version = FIRST;

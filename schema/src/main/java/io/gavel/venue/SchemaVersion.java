@@ -26,6 +26,9 @@ public final class SchemaVersion
     /** The version that brings the venue's id and its epochs. */
     public static final int EPOCHS = 5;
 
+    /** The version that brings capacity, delisting, and days that roll. */
+    public static final int UNATTENDED = 6;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))
