@@ -51,6 +51,7 @@
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>5.12.2</junit.version>
     <quickfixj.version>2.3.1</quickfixj.version>
@@ -284,6 +285,11 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

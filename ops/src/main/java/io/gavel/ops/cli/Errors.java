@@ -3,6 +3,7 @@ package io.gavel.ops.cli;
 import io.gavel.client.InvalidOrderException;
 import io.gavel.client.QueryRejectedException;
 import io.gavel.client.UnknownSymbolException;
+import io.gavel.text.TextException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -75,7 +76,7 @@ public final class Errors
         }
         // The SDK checks what it is given before it sends anything.
         return e instanceof InvalidOrderException || e instanceof UnknownSymbolException ||
-            e instanceof IllegalArgumentException ? WRONG_ARGUMENT : FAILED;
+            e instanceof IllegalArgumentException || e instanceof TextException ? WRONG_ARGUMENT : FAILED;
     }
 
     /** One line for a person: its sentence, or that of what caused it where it only wraps. */
