@@ -6,16 +6,15 @@ import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.text.TextException;
+import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.netty.handler.ssl.SslContext;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.Reader;
 import java.net.InetSocketAddress;
-import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -151,15 +150,13 @@ public final class GatewayContext
             throw new GatewayConfigurationException(
                 "configuration file " + file + (Files.exists(file) ? " is not a file" : " does not exist"));
         }
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8))
+        try
         {
-            properties.load(reader);
+            properties.putAll(TextFile.properties(file));
         }
-        catch (final MalformedInputException | IllegalArgumentException e)
+        catch (final TextException e)
         {
-            throw new GatewayConfigurationException(
-                "configuration file " + file + " is not a properties file in UTF-8" +
-                (e instanceof MalformedInputException ? "" : ": " + e.getMessage()), e);
+            throw new GatewayConfigurationException("configuration file " + e.getMessage(), e);
         }
         catch (final IOException e)
         {

@@ -14,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -112,7 +113,9 @@ class CertificatesTest
 
     private Path pem(final String what, final byte[] der) throws IOException
     {
-        return Files.writeString(directory.resolve(what + ".pem"), "-----BEGIN " + what + "-----\n" +
-            Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(der) + "\n-----END " + what + "-----\n");
+        // As PowerShell saves what was pasted from a mail.
+        return Files.writeString(directory.resolve(what + ".pem"), "\uFEFF  -----BEGIN " + what + "----- \r\n\r\n" +
+            Base64.getMimeEncoder(64, new byte[]{'\r', '\n'}).encodeToString(der) + "\r\n-----END " + what + "-----",
+            StandardCharsets.UTF_16LE);
     }
 }

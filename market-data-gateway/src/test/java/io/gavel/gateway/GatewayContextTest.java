@@ -119,9 +119,9 @@ class GatewayContextTest
             .endsWith("missing.properties does not exist"));
         assertTrue(assertThrows(GatewayConfigurationException.class, () -> GatewayContext.load(directory)).getMessage()
             .endsWith(" is not a file"));
-        final Path latin = Files.write(directory.resolve("latin.properties"), new byte[]{'a', '=', (byte)0xE9});
+        final Path latin = Files.write(directory.resolve("latin.properties"), new byte[]{'a', '=', (byte)0x81});
         assertTrue(assertThrows(GatewayConfigurationException.class, () -> GatewayContext.load(latin)).getMessage()
-            .contains("is not a properties file in UTF-8"));
+            .contains("latin.properties line 1: expected text"));
     }
 
     @ParameterizedTest

@@ -134,7 +134,7 @@ final class TextDecoder extends Reader
     private Charset firstCharset() throws IOException
     {
         final int first = at(0);
-        final int second = '\n' == first && bytes.remaining() < 2 && 0 == in.available() ? -1 : at(1);
+        final int second = '\n' == first && bytes.remaining() < 2 ? -1 : at(1);
         if ('P' == first && 'K' == second && 3 == at(2) || 0xD0 == first && 0xCF == second && 0x11 == at(2))
         {
             throw new TextException(name, 0, "expected text, actual=a workbook or an archive: save it as CSV or text");

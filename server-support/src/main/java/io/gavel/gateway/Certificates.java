@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.text.PemFile;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -50,12 +52,14 @@ public final class Certificates
     {
         try
         {
-            return SslContextBuilder.forServer(chain.toFile(), key.toFile()).sslProvider(SslProvider.JDK).build();
+            return SslContextBuilder.forServer(PemFile.read(chain), PemFile.read(key))
+                .sslProvider(SslProvider.JDK).build();
         }
         catch (final IOException | IllegalArgumentException e)
         {
             throw new GatewayConfigurationException(CERTIFICATE_SETTING + "='" + chain + "' and " +
-                KEY_SETTING + "='" + key + "' cannot be used (" + e.getMessage() +
+                KEY_SETTING + "='" + key + "' cannot be used (" +
+                (e instanceof NoSuchFileException ? "no such file: " : "") + e.getMessage() +
                 "): expected PEM files, the key as PKCS #8 without a password (openssl pkcs8 -topk8 -nocrypt)", e);
         }
     }

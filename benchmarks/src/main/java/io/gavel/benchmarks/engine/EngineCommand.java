@@ -72,7 +72,7 @@ public final class EngineCommand extends Benchmark
         final List<FlowStats> flows = new ArrayList<>();
         if (null != file)
         {
-            flows.add(measure(MarketShape.Kind.FILE, FlowReader.read(file), progress));
+            flows.add(measure(MarketShape.Kind.FILE, FlowReader.read(file, output::progress), progress));
         }
         else
         {

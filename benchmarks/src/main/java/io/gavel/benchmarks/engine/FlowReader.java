@@ -6,11 +6,10 @@ import io.gavel.ops.match.FlowFile;
 import io.gavel.ops.match.FlowFormatException;
 import io.gavel.ops.match.MatchCommand;
 import io.gavel.reference.FlowCommand;
+import io.gavel.text.TextFile;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Reads a flow from a file, as {@code gavel match} does. */
 final class FlowReader
@@ -25,13 +24,13 @@ final class FlowReader
      * @throws CommandFailure with status 2 where the file cannot be read, names the line that is wrong, or has no
      *                        command that can be run.
      */
-    static OrderFlow read(final Path file)
+    static OrderFlow read(final Path file, final Consumer<String> notes)
     {
         final FlowBuilder builder = new FlowBuilder();
-        // Names are passed on byte for byte, whatever their encoding.
-        try (FlowFile flow = new FlowFile(
-            new InputStreamReader(Files.newInputStream(file), StandardCharsets.ISO_8859_1)))
+        try (FlowFile flow = new FlowFile(TextFile.open(file)))
         {
+            flow.otherColumns()
+                .forEach(column -> notes.accept("the column " + column + " of " + file + " is not used"));
             for (FlowCommand command = flow.next(); null != command; command = flow.next())
             {
                 builder.add(command);

@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import io.gavel.gateway.Certificates;
 import io.gavel.monitoring.Meters;
+import io.gavel.text.PemFile;
 import io.gavel.trading.TradingService;
 import io.gavel.trading.market.Upstream;
 import io.netty.bootstrap.ServerBootstrap;
@@ -145,7 +146,7 @@ public final class FixAcceptor implements AutoCloseable
     {
         try
         {
-            return Certificates.forJdk(SslContextBuilder.forServer(chain.toFile(), key.toFile())
+            return Certificates.forJdk(SslContextBuilder.forServer(PemFile.read(chain), PemFile.read(key))
                 .sslProvider(SslProvider.JDK).trustManager(InsecureTrustManagerFactory.INSTANCE).build());
         }
         catch (final IOException e)

@@ -1,12 +1,12 @@
 package io.gavel.client.transport;
 
+import io.gavel.text.PemFile;
 import io.gavel.venue.Members;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -70,7 +70,7 @@ public record Gateways(List<Members.Node> addresses, Members names, SSLContext t
     /** A context that trusts the certificates of a PEM file, and no others. */
     public static SSLContext trusting(final Path certificates)
     {
-        try (InputStream in = Files.newInputStream(certificates))
+        try (InputStream in = PemFile.read(certificates))
         {
             final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);

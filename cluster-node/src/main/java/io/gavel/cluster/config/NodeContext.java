@@ -2,14 +2,13 @@ package io.gavel.cluster.config;
 
 import io.aeron.CncFileDescriptor;
 import io.gavel.cluster.logon.ArchiveGuard;
+import io.gavel.text.TextException;
+import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -51,12 +50,16 @@ public final class NodeContext
 
     static NodeContext load(final Path file, final Properties overrides)
     {
-        final Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8))
+        final Properties properties;
+        try
         {
-            properties.load(reader);
+            properties = TextFile.properties(file);
         }
-        catch (final IOException | IllegalArgumentException e)
+        catch (final TextException e)
+        {
+            throw new ConfigurationException("configuration file " + e.getMessage(), e);
+        }
+        catch (final IOException e)
         {
             throw new ConfigurationException("configuration file " + file + " cannot be read (" + reason(e) +
                 "): give the path of a readable properties file", e);
@@ -77,8 +80,7 @@ public final class NodeContext
 
     private static String reason(final Exception e)
     {
-        return e instanceof java.nio.charset.CharacterCodingException ? "it is no text in UTF-8" :
-            e instanceof java.nio.file.NoSuchFileException ? "there is no such file" :
+        return e instanceof java.nio.file.NoSuchFileException ? "there is no such file" :
             e instanceof java.nio.file.AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     }
 

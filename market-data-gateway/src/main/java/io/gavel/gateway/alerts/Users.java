@@ -1,9 +1,9 @@
 package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class Users
 {
-    private static final Pattern LINE = Pattern.compile("([A-Za-z0-9._@-]{1,32}) ([0-9A-Fa-f]{64})");
+    private static final Pattern LINE = Pattern.compile("([A-Za-z0-9._@-]{1,32})\\h+([0-9A-Fa-f]{64})");
     private static final String BEARER = "Bearer ";
 
     private final Map<String, String> namesByHash;
@@ -47,12 +47,12 @@ public final class Users
     {
         final Map<String, String> names = new HashMap<>();
         int number = 0;
-        for (final String line : Files.readAllLines(file))
+        for (final String line : TextFile.lines(file))
         {
             number++;
-            if (!line.isBlank() && !line.startsWith("#"))
+            if (!line.isBlank() && !line.strip().startsWith("#"))
             {
-                final Matcher matcher = LINE.matcher(line.strip());
+                final Matcher matcher = LINE.matcher(TextFile.strip(line));
                 if (!matcher.matches())
                 {
                     throw new IOException("line " + number + " of " + file + ": expected NAME SHA256, a name of 1 to " +

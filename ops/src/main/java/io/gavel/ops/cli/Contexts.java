@@ -1,6 +1,7 @@
 package io.gavel.ops.cli;
 
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ public record Contexts(Caller caller)
     private Optional<String> chosen() throws IOException
     {
         return caller.directory().isPresent() && Files.exists(choice()) ?
-            Optional.of(Files.readString(choice()).strip()) : Optional.empty();
+            Optional.of(TextFile.read(choice()).strip()) : Optional.empty();
     }
 
     List<String> names() throws IOException

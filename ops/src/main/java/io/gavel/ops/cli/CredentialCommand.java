@@ -36,7 +36,7 @@ public final class CredentialCommand extends GavelCommand
         {
             return printFollowerKey();
         }
-        final char[] password = newPasswordFile == null ? Secrets.ask(name) : Secrets.fromFile(newPasswordFile);
+        final char[] password = Secrets.newPassword(newPasswordFile, name, output);
         final String verifier = Secrets.verifier(password).format();
         Arrays.fill(password, '\0');
         output.print(Output.object().put("name", name).put("verifier", verifier),

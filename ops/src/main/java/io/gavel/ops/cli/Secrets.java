@@ -1,12 +1,12 @@
 package io.gavel.ops.cli;
 
+import io.gavel.text.TextException;
+import io.gavel.text.TextFile;
 import io.gavel.venue.ScramSha256;
 
-import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -61,22 +61,31 @@ public final class Secrets
     }
 
     /**
-     * A password from a file.
+     * A password from a file, as an editor shows it. Spaces are a part of it.
      *
      * @param file whose first line it is.
-     * @throws CommandFailure with status 2 where the file cannot be read, or its first line is empty.
+     * @throws CommandFailure with status 2 where the file cannot be read, or is empty.
      */
     public static char[] fromFile(final Path file)
     {
-        try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8))
+        return line(file).text().toCharArray();
+    }
+
+    /** A secret from a file, with the byte order mark that an earlier release took for a part of it. */
+    public static String asWritten(final Path file)
+    {
+        return line(file).asWritten();
+    }
+
+    /** A password that is about to be registered: from a file, or else as {@link #ask} gets it. */
+    public static char[] newPassword(final Path file, final String whose, final Output output) throws IOException
+    {
+        final char[] password = file == null ? ask(whose) : fromFile(file);
+        if (TextFile.strip(new String(password)).length() != password.length)
         {
-            return firstLine(reader, "the first line of " + file);
+            output.progress("the password of " + whose + " begins or ends with a space, which is a part of it");
         }
-        catch (final IOException e)
-        {
-            throw new CommandFailure("cannot read the password in " + file + ": " + Errors.describe(e),
-                Errors.WRONG_ARGUMENT, e);
-        }
+        return password;
     }
 
     /** A new password: asked for twice on a terminal, else the first line of standard input. */
@@ -85,8 +94,7 @@ public final class Secrets
         final Console console = System.console();
         if (console == null)
         {
-            return firstLine(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
-                "the first line of standard input");
+            return filled(SecretLine.read(System.in, "standard input"), "standard input").text().toCharArray();
         }
         final char[] password = console.readPassword("Password for %s: ", whose);
         final char[] again = console.readPassword("Again: ");
@@ -101,14 +109,26 @@ public final class Secrets
         return password;
     }
 
-    private static char[] firstLine(final BufferedReader reader, final String where) throws IOException
+    static SecretLine line(final Path file)
     {
-        final String line = reader.readLine();
-        if (line == null || line.isEmpty())
+        try (InputStream in = Files.newInputStream(file))
         {
-            throw new CommandFailure(
-                "no password: " + where + " is empty, and should be the password", Errors.WRONG_ARGUMENT, null);
+            return filled(SecretLine.read(in, file.toString()), file.toString());
         }
-        return line.toCharArray();
+        catch (final IOException e)
+        {
+            throw new CommandFailure("cannot read the password in " + (e instanceof TextException ? "" : file + ": ") +
+                Errors.describe(e), Errors.WRONG_ARGUMENT, e);
+        }
+    }
+
+    private static SecretLine filled(final SecretLine line, final String where)
+    {
+        if (line.text().isEmpty())
+        {
+            throw new CommandFailure("no password: the first line of " + where +
+                " is empty, and should be the password", Errors.WRONG_ARGUMENT, null);
+        }
+        return line;
     }
 }

@@ -3,8 +3,11 @@ package io.gavel.ops.cli;
 import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
+import io.gavel.client.LogonRefusedException;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
+import io.gavel.text.TextException;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Option;
@@ -12,11 +15,11 @@ import picocli.CommandLine.ParameterException;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +71,7 @@ public final class VenueOptions
     private Integer connectionId;
 
     private final Connector connector;
+    private final Map<String, List<String>> readingsByName = new HashMap<>();
     private VenueFile file;
 
     /** Logs a client on. */
@@ -231,9 +235,9 @@ public final class VenueOptions
         {
             read = VenueFile.read(path);
         }
-        catch (final CharacterCodingException e)
+        catch (final TextException e)
         {
-            throw output.wrongArgument(name + ": is no text in UTF-8: is this a venue's file?");
+            throw output.wrongArgument(e.getMessage());
         }
         catch (final IOException e)
         {
@@ -359,13 +363,31 @@ public final class VenueOptions
     /** How a server logs on for long as a trader: {@code --participant}, or the one that the venue's file names. */
     public GavelClient.Context serverContext(final Output output) throws IOException
     {
-        return context(output, participant(output), SERVER_CONNECTION_ID);
+        final String name = participant(output);
+        return context(output, name, SERVER_CONNECTION_ID).password(password(output, name));
     }
 
     private GavelClient connect(final Output output, final String name, final ExecutionListener listener)
         throws IOException
     {
-        return connector.connect(context(output, name, CONNECTION_ID).executionListener(listener));
+        final GavelClient.Context logon = context(output, name, CONNECTION_ID).executionListener(listener);
+        final List<String> readings = passwordReadings(output, name);
+        for (int i = 0; true; i++)
+        {
+            try
+            {
+                final GavelClient client = connector.connect(logon.password(readings.get(i).toCharArray()));
+                readingsByName.put(name, List.of(readings.get(i)));
+                return client;
+            }
+            catch (final LogonRefusedException e)
+            {
+                if (i == readings.size() - 1)
+                {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** That of {@code --connection}, or else the given one. */
@@ -382,23 +404,52 @@ public final class VenueOptions
         return new GavelClient.Context()
             .members(venue(output).members())
             .participant(name)
-            .password(password(output, name))
             .connectionId(connectionId(output, otherwise))
             .errorHandler(error -> output.progress("client: " + Errors.describe(error)))
             .connectTimeout(Duration.ofSeconds(10));
     }
 
-    /** The password of a participant: of {@code --password-file}, the environment, or the venue's file. */
+    /**
+     * The password of a participant: of {@code --password-file}, the environment, or the venue's file. Where it has
+     * several {@link #passwordReadings}, a logon finds the one that the venue knows.
+     */
     public char[] password(final Output output, final String name) throws IOException
+    {
+        if (passwordReadings(output, name).size() > 1)
+        {
+            try
+            {
+                connect(output, name, NO_LISTENER).close();
+            }
+            catch (final GavelException e)
+            {
+                output.progress("the password of " + name + " is taken with its byte order mark and spaces, as no " +
+                    "logon showed that they are no part of it: " + Errors.describe(e));
+            }
+        }
+        return passwordReadings(output, name).get(0).toCharArray();
+    }
+
+    /** The passwords to try in turn: as it is written, then without a byte order mark, then without spaces too. */
+    public List<String> passwordReadings(final Output output, final String name) throws IOException
+    {
+        if (!readingsByName.containsKey(name))
+        {
+            readingsByName.put(name, givenPassword(output, name).readings());
+        }
+        return readingsByName.get(name);
+    }
+
+    private SecretLine givenPassword(final Output output, final String name) throws IOException
     {
         if (passwordFile != null)
         {
-            return Secrets.fromFile(passwordFile);
+            return Secrets.line(passwordFile);
         }
         final String environment = System.getenv("GAVEL_PASSWORD");
         if (environment != null && !environment.isEmpty())
         {
-            return environment.toCharArray();
+            return SecretLine.of(environment);
         }
         final String known = venue(output).passwords().get(name);
         if (known == null)
@@ -406,7 +457,7 @@ public final class VenueOptions
             throw output.wrongArgument("the password of " + name + " is not known: give --password-file or " +
                 "GAVEL_PASSWORD");
         }
-        return known.toCharArray();
+        return SecretLine.of(known);
     }
 
     /**

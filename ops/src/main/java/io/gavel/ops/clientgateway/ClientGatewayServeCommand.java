@@ -179,7 +179,7 @@ public final class ClientGatewayServeCommand extends VenueCommand
     {
         try
         {
-            return MasterKey.ofLine(new String(Secrets.fromFile(file)));
+            return MasterKey.ofLine(Secrets.asWritten(file));
         }
         catch (final IllegalArgumentException e)
         {

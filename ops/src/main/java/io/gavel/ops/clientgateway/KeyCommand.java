@@ -15,11 +15,11 @@ import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.KeyRights;
+import io.gavel.text.TextFile;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.EnumNames;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -162,7 +162,7 @@ public final class KeyCommand extends CommandGroup
         {
             try
             {
-                return Files.readString(publicKey);
+                return TextFile.read(publicKey);
             }
             catch (final IOException e)
             {

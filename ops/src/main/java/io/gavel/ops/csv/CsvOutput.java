@@ -25,6 +25,7 @@ public final class CsvOutput implements Closeable, Flushable
     private static final String FORMULA_STARTS = "=+-@\uFF1D\uFF0B\uFF0D\uFF20";
 
     private final CsvWriter writer;
+    private boolean isClosed;
 
     /**
      * Begins to write.
@@ -78,7 +79,11 @@ public final class CsvOutput implements Closeable, Flushable
     @Override
     public void close() throws IOException
     {
-        writer.close();
+        if (!isClosed)
+        {
+            isClosed = true;
+            writer.close();
+        }
     }
 
     /** The text that was written as this cell. */

@@ -105,7 +105,7 @@ public final class CsvRow
         if (meanings.isEmpty())
         {
             throw wrong(column, text.matches("[0-9.,]+[eE]\\+?[0-9]+") ?
-                "all its digits: a spreadsheet has rounded it" : isWhole ? WHOLE : "a number such as 0.01");
+                "all its digits: a spreadsheet may have rounded it" : isWhole ? WHOLE : "a number such as 0.01");
         }
         return meanings.get(0);
     }

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,13 +74,12 @@ public final class DropCopyReadCommand implements Callable<Integer>
             throw output.wrongArgument("--of " + of + ": expected 0 or more");
         }
         final String name = venue.participant(output);
-        final char[] password = venue.password(output, name);
+        final List<String> passwords = venue.passwordReadings(output, name);
         if (trust != null && !"wss".equals(url.getScheme()))
         {
             throw output.wrongArgument("expected --trust together with a --url that begins with wss://");
         }
-        try (DropCopyClient client =
-            DropCopyClient.connect(url, name, password, trust == null ? null : Gateways.trusting(trust)))
+        try (DropCopyClient client = connect(name, passwords))
         {
             client.read(from, of);
             follow(client);
@@ -94,11 +93,25 @@ public final class DropCopyReadCommand implements Callable<Integer>
             throw new CommandFailure(e.getMessage() +
                 (lastId == 0 ? "" : "; go on by --from " + (lastId + 1)), e);
         }
-        finally
-        {
-            Arrays.fill(password, '\0');
-        }
         return 0;
+    }
+
+    private DropCopyClient connect(final String name, final List<String> passwords)
+        throws IOException, InterruptedException
+    {
+        try
+        {
+            return DropCopyClient.connect(
+                url, name, passwords.get(0).toCharArray(), trust == null ? null : Gateways.trusting(trust));
+        }
+        catch (final IOException e)
+        {
+            if (passwords.size() == 1)
+            {
+                throw e;
+            }
+            return connect(name, passwords.subList(1, passwords.size()));
+        }
     }
 
     private void follow(final DropCopyClient client) throws IOException, InterruptedException

@@ -7,6 +7,7 @@ import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.demo.DemoAccess;
+import io.gavel.text.TextFile;
 import io.gavel.trading.fix.FixClient;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.fix.UserTags;
@@ -150,6 +151,14 @@ abstract class Conversation extends GavelCommand
         if (sender == null || password == null)
         {
             throw output.wrongArgument("say who logs on by --sender and --password-file");
+        }
+        if (apiKey != null)
+        {
+            password = TextFile.strip(password);
+        }
+        else if (!TextFile.strip(password).equals(password))
+        {
+            output.progress("the password in " + passwordFile + " begins or ends with a space, which is sent with it");
         }
         return Stream.of(apiKey == null ? null : Username.FIELD + "=" + apiKey, Password.FIELD + "=" + password,
             lastExecId == null ? null : UserTags.LAST_EXEC_ID + "=" + lastExecId)

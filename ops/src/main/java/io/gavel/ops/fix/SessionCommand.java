@@ -13,6 +13,7 @@ import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.demo.DemoAccess;
 import io.gavel.schema.Role;
+import io.gavel.text.PemFile;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
@@ -53,14 +54,19 @@ final class SessionCommand extends CommandGroup
             description = "The gateway's --fix-dir, or the folder fix of its --data (default: the demo's).")
         private Path directory;
 
-        SessionRegistry registry() throws IOException
+        Path directory() throws IOException
         {
-            final Path chosen = directory != null ? directory :
+            return directory != null ? directory :
                 Path.of(DemoAccess.ofRunningDemo().orElseThrow(() -> output.wrongArgument(
                     "no demo runs: name the gateway's directory by --fix-dir")).fixDirectory());
+        }
+
+        SessionRegistry registry() throws IOException
+        {
+            final Path chosen = directory();
             if (!Files.isDirectory(chosen))
             {
-                throw output.wrongArgument(chosen + " is no directory: make it, or correct --fix-dir");
+                throw output.wrongArgument(chosen + " is no directory: correct --fix-dir");
             }
             return new SessionRegistry(chosen);
         }
@@ -126,7 +132,9 @@ final class SessionCommand extends CommandGroup
             {
                 throw output.wrongArgument("give only one of --api-key-only and --new-password-file");
             }
-            final SessionRegistry registry = registry();
+            // The directory is made with the session, so a refusal leaves none behind.
+            final boolean isNew = Files.notExists(directory());
+            final SessionRegistry registry = isNew ? new SessionRegistry(directory()) : registry();
             if (registry.find(compId).isPresent() && !isReplacing)
             {
                 throw new CommandFailure("there is a session " + compId + ": give --replace to change it");
@@ -135,9 +143,14 @@ final class SessionCommand extends CommandGroup
             final String made = isKeyOnly || passwordFile != null ? null : Secrets.random();
             if (!isKeyOnly)
             {
-                session.password(made != null ? made : new String(Secrets.fromFile(passwordFile)));
+                session.password(made != null ? made :
+                    new String(Secrets.newPassword(passwordFile, compId, output)));
             }
             registry.put(session);
+            if (isNew)
+            {
+                output.progress("made the directory " + directory() + ": give it to the gateway as --fix-dir");
+            }
             output.print(document(session).put("password", made),
                 "SenderCompID  " + compId + "\nTargetCompID  " + venueCompId +
                 (made == null ? "" : "\npassword      " + made + "\nKeep the password now: it is not shown again."));
@@ -170,7 +183,7 @@ final class SessionCommand extends CommandGroup
 
         private String fingerprint() throws IOException
         {
-            try (InputStream in = Files.newInputStream(certificate))
+            try (InputStream in = PemFile.read(certificate))
             {
                 return SessionDefinition.fingerprint(CertificateFactory.getInstance("X.509").generateCertificate(in));
             }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.client.TradingHours;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.text.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -51,10 +51,10 @@ final class CalendarFile
     /** Reads a calendar. */
     static TradingHours read(final Path file) throws IOException
     {
-        final byte[] content;
+        final String content;
         try
         {
-            content = Files.readAllBytes(file);
+            content = TextFile.read(file);
         }
         catch (final IOException e)
         {

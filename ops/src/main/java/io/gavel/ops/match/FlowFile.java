@@ -1,11 +1,15 @@
 package io.gavel.ops.match;
 
+import io.gavel.ops.csv.CsvFile;
+import io.gavel.ops.csv.CsvRow;
 import io.gavel.reference.FlowCommand;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import io.gavel.text.TextException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
+import java.util.List;
 
 /**
  * Reads an order flow, one command at a time. Values that are well-formed but that no order may have (a price of 0, an
@@ -13,33 +17,38 @@ import java.io.Reader;
  */
 public final class FlowFile implements Closeable
 {
-    /** Longest line, characters. */
+    /** Longest symbol or order id, characters. */
     public static final int LINE_LENGTH_MAX = 1_000;
 
-    private static final int COLUMNS = 8;
-    private static final int SHOWN_MAX = 40;
+    private static final FlowCommand.Type[] TYPES = FlowCommand.Type.values();
+    private static final Side[] SIDES = {Side.BUY, Side.SELL};
+    private static final TimeInForce[] TIFS = {TimeInForce.DAY, TimeInForce.GTC, TimeInForce.IOC, TimeInForce.FOK};
 
-    private final Reader reader;
-    private final char[] buffer = new char[64 * 1024];
-    private final StringBuilder line = new StringBuilder(128);
-    private int position;
-    private int limit;
-    private long lineNumber;
+    private final CsvFile csv;
 
     /**
      * Begins to read.
      *
      * @param reader of the file's characters; closed with this.
-     * @throws FlowFormatException where the first line is not the header.
+     * @throws FlowFormatException where there is no header with all columns.
      */
     public FlowFile(final Reader reader) throws IOException, FlowFormatException
     {
-        this.reader = reader;
-        if (!readLine() || !FlowCommand.HEADER.contentEquals(line))
+        try
         {
-            throw new FlowFormatException(
-                1, "expected the header " + FlowCommand.HEADER + ", actual=" + shown(line.toString()));
+            csv = new CsvFile(reader, "flow", List.of(FlowCommand.HEADER.split(",")), List.of());
         }
+        catch (final TextException e)
+        {
+            reader.close();
+            throw new FlowFormatException(Math.max(1, e.line()), e.problem());
+        }
+    }
+
+    /** The file's columns that are no part of a flow. */
+    public List<String> otherColumns()
+    {
+        return csv.otherColumns();
     }
 
     /**
@@ -50,164 +59,94 @@ public final class FlowFile implements Closeable
      */
     public FlowCommand next() throws IOException, FlowFormatException
     {
-        if (!readLine())
+        try
         {
-            return null;
+            final CsvRow row = csv.next();
+            return null == row ? null : command(row);
         }
-        final String[] columns = line.toString().split(",", -1);
-        if (COLUMNS != columns.length)
+        catch (final TextException e)
         {
-            throw new FlowFormatException(lineNumber, "expected " + COLUMNS + " columns, actual=" + columns.length);
+            throw new FlowFormatException(e.line(), e.problem());
         }
-        final long seq = number("seq", columns[0]);
-        final FlowCommand.Type type = type(columns[1]);
-        final String symbol = required("symbol", columns[2]);
-        final String orderId = required("order_id", columns[3]);
-        return switch (type)
-        {
-            case NEW -> FlowCommand.enter(seq, symbol, orderId, side(columns[4], false), number("price", columns[5]),
-                number("quantity", columns[6]), timeInForce(columns[7]));
-            case REPLACE ->
-            {
-                empty("tif", columns[7], type);
-                yield FlowCommand.replace(seq, symbol, orderId, side(columns[4], true), number("price", columns[5]),
-                    number("quantity", columns[6]));
-            }
-            case CANCEL ->
-            {
-                empty("side", columns[4], type);
-                empty("price", columns[5], type);
-                empty("quantity", columns[6], type);
-                empty("tif", columns[7], type);
-                yield FlowCommand.cancel(seq, symbol, orderId);
-            }
-        };
     }
 
     /** Closes the file. */
     @Override
     public void close() throws IOException
     {
-        reader.close();
+        csv.close();
     }
 
-    /** Reads a line without its end. Returns false where there is none. */
-    private boolean readLine() throws IOException, FlowFormatException
+    private static FlowCommand command(final CsvRow row) throws TextException
     {
-        line.setLength(0);
-        if (position == limit && !fill())
+        final long seq = row.whole("seq");
+        final FlowCommand.Type type = choice(row, "type", TYPES, "NEW, CANCEL or REPLACE");
+        final String symbol = name(row, "symbol");
+        final String orderId = name(row, "order_id");
+        return switch (type)
         {
-            return false;
-        }
-        lineNumber++;
-        boolean isReturn = false;
-        while (position < limit || fill())
-        {
-            final char c = buffer[position++];
-            if ('\n' == c)
+            case NEW -> FlowCommand.enter(seq, symbol, orderId, side(row), row.whole("price"), row.whole("quantity"),
+                choice(row, "tif", TIFS, "DAY, GTC, IOC or FOK"));
+            case REPLACE ->
             {
-                return true;
+                checkEmpty(row, type, "tif");
+                yield FlowCommand.replace(seq, symbol, orderId, row.text("side").isEmpty() ? null : side(row),
+                    row.whole("price"), row.whole("quantity"));
             }
-            if (isReturn || (c < ' ' && '\r' != c))
+            case CANCEL ->
             {
-                throw new FlowFormatException(lineNumber, "control character in column " + (line.length() + 1));
-            }
-            isReturn = '\r' == c;
-            if (!isReturn)
-            {
-                line.append(c);
-            }
-            if (line.length() > LINE_LENGTH_MAX)
-            {
-                throw new FlowFormatException(lineNumber, "longer than " + LINE_LENGTH_MAX + " characters");
-            }
-        }
-        return true;
-    }
-
-    private boolean fill() throws IOException
-    {
-        position = 0;
-        limit = Math.max(0, reader.read(buffer));
-        return limit > 0;
-    }
-
-    private FlowCommand.Type type(final String text) throws FlowFormatException
-    {
-        return switch (text)
-        {
-            case "NEW" -> FlowCommand.Type.NEW;
-            case "CANCEL" -> FlowCommand.Type.CANCEL;
-            case "REPLACE" -> FlowCommand.Type.REPLACE;
-            default -> throw wrong("type", text, "NEW, CANCEL or REPLACE");
-        };
-    }
-
-    private Side side(final String text, final boolean mayBeEmpty) throws FlowFormatException
-    {
-        return switch (text)
-        {
-            case "BUY" -> Side.BUY;
-            case "SELL" -> Side.SELL;
-            default ->
-            {
-                if (mayBeEmpty && text.isEmpty())
-                {
-                    yield null;
-                }
-                throw wrong("side", text, "BUY or SELL");
+                checkEmpty(row, type, "side", "price", "quantity", "tif");
+                yield FlowCommand.cancel(seq, symbol, orderId);
             }
         };
     }
 
-    private TimeInForce timeInForce(final String text) throws FlowFormatException
+    private static Side side(final CsvRow row) throws TextException
     {
-        return switch (text)
-        {
-            case "DAY" -> TimeInForce.DAY;
-            case "GTC" -> TimeInForce.GTC;
-            case "IOC" -> TimeInForce.IOC;
-            case "FOK" -> TimeInForce.FOK;
-            default -> throw wrong("tif", text, "DAY, GTC, IOC or FOK");
-        };
+        return choice(row, "side", SIDES, "BUY or SELL");
     }
 
-    private long number(final String column, final String text) throws FlowFormatException
+    private static <E extends Enum<E>> E choice(
+        final CsvRow row, final String column, final E[] choices, final String expected) throws TextException
     {
-        try
+        final String text = row.text(column);
+        for (final E choice : choices)
         {
-            return Long.parseLong(text);
+            if (choice.name().equalsIgnoreCase(text))
+            {
+                return choice;
+            }
         }
-        catch (final NumberFormatException e)
-        {
-            throw wrong(column, text, "a whole number of at most 18 digits");
-        }
+        throw row.wrong(column, expected);
     }
 
-    private String required(final String column, final String text) throws FlowFormatException
+    private static String name(final CsvRow row, final String column) throws TextException
     {
-        if (text.isEmpty())
+        final String text = row.text(column);
+        if (text.isEmpty() || text.length() > LINE_LENGTH_MAX)
         {
-            throw wrong(column, text, "a name");
+            throw row.wrong(column, text.isEmpty() ? "a name" : "at most " + LINE_LENGTH_MAX + " characters");
+        }
+        for (int i = 0; i < text.length(); i++)
+        {
+            // Two stray quotes would make one name of all the rows between them.
+            if (text.charAt(i) < ' ')
+            {
+                throw row.wrong(column, "a name without a line end or another control character");
+            }
         }
         return text;
     }
 
-    private void empty(final String column, final String text, final FlowCommand.Type type) throws FlowFormatException
+    private static void checkEmpty(final CsvRow row, final FlowCommand.Type type, final String... columns)
+        throws TextException
     {
-        if (!text.isEmpty())
+        for (final String column : columns)
         {
-            throw wrong(column, text, "nothing there for a " + type);
+            if (!row.text(column).isEmpty())
+            {
+                throw row.wrong(column, "nothing there for a " + type);
+            }
         }
-    }
-
-    private FlowFormatException wrong(final String column, final String text, final String expected)
-    {
-        return new FlowFormatException(lineNumber, column + " is " + shown(text) + ", expected " + expected);
-    }
-
-    private static String shown(final String text)
-    {
-        return "\"" + (text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "..." : text) + "\"";
     }
 }

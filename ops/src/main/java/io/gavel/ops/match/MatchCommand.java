@@ -9,11 +9,9 @@ import io.gavel.reference.FlowGenerator;
 import io.gavel.reference.FlowReport;
 import io.gavel.reference.FlowShape;
 import io.gavel.reference.ReferenceMatcher;
+import io.gavel.text.TextFile;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -142,9 +140,11 @@ public final class MatchCommand implements Callable<Integer>
     {
         try
         {
-            final InputStream stream = STANDARD.equals(input) ? System.in : Files.newInputStream(Path.of(input));
-            // Names are passed on byte for byte, whatever their encoding.
-            return new FlowFile(new InputStreamReader(stream, StandardCharsets.ISO_8859_1));
+            final FlowFile flow =
+                new FlowFile(STANDARD.equals(input) ? TextFile.open(System.in, input) : TextFile.open(Path.of(input)));
+            flow.otherColumns().forEach(column -> spec.commandLine().getErr()
+                .println("gavel match: the column " + column + " of " + input + " is not used"));
+            return flow;
         }
         catch (final IOException | InvalidPathException e)
         {

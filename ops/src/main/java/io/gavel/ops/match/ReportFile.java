@@ -1,12 +1,10 @@
 package io.gavel.ops.match;
 
+import io.gavel.ops.csv.CsvOutput;
 import io.gavel.reference.FlowReport;
-import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,7 +19,7 @@ final class ReportFile implements Closeable
     private final Path target;
     private final OutputStream stream;
     private final Path partial;
-    private final BufferedWriter writer;
+    private final CsvOutput writer;
     private IOException failure;
 
     /**
@@ -40,8 +38,7 @@ final class ReportFile implements Closeable
             this.target = Files.exists(target) ? target.toRealPath() : target.toAbsolutePath();
             partial = this.target.resolveSibling(
                 "." + this.target.getFileName() + "." + ProcessHandle.current().pid() + ".partial");
-            writer = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(
-                partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), StandardCharsets.ISO_8859_1));
+            writer = new CsvOutput(Files.newBufferedWriter(partial, StandardOpenOption.CREATE_NEW));
         }
         else
         {
@@ -51,15 +48,18 @@ final class ReportFile implements Closeable
             }
             this.target = target;
             partial = Files.createTempFile("gavel-match", ".partial");
-            writer = Files.newBufferedWriter(partial, StandardCharsets.ISO_8859_1);
+            writer = new CsvOutput(Files.newBufferedWriter(partial));
         }
-        writeLine(FlowReport.HEADER);
+        write(FlowReport.HEADER.split(","));
     }
 
     /** Adds a report. A failure is kept, and told by {@link #complete()}. */
     void onReport(final FlowReport report)
     {
-        writeLine(report.toCsv());
+        final boolean isReject = null == report.side();
+        write(Long.toString(report.seq()), report.type().name(), report.symbol(), report.orderId(),
+            isReject ? null : report.side().name(), isReject ? null : Long.toString(report.price()),
+            isReject ? null : Long.toString(report.quantity()), report.restingOrderId());
     }
 
     /** Makes the file what was wanted. */
@@ -102,7 +102,7 @@ final class ReportFile implements Closeable
         }
     }
 
-    private void writeLine(final String line)
+    private void write(final String... cells)
     {
         if (null != failure)
         {
@@ -110,8 +110,7 @@ final class ReportFile implements Closeable
         }
         try
         {
-            writer.write(line);
-            writer.write('\n');
+            writer.row(cells);
         }
         catch (final IOException e)
         {

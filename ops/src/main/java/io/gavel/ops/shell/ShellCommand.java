@@ -2,13 +2,11 @@ package io.gavel.ops.shell;
 
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.GavelCommand;
+import io.gavel.text.TextFile;
 import org.jline.terminal.Terminal;
 import picocli.CommandLine.Command;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 
 /** Takes commands one after the other in one JVM. */
 @Command(name = "shell", description = "Take commands at a prompt, with history and completion.",
@@ -25,7 +23,7 @@ public final class ShellCommand extends GavelCommand
         final Shell shell = new Shell(output.caller(), output.out(), output.err(), output.json());
         if (!output.caller().isPerson())
         {
-            return shell.run(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+            return shell.run(TextFile.open(System.in, "standard input"));
         }
         try (Terminal terminal = Caller.openTerminal())
         {

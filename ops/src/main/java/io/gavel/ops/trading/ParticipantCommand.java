@@ -82,7 +82,7 @@ public final class ParticipantCommand extends CommandGroup
         public Integer call() throws IOException, InterruptedException
         {
             AccessChanges.checkRole(role.role(), of != null);
-            final char[] password = newPasswordFile == null ? Secrets.ask(name) : Secrets.fromFile(newPasswordFile);
+            final char[] password = Secrets.newPassword(newPasswordFile, name, output);
             try (GavelClient client = venue.connectOperator(output))
             {
                 final int ofParticipantId = of == null ?
@@ -144,7 +144,7 @@ public final class ParticipantCommand extends CommandGroup
         public Integer call() throws IOException, InterruptedException
         {
             final String whose = name == null ? venue.participant(output) : name;
-            final char[] password = newPasswordFile == null ? Secrets.ask(whose) : Secrets.fromFile(newPasswordFile);
+            final char[] password = Secrets.newPassword(newPasswordFile, whose, output);
             try (GavelClient client = name != null ? venue.connectOperator(output) : venue.connectTrader(output))
             {
                 final boolean isOwn = name == null || VenueOptions.await(client.self()).name().equals(name);

@@ -2,11 +2,10 @@ package io.gavel.ops.venue;
 
 import io.gavel.format.UnknownFormatException;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.text.TextFile;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +66,7 @@ public record VenueFile(
         {
             throw new UnknownFormatException("venue file", file, version, VERSION);
         }
-        final String members = properties.getProperty(MEMBERS);
+        final String members = stripped(properties, MEMBERS);
         if (members == null)
         {
             throw new IllegalArgumentException(MEMBERS + " is missing: is this a venue's file?");
@@ -84,12 +83,17 @@ public record VenueFile(
         Optional.ofNullable(properties.getProperty(OPERATOR_PASSWORD))
             .ifPresent(password -> passwords.put(OPERATOR, password));
         return new VenueFile(members, uri(properties, GATEWAY), uri(properties, CLIENT_GATEWAY), passwords,
-            properties.getProperty(PARTICIPANT));
+            stripped(properties, PARTICIPANT));
+    }
+
+    private static String stripped(final Properties properties, final String key)
+    {
+        return properties.containsKey(key) ? TextFile.strip(properties.getProperty(key)) : null;
     }
 
     private static URI uri(final Properties properties, final String key)
     {
-        final String text = properties.getProperty(key);
+        final String text = stripped(properties, key);
         try
         {
             return text == null ? null : URI.create(text);
@@ -131,15 +135,10 @@ public record VenueFile(
         store(properties, file, "A venue's addresses and passwords. Keep it to yourself.");
     }
 
-    /** Reads any properties file in UTF-8. */
+    /** Reads any properties file. */
     public static Properties load(final Path file) throws IOException
     {
-        final Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file))
-        {
-            properties.load(reader);
-        }
-        return properties;
+        return TextFile.properties(file);
     }
 
     /**

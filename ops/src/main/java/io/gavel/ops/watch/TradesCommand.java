@@ -3,6 +3,7 @@ package io.gavel.ops.watch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.csv.CsvOutput;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Exports what a gateway's history has of an instrument's trades, whichever database it is in. */
 @Command(name = "trades", description = "Write all trades of an instrument that the gateway has, newest first: as " +
@@ -43,21 +43,22 @@ public final class TradesCommand extends VenueCommand
             (null == from ? "" : "&startTime=" + from.getEpochSecond()) +
             (null == to ? "" : "&endTime=" + to.getEpochSecond());
         JsonNode page = BookCommand.get(gateway, path);
+        final CsvOutput csv = new CsvOutput(output.out());
         if (!output.json())
         {
-            output.out().println(String.join(",", COLUMNS));
+            csv.row(COLUMNS);
         }
-        print(page);
+        print(page, csv);
         while (!page.path("next").isNull())
         {
             Thread.sleep(PAUSE_MS);
             page = BookCommand.get(gateway, path + "&cursor=" + page.path("next").asText());
-            print(page);
+            print(page, csv);
         }
         return 0;
     }
 
-    private void print(final JsonNode page)
+    private void print(final JsonNode page, final CsvOutput csv) throws IOException
     {
         for (final JsonNode trade : page.path("trades"))
         {
@@ -67,12 +68,10 @@ public final class TradesCommand extends VenueCommand
             }
             else
             {
-                // Numbers, names and truth values alone: nothing has to be quoted. The trades of an auction have no
-                // aggressor.
-                output.out().println(COLUMNS.stream().map(column -> trade.path(column).asText(""))
-                    .map(text -> "null".equals(text) ? "" : text).collect(Collectors.joining(",")));
+                // The trades of an auction have no aggressor.
+                csv.row(COLUMNS.stream().map(column -> trade.path(column).asText("")).toList());
             }
         }
-        output.out().flush();
+        csv.flush();
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.ops.match;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.reference.FlowCommand;
 import io.gavel.reference.FlowGenerator;
@@ -38,11 +39,11 @@ class FlowFileTest
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "1,NEW,A,x,BUY,1,1            | line 3: expected 8 columns, actual=7",
-        "1,NEW,A,x,BUY,1,1,DAY,       | line 3: expected 8 columns, actual=9",
-        "''                           | line 3: expected 8 columns, actual=1",
+        "1,NEW,A,x,BUY,1,1            | line 3: tif is \"\", expected DAY, GTC, IOC or FOK",
+        "1,NEW,A,x,BUY,1,000,1,DAY    | line 3: \"DAY\" is in column 9, which has no name: name it, or put quotes " +
+            "around a cell that holds the separator",
         "x,NEW,A,x,BUY,1,1,DAY        | line 3: seq is \"x\", expected a whole number of at most 18 digits",
-        "1,new,A,x,BUY,1,1,DAY        | line 3: type is \"new\", expected NEW, CANCEL or REPLACE",
+        "1,now,A,x,BUY,1,1,DAY        | line 3: type is \"now\", expected NEW, CANCEL or REPLACE",
         "1,NEW,,x,BUY,1,1,DAY         | line 3: symbol is \"\", expected a name",
         "1,NEW,A,,BUY,1,1,DAY         | line 3: order_id is \"\", expected a name",
         "1,NEW,A,x,,1,1,DAY           | line 3: side is \"\", expected BUY or SELL",
@@ -70,14 +71,17 @@ class FlowFileTest
         final String expected = "line 1: expected the header " + FlowCommand.HEADER + ", actual=";
         assertEquals(expected + "\"\"", assertThrows(FlowFormatException.class,
             () -> new FlowFile(new StringReader(""))).getMessage());
-        assertEquals(expected + "\"seq,type\"", assertThrows(FlowFormatException.class,
-            () -> new FlowFile(new StringReader("seq,type\n"))).getMessage());
+        assertEquals(expected + "one without symbol, order_id, side, price, quantity, tif",
+            assertThrows(FlowFormatException.class, () -> new FlowFile(new StringReader("seq,type\n"))).getMessage());
     }
 
     @Test
-    void shouldNotHoldALineWithoutEnd()
+    void shouldNotHoldALineWithoutEnd() throws Exception
     {
-        assertEquals("line 1: longer than 1000 characters", assertThrows(FlowFormatException.class,
-            () -> new FlowFile(new StringReader("x".repeat(5_000)))).getMessage());
+        try (FlowFile file = new FlowFile(new StringReader(FlowCommand.HEADER + "\n" + "x".repeat(100_000))))
+        {
+            final String message = assertThrows(FlowFormatException.class, file::next).getMessage();
+            assertTrue(message.startsWith("line 2: a cell does not end"), message);
+        }
     }
 }

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class MatchCommandTest
@@ -45,6 +47,23 @@ class MatchCommandTest
         assertTrue(out.toString().startsWith("2,000 commands, "), out.toString());
         assertEquals("", err.toString());
         assertOnlyFiles("flow.csv", "reports.csv");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "windows-1252"})
+    void shouldMatchASpreadsheetsFlowAndKeepItsIdsText(final String charset) throws IOException
+    {
+        final Path reports = directory.resolve("reports.csv");
+        final Path flow = Files.write(directory.resolve("flow.csv"), String.join("\r\n", "Monday;;;;;;;;",
+            "Type;Seq;Symbol;Order ID;Side;Price;Quantity;TIF;Note", "new;1;A;=1+1; Buy ;1 000;5,00;day;mine",
+            "NEW;2;A;\"M\u00FCller, 2\";SELL;1000;5;IOC", ";;;;;;;;", "").getBytes(charset));
+
+        assertEquals(0, run("--input", flow.toString(), "--output", reports.toString()), err.toString());
+
+        assertEquals(List.of(FlowReport.HEADER, "1,ACCEPTED,A,'=1+1,BUY,1000,5,",
+            "2,ACCEPTED,A,\"M\u00FCller, 2\",SELL,1000,5,", "2,TRADE,A,\"M\u00FCller, 2\",SELL,1000,5,'=1+1"),
+            Files.readAllLines(reports));
+        assertEquals("gavel match: the column Note of " + flow + " is not used", err.toString().strip());
     }
 
     @Test
