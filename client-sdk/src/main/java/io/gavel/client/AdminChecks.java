@@ -2,15 +2,17 @@ package io.gavel.client;
 
 import io.gavel.schema.Scope;
 import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.ZoneId;
 
 /** What can be told wrong about an operator's command before anything is sent. */
 final class AdminChecks
 {
     private static final int GROUP_MAX = 255;
     private static final int FEE_CLASS_MAX = 63;
-    private static final int WHY_LENGTH_MAX = 64;
+    private static final int ZONE_LENGTH_MAX = 32;
 
     private AdminChecks()
     {
@@ -24,12 +26,26 @@ final class AdminChecks
         }
     }
 
-    static String why(final String why)
+    static void zone(final ZoneId zone)
     {
-        check(why != null && !why.isBlank() && why.length() <= WHY_LENGTH_MAX &&
-            why.chars().allMatch((each) -> each >= ' ' && each <= '~'),
-            "why '" + why + "': expected a reason of 1 to " + WHY_LENGTH_MAX + " printable ASCII characters");
-        return why;
+        check(zone != null && zone.getId().length() <= ZONE_LENGTH_MAX,
+            "zone " + zone + ": expected the name of a time zone, such as America/New_York");
+    }
+
+    /** A price step in 1/10^12. */
+    static long tickSize(final BigDecimal tickSize)
+    {
+        final long size = new Asset(0, "a price", Listing.TICK_SIZE_DECIMALS).toMinor(tickSize, "tick size");
+        check(size > 0, "tick size " + tickSize.toPlainString() + " must be above zero");
+        return size;
+    }
+
+    /** A smallest quantity in minor units. */
+    static long lotSize(final BigDecimal lotSize, final Asset base)
+    {
+        final long size = base.toMinor(lotSize, "lot size");
+        check(size > 0, "lot size " + lotSize.toPlainString() + " must be above zero");
+        return size;
     }
 
     static void account(final long accountId)

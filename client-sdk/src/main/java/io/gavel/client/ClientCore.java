@@ -289,7 +289,12 @@ final class ClientCore implements AutoCloseable
         return query.future();
     }
 
-    /** Every instrument, asked of the venue. */
+    InstrumentCache cache()
+    {
+        return instruments;
+    }
+
+    /** Every instrument that is not delisted, asked of the venue. */
     List<Listing> instruments()
     {
         if (Thread.currentThread() == agent.thread())
@@ -297,7 +302,8 @@ final class ClientCore implements AutoCloseable
             throw new IllegalStateException("instruments can't be asked for on the client's own thread, which is the " +
                 "one that would take the answer: ask on another thread, or before");
         }
-        return await(ask(Queries.instruments()));
+        return await(ask(Queries.listings())).stream().filter((each) -> !each.isDelisted())
+            .map(ListingStatus::listing).toList();
     }
 
     /** The instrument, known or asked for. */

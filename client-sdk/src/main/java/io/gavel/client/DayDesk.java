@@ -3,6 +3,7 @@ package io.gavel.client;
 import static io.gavel.client.transport.Message.message;
 
 import io.gavel.schema.*;
+import io.gavel.schema.SetDayRollEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -18,6 +19,7 @@ public final class DayDesk
     public static final int EVERY_GROUP = -1;
 
     private static final int THE_MARKET = 0;
+    private static final int NEVER = -1;
 
     private final GavelOperator operator;
 
@@ -63,6 +65,33 @@ public final class DayDesk
                 .closingAuctionSecond(closingAuction == null ? 0 : closingAuction.toSecondOfDay())
                 .kind(closingAuction == null ? DayKind.HOLIDAY : DayKind.HALF_DAY);
         }
+    }
+
+    /**
+     * Ends the day of the instruments without a calendar at this time of each day: their orders for the day expire,
+     * and their figures and daily limits begin anew. The zone's offsets go with it as with a calendar. Needs
+     * behaviour 5.
+     */
+    public CompletableFuture<AdminReport> setRoll(final DayRoll roll)
+    {
+        return roll(roll.time().toSecondOfDay(), roll.zone().getId(),
+            TradingHours.transitions(roll.zone(), Instant.now()));
+    }
+
+    /** Days no longer roll by themselves. Needs behaviour 5. */
+    public CompletableFuture<AdminReport> stopRoll()
+    {
+        return roll(NEVER, "", List.of());
+    }
+
+    private CompletableFuture<AdminReport> roll(
+        final int secondOfDay, final String zone, final List<TradingHours.Transition> transitions)
+    {
+        final SetDayRollEncoder command =
+            message(new SetDayRollEncoder()).secondOfDay(secondOfDay).zone(zone).why(operator.why());
+        final SetDayRollEncoder.TransitionsEncoder rows = command.transitionsCount(transitions.size());
+        transitions.forEach((each) -> rows.next().atUtcSecond(each.atUtcSecond()).offsetSecond(each.offsetSecond()));
+        return operator.submit(command);
     }
 
     /**

@@ -237,7 +237,7 @@ public final class GavelClient implements AutoCloseable
             core.instrument(replace.symbol()) : core.instrumentOfOrder(replace.orderId());
         if (instrument != null)
         {
-            return submit(replace.encode(instrument), instrument);
+            return submit(replace.encode(instrument, core.cache().hasPredecessor(instrument)), instrument);
         }
         final CommandFuture<ExecutionReport> future = core.newCommandFuture();
         final ReplaceOrder terms = replace.copy();
@@ -263,7 +263,8 @@ public final class GavelClient implements AutoCloseable
     {
         if (order != null)
         {
-            submit(terms.encode(order.instrument()), order.instrument(), future);
+            submit(terms.encode(order.instrument(), core.cache().hasPredecessor(order.instrument())),
+                order.instrument(), future);
         }
         else if (failure instanceof QueryRejectedException)
         {
@@ -361,7 +362,7 @@ public final class GavelClient implements AutoCloseable
     }
 
     /**
-     * Every instrument, asked of the venue.
+     * Every instrument that is not delisted, asked of the venue.
      *
      * @return by ascending id.
      * @throws GavelException where no answer comes.
@@ -372,13 +373,25 @@ public final class GavelClient implements AutoCloseable
     }
 
     /**
-     * An instrument; the venue is asked where this client does not know it.
+     * The newest instrument of a symbol, which may be delisted; the venue is asked where this client does not know it.
      *
      * @throws UnknownSymbolException where the venue does not list it.
      */
     public Listing instrument(final String symbol)
     {
         return core.instrument(symbol);
+    }
+
+    /** Every instrument that the venue has ever listed, by ascending id from 1. */
+    public CompletableFuture<List<ListingStatus>> listings()
+    {
+        return ask(Queries.listings());
+    }
+
+    /** When the day ends for instruments without a calendar; empty where days do not roll. Needs behaviour 5. */
+    public CompletableFuture<Optional<DayRoll>> dayRoll()
+    {
+        return ask(Queries.dayRoll());
     }
 
     /** Every asset, by ascending id. */
@@ -431,7 +444,7 @@ public final class GavelClient implements AutoCloseable
         return ask(Queries.order(0, OrderChecks.clOrdId(clOrdId)));
     }
 
-    /** How every instrument trades: phase, collars, last price. */
+    /** How every instrument that is not delisted trades: phase, collars, last price. */
     public CompletableFuture<TradingStates> tradingStates()
     {
         return ask(Queries.tradingStates());

@@ -5,7 +5,9 @@ import io.gavel.schema.*;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ScramSha256;
+import io.gavel.venue.Why;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.math.BigDecimal;
@@ -64,19 +66,33 @@ public final class GavelOperator
 
     CompletableFuture<AdminReport> submit(final MessageEncoderFlyweight message)
     {
-        return core.submit(message, null);
+        if (Why.isAscii(why))
+        {
+            return core.submit(message, null);
+        }
+        final int behaviour = core.session().behaviourVersion();
+        final int needed = SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
+        return behaviour >= needed ? core.submit(message, null) : CompletableFuture.failedFuture(
+            new VersionMismatchException("why '" + why + "' is not ASCII, which needs behaviour " + needed +
+                ", and the venue follows behaviour " + behaviour + ": nothing was sent. Give the reason in ASCII, " +
+                "or upgrade the nodes and run ./gavel activate " + needed, null));
+    }
+
+    ClientCore core()
+    {
+        return core;
     }
 
     /**
      * The same calls, with a reason.
      *
-     * @param newWhy 1 to 64 printable ASCII characters.
+     * @param newWhy one line of 1 to 64 bytes in UTF-8. Letters outside ASCII need behaviour 5.
      * @return a view whose commands, and those of its desks, carry this reason.
      * @throws IllegalArgumentException where it is no such text.
      */
     public GavelOperator because(final String newWhy)
     {
-        return new GavelOperator(core, AdminChecks.why(newWhy));
+        return new GavelOperator(core, Why.check(newWhy));
     }
 
     /**
@@ -101,7 +117,7 @@ public final class GavelOperator
         return submit(message(new SetStrictEncoder()).strict((short)(isStrict ? 1 : 0)).why(why));
     }
 
-    /** Groups and collars of instruments. */
+    /** Groups, collars, ticks, lots and the delisting of instruments. */
     public InstrumentDesk instruments()
     {
         return new InstrumentDesk(this);
@@ -156,13 +172,28 @@ public final class GavelOperator
         AdminChecks.symbol(symbol);
         AdminChecks.check(tickSize != null && lotSize != null, "the tick size or the lot size is missing");
         final Asset baseAsset = asset(base);
-        final long ticks = new Asset(0, "a price", Listing.TICK_SIZE_DECIMALS).toMinor(tickSize, "tick size");
-        final long lots = baseAsset.toMinor(lotSize, "lot size");
-        AdminChecks.check(ticks > 0, "tick size " + tickSize.toPlainString() + " must be above zero");
-        AdminChecks.check(lots > 0, "lot size " + lotSize.toPlainString() + " must be above zero");
-        return submit(message(new AddInstrumentEncoder())
-            .tickSize(ticks).lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(asset(quote).assetId())
+        final long ticks = AdminChecks.tickSize(tickSize);
+        final long lots = AdminChecks.lotSize(lotSize, baseAsset);
+        final Asset quoteAsset = asset(quote);
+        final CompletableFuture<AdminReport> answer = submit(message(new AddInstrumentEncoder())
+            .tickSize(ticks).lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId())
             .symbol(symbol).why(why));
+        return core.cache().get(symbol) == null ? answer :
+            rebinding(answer, new Listing(0, symbol, baseAsset, quoteAsset, ticks, lots));
+    }
+
+    /** Binds a symbol to the id in an answer. The venue tells every session of it, but only after the answer. */
+    CompletableFuture<AdminReport> rebinding(final CompletableFuture<AdminReport> answer, final Listing terms)
+    {
+        return answer.thenApply((report) ->
+        {
+            if (!report.isRejected())
+            {
+                core.cache().onSuccessor(new Listing((int)report.resultId(), terms.symbol(), terms.base(),
+                    terms.quote(), terms.tickSize(), terms.lotSize()));
+            }
+            return report;
+        });
     }
 
     /**

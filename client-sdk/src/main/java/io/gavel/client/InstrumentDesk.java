@@ -1,10 +1,13 @@
 package io.gavel.client;
 
+import io.gavel.schema.DelistInstrumentEncoder;
+import io.gavel.schema.SetTickAndLotEncoder;
 import io.gavel.venue.Listing;
 import static io.gavel.client.transport.Message.message;
 
 import io.gavel.schema.SetCollarEncoder;
 import io.gavel.schema.SetInstrumentEncoder;
+import java.math.BigDecimal;
 import java.util.concurrent.CompletableFuture;
 
 /** What an operator may change about an instrument. Fails as {@link GavelOperator} does. */
@@ -45,5 +48,36 @@ public final class InstrumentDesk
             .referencePriceTicks(referencePriceTicks).pauseNs(collar.pause().toNanos())
             .instrumentId(instrument.instrumentId()).staticBandBps(collar.staticBandBps())
             .dynamicBandBps(collar.dynamicBandBps()).why(operator.why()));
+    }
+
+    /**
+     * Delists an instrument: its open orders are cancelled, its limits end, and new orders are rejected as
+     * {@code INSTRUMENT_DELISTED}. Balances stay, and its trades can still be busted. Needs behaviour 5.
+     */
+    public CompletableFuture<AdminReport> delist(final String symbol)
+    {
+        return operator.submit(message(new DelistInstrumentEncoder())
+            .instrumentId(operator.instrument(symbol).instrumentId()).why(operator.why()));
+    }
+
+    /**
+     * Gives a symbol another tick or lot. Its open orders are cancelled, and it goes on under a new instrument id.
+     * Group, class of fees, collar, halt, last price and the limits in this instrument are converted. Limits in lots
+     * that are for every instrument count in the new lot. Needs behaviour 5.
+     *
+     * @param tickSize smallest step of its price; null keeps it.
+     * @param lotSize  smallest quantity; null keeps it.
+     * @return the report; its resultId is the new instrumentId.
+     */
+    public CompletableFuture<AdminReport> setTickAndLot(
+        final String symbol, final BigDecimal tickSize, final BigDecimal lotSize)
+    {
+        AdminChecks.check(tickSize != null || lotSize != null, "give a tick size, a lot size, or both");
+        final Listing old = operator.instrument(symbol);
+        final long tick = tickSize == null ? old.tickSize() : AdminChecks.tickSize(tickSize);
+        final long lot = lotSize == null ? old.lotSize() : AdminChecks.lotSize(lotSize, old.base());
+        return operator.rebinding(operator.submit(message(new SetTickAndLotEncoder())
+            .tickSize(tick).lotSize(lot).instrumentId(old.instrumentId()).why(operator.why())),
+            new Listing(0, symbol, old.base(), old.quote(), tick, lot));
     }
 }

@@ -215,8 +215,8 @@ public final class ReplaceOrder
         return symbol;
     }
 
-    /** Checks the request, and writes it. */
-    OrderCancelReplaceRequestEncoder encode(final Listing instrument)
+    /** Checks the request, and writes it. It names the instrument where its symbol has had others. */
+    OrderCancelReplaceRequestEncoder encode(final Listing instrument, final boolean isNamed)
     {
         check();
         final long priceTicks = OrderChecks.ticksOrNone(price, instrument);
@@ -228,9 +228,10 @@ public final class ReplaceOrder
             .displayQtyLots(OrderChecks.lotsOrNone(displayQuantity, instrument))
             .expireTimeNs(OrderChecks.timeNs("expireTime", expireTime)).postOnly(postOnly)
             .selfTradePrevention(selfTradePrevention).selfTradeScope(selfTradeScope)
-            .endsIfFilled(Message.flag(endsIfFilled)).stopMustWait(Message.flag(mustStopWait && stopPrice != null));
+            .endsIfFilled(Message.flag(endsIfFilled)).stopMustWait(Message.flag(mustStopWait && stopPrice != null))
+            .instrumentId(isNamed ? instrument.instrumentId() : 0);
         if (stopPrice == null && displayQuantity.signum() == 0 && expireTime == null && postOnly == 0 &&
-            selfTradeScope == 0 && !endsIfFilled)
+            selfTradeScope == 0 && !endsIfFilled && !isNamed)
         {
             Message.endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
         }

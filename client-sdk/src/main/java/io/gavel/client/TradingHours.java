@@ -37,13 +37,11 @@ public record TradingHours(
 
     private static final int YEARS = 20;
     private static final int DAYS_MAX = 512;
-    private static final int ZONE_LENGTH_MAX = 32;
 
     /** Copies the collections; throws {@link IllegalArgumentException} where they do not make a calendar. */
     public TradingHours
     {
-        AdminChecks.check(zone != null && zone.getId().length() <= ZONE_LENGTH_MAX,
-            "zone " + zone + ": expected the name of a time zone, such as America/New_York");
+        AdminChecks.zone(zone);
         AdminChecks.check(times != null, "the times are missing");
         AdminChecks.check(weekdays != null && !weekdays.isEmpty(), "weekdays: expected at least one");
         weekdays = Collections.unmodifiableSet(EnumSet.copyOf(weekdays));
@@ -157,6 +155,11 @@ public record TradingHours(
      * @return ascending; the first holds at the instant.
      */
     List<Transition> transitions(final Instant from)
+    {
+        return transitions(zone, from);
+    }
+
+    static List<Transition> transitions(final ZoneId zone, final Instant from)
     {
         final ZoneRules rules = zone.getRules();
         final List<Transition> transitions = new ArrayList<>();

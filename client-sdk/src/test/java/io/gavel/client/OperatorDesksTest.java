@@ -67,7 +67,7 @@ class OperatorDesksTest
         assertSent("|why=two", new CloseDayDecoder(), plain.because("one").because("two").closeDay());
         assertSent("|why=unspecified", new CloseDayDecoder(), plain.closeDay());
         assertTrue(client.now(plain.closeDay()).why().startsWith("as said"));
-        for (final String why : new String[]{null, "", "  ", "x".repeat(65), "umlaut ü", "line\nfeed"})
+        for (final String why : new String[]{null, "", "  ", "x".repeat(65), "ü".repeat(33), "line\nfeed"})
         {
             assertThrows(IllegalArgumentException.class, () -> plain.because(why));
         }

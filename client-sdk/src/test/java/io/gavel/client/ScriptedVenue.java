@@ -159,8 +159,8 @@ public final class ScriptedVenue implements VenueSide
         // A field of a later version shows its null value.
         final String absent = "\\w+=(" + (isPlain ? "-1|NULL_VAL|" : "") + "255|" + Integer.MIN_VALUE + "|" +
             Long.MIN_VALUE + ")\\|";
-        final String text = decoder.toString().replaceAll(0 == missing ? "^$" : absent, "");
-        return text.substring(text.indexOf("):") + 2);
+        final String text = (decoder + "|").replaceAll(0 == missing ? "^$" : absent, "");
+        return text.substring(text.indexOf("):") + 2, text.length() - 1);
     }
 
     @Override

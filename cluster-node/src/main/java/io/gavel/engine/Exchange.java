@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.engine.admin.AdminAdapter;
 import io.gavel.engine.admin.Permissions;
+import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.market.Calendars;
@@ -73,7 +74,7 @@ public final class Exchange
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
         phases = new Phases(venue, output, events, trading, indicatives);
-        calendars = new Calendars(venue, output, phases, trading);
+        calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
@@ -193,11 +194,13 @@ public final class Exchange
     public void onNewLeadershipTerm(final long nowNs, final int behaviourVersionMax, final int restores)
     {
         venue.behaviour().leaderVersionMax(behaviourVersionMax);
-        if (0 == venue.timeNs())
+        final boolean isNew = 0 == venue.timeNs();
+        venue.advanceTime(nowNs);
+        if (isNew)
         {
             venue.behaviour().beginVenue();
+            calendars.roll(venue.behaviour().version() >= Behaviour.FIFTH ? DayRoll.MIDNIGHT_UTC : null);
         }
-        venue.advanceTime(nowNs);
         final Lineage lineage = venue.lineage();
         lineage.name(venue.timeNs());
         if (0 != lineage.venueId() && restores > lineage.events().restores().size())

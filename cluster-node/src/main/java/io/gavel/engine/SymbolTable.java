@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.collections.ObjectHashSet;
+import org.agrona.collections.Object2IntHashMap;
 
 /** Symbols of what is numbered from 1 without holes. */
 public final class SymbolTable
@@ -20,7 +20,7 @@ public final class SymbolTable
 
     // With their padding.
     private final List<String> symbols = new ArrayList<>();
-    private final ObjectHashSet<String> taken = new ObjectHashSet<>();
+    private final Object2IntHashMap<String> newestIds = new Object2IntHashMap<>(0);
 
     /** Whether sixteen bytes are a symbol: A to Z, 0 to 9, '.', '-' and '/', at least one, padded with zeros. */
     public static boolean isSymbol(final DirectBuffer buffer, final int offset)
@@ -46,18 +46,36 @@ public final class SymbolTable
 
     public boolean contains(final DirectBuffer buffer, final int offset)
     {
-        return taken.contains(buffer.getStringWithoutLengthAscii(offset, SYMBOL_LENGTH));
+        return 0 != newestId(buffer, offset);
+    }
+
+    /** The last id that got a symbol: 0 for none. */
+    public int newestId(final DirectBuffer buffer, final int offset)
+    {
+        return newestIds.getValue(buffer.getStringWithoutLengthAscii(offset, SYMBOL_LENGTH));
     }
 
     /** Gives the next id its symbol; whether that is taken must have been asked. */
     public void add(final DirectBuffer buffer, final int offset)
     {
         final String symbol = buffer.getStringWithoutLengthAscii(offset, SYMBOL_LENGTH);
-        if (!taken.add(symbol))
+        if (newestIds.containsKey(symbol))
         {
             throw new InvariantViolation("symbol " + symbol.trim() + " is taken");
         }
+        append(symbol);
+    }
+
+    /** Gives the next id the symbol of an earlier one. */
+    public void handOver(final int fromId)
+    {
+        append(symbols.get(fromId - 1));
+    }
+
+    private void append(final String symbol)
+    {
         symbols.add(symbol);
+        newestIds.put(symbol, symbols.size());
     }
 
     /** How many there are, which is the newest id. */
@@ -70,5 +88,14 @@ public final class SymbolTable
     public void encode(final int id, final MutableDirectBuffer buffer, final int offset)
     {
         buffer.putStringWithoutLengthAscii(offset, symbols.get(id - 1));
+    }
+
+    /** Writes a name for an id that has handed its symbol over: as much of that as fits, a tilde, and the id. */
+    public void encodeFormer(final int id, final MutableDirectBuffer buffer, final int offset)
+    {
+        final String mark = "~" + id;
+        encode(id, buffer, offset);
+        buffer.putStringWithoutLengthAscii(
+            offset + Math.min(symbols.get(id - 1).trim().length(), SYMBOL_LENGTH - mark.length()), mark);
     }
 }

@@ -87,6 +87,12 @@ public record Venue(
     public void beginDay(final int date)
     {
         restoreDay(day() + 1, date);
+        beginClOrdIds();
+    }
+
+    /** The client order ids that were used until now are free again. */
+    public void beginClOrdIds()
+    {
         for (int id = 0; id < participants.count(); id++)
         {
             participants.get(id).clOrdIds().beginDay();

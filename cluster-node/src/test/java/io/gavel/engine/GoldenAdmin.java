@@ -13,10 +13,12 @@ final class GoldenAdmin
 {
     private final AdminEncoder encoder;
     private final GoldenScript script;
+    private final CommandEncoder commands;
 
     GoldenAdmin(final CommandEncoder commands, final GoldenScript script)
     {
         this.script = script;
+        this.commands = commands;
         encoder = new AdminEncoder(commands);
     }
 
@@ -25,6 +27,8 @@ final class GoldenAdmin
         final int instrument = (int)GoldenScript.number(named, "i", 0);
         return switch (word)
         {
+            case "delist", "tick-and-lot", "replace-in", "correct-in", "roll" ->
+                GoldenListings.encode(commands, word, plain, named, seq);
             case "set-instrument" -> encoder.setInstrument(seq, instrument, (int)number(named, "group", -1),
                 (int)number(named, "class", -1));
             case "collar" -> encoder.setCollar(seq, instrument, number(named, "ref", 0),

@@ -227,7 +227,8 @@ public final class GoldenScript implements EngineOutput
         final long given = number(named, "seq", -1);
         final long expected = nextClientSeq.getOrDefault(session, 1L);
         final long seq = given >= 0 ? given : expected;
-        int length = query(word, named);
+        int length = word.endsWith("?") ? GoldenListings.encode(encoder, word, plain, named, 0) : -1;
+        length = length < 0 ? query(word, named) : length;
         if (length < 0)
         {
             length = encoder.withDeadline(command(word, plain, named, seq));

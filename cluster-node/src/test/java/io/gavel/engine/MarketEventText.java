@@ -13,10 +13,13 @@ import io.gavel.schema.CollarSetDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
 import io.gavel.schema.ConnectionTimerSetDecoder;
+import io.gavel.schema.DayRollSetDecoder;
+import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DayStatisticsDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.FeesSetDecoder;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.InstrumentSetDecoder;
 import io.gavel.schema.KillSwitchSetDecoder;
 import io.gavel.schema.LimitSetDecoder;
@@ -84,6 +87,8 @@ final class MarketEventText
                     e.instrumentId() + " " + e.lastQtyLots() + "@" + e.priceTicks() + " leaves=" +
                     e.buyLeavesQtyLots() + "," + e.sellLeavesQtyLots() + " match=" + e.matchId();
             }
+            case InstrumentDelistedDecoder.TEMPLATE_ID, DayRollSetDecoder.TEMPLATE_ID, DayRolledDecoder.TEMPLATE_ID ->
+                GoldenListings.text(buffer, offset);
             case OrderTermsDecoder.TEMPLATE_ID ->
                 terms(new OrderTermsDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> tradeEvent(buffer, offset);

@@ -2,6 +2,8 @@ package io.gavel.engine;
 
 import io.gavel.schema.ApiKeyReplyDecoder;
 import io.gavel.schema.AssetReplyDecoder;
+import io.gavel.schema.DayRollReplyDecoder;
+import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.schema.GroupReplyDecoder;
 import io.gavel.schema.LimitReplyDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -28,6 +30,8 @@ final class MarketReplyText
                 assets.assets().forEach((row) -> text.append(" [").append(row.assetId()).append(' ')
                     .append(row.symbol()).append(" decimals=").append(row.decimals()).append(']'));
             }
+            case DayRollReplyDecoder.TEMPLATE_ID, FeeTableReplyDecoder.TEMPLATE_ID ->
+                text.append(GoldenListings.text(buffer, offset));
             case SelfReplyDecoder.TEMPLATE_ID ->
             {
                 final SelfReplyDecoder self = new SelfReplyDecoder();

@@ -76,6 +76,31 @@
         <field name="why" id="5" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="DelistInstrument" id="40" sinceVersion="6" description="Cancels its orders and refuses new ones, for good">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="instrumentId" id="2" type="int32"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetTickAndLot" id="41" sinceVersion="6" description="Delists an instrument, and lists a successor under its symbol; resultId the successor&apos;s instrumentId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="tickSize" id="2" type="int64" description="as in AddInstrument"/>
+        <field name="lotSize" id="3" type="int64" description="as in AddInstrument"/>
+        <field name="instrumentId" id="4" type="int32"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetDayRoll" id="42" sinceVersion="6" description="When the day ends for instruments without a calendar">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="secondOfDay" id="2" type="int32" description="local time, 0..86399; -1 for never"/>
+        <field name="zone" id="3" type="Zone" description="for people; the transitions say what it means"/>
+        <field name="why" id="4" type="Why"/>
+        <group name="transitions" id="20" dimensionType="groupSizeEncoding" description="as in SetCalendar; not read where days do not roll">
+            <field name="atUtcSecond" id="21" type="int64"/>
+            <field name="offsetSecond" id="22" type="int32"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="SetCollar" id="9" description="Price collars of an instrument, in basis points of a reference; emits CollarSet">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="referencePriceTicks" id="2" type="int64" description="of the static band until the next auction trades; 0 keeps what there is"/>
@@ -199,6 +224,8 @@
         <field name="priceTicks" id="3" type="int64"/>
         <field name="quantityLots" id="4" type="int64" description="1..what it has"/>
         <field name="why" id="5" type="Why"/>
+        <field name="tickSize" id="6" type="int64" sinceVersion="6" description="in which priceTicks counts; 0 for the trade&apos;s own, where its symbol has had one instrument"/>
+        <field name="lotSize" id="7" type="int64" sinceVersion="6" description="in which quantityLots counts; given together with tickSize"/>
     </sbe:message>
 
     <sbe:message name="CancelOrders" id="24" description="Cancels the orders that fit, of anybody; resultId 1 where some are still being cancelled, else 0">

@@ -182,6 +182,13 @@
         <field name="symbol" id="5" type="Symbol"/>
     </sbe:message>
 
+    <sbe:message name="InstrumentDelisted" id="16" sinceVersion="6" description="Public: it takes no more orders, and those that it has are cancelled next. A later InstrumentAdded may take its symbol">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="instrumentId" id="3" type="int32"/>
+        <field name="successorId" id="4" type="int32" description="the instrument that the same command adds with another tick or lot; else 0"/>
+    </sbe:message>
+
     <sbe:message name="ExecutionReport" id="50" description="Private to the order&apos;s owner; sent to the connection that entered the order; its execId is the eventSeq">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
@@ -346,6 +353,19 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="groupId" id="3" type="int32"/>
         <field name="zone" id="4" type="Zone"/>
+    </sbe:message>
+
+    <sbe:message name="DayRollSet" id="85" sinceVersion="6" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="secondOfDay" id="3" type="int32" description="local time; -1 for never"/>
+        <field name="zone" id="4" type="Zone"/>
+    </sbe:message>
+
+    <sbe:message name="DayRolled" id="86" sinceVersion="6" description="Private: the day of the instruments without a calendar ends">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="nextRollNs" id="3" type="int64" description="log time"/>
     </sbe:message>
 
     <sbe:message name="ConnectionTimerSet" id="67" description="Private: cancel on disconnect, or the dead man&apos;s timer">

@@ -72,6 +72,7 @@
         <field name="selfTradeScope" id="12" type="uint8" sinceVersion="4" description="a value of SelfTradeScope; 0 keeps both"/>
         <field name="endsIfFilled" id="13" type="uint8" sinceVersion="4" description="1 where a quantity that is not above the filled one ends the order as filled"/>
         <field name="stopMustWait" id="14" type="uint8" sinceVersion="4" description="1 to reject a new stop price that is already reached"/>
+        <field name="instrumentId" id="15" type="int32" sinceVersion="6" description="in whose ticks and lots it counts; 0 for the order&apos;s, unless that has taken its symbol over and another connection entered the order"/>
         <data name="origClOrdId" id="3" type="ClOrdId"/>
         <data name="clOrdId" id="4" type="ClOrdId" description="the order&apos;s new one; none keeps the old"/>
     </sbe:message>
@@ -183,6 +184,15 @@
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
     </sbe:message>
 
+    <sbe:message name="DayRollQuery" id="28" sinceVersion="6" description="Answered by DayRollReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+    </sbe:message>
+
+    <sbe:message name="FeeTableQuery" id="29" sinceVersion="6" description="Operators and risk officers only; answered by FeeTableReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="fromRow" id="2" type="int32" description="page cursor from the last reply; 0 first"/>
+    </sbe:message>
+
     <sbe:message name="ResumeAck" id="50" description="Answer to Resume; missed reports that are in the window come before it, in order">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="nextClientSeq" id="2" type="int64" description="the sequence that the next command must have"/>
@@ -283,6 +293,9 @@
             <field name="quoteSymbol" id="11" type="Symbol"/>
             <field name="baseDecimals" id="12" type="uint8"/>
             <field name="quoteDecimals" id="13" type="uint8"/>
+            <field name="delisted" id="14" type="uint8" sinceVersion="6"/>
+            <field name="successorId" id="15" type="int32" sinceVersion="6" description="the instrument that took its symbol; 0 for none"/>
+            <field name="formerSymbol" id="16" type="Symbol" sinceVersion="6" description="where it has a successor; symbol then ends in a tilde and its id, so that no client finds it by its symbol"/>
         </group>
     </sbe:message>
 
@@ -329,6 +342,7 @@
             <field name="feeClass" id="14" type="int32"/>
             <field name="phase" id="15" type="TradingPhase"/>
             <field name="halted" id="16" type="uint8" description="1 where an operator halted this instrument"/>
+            <field name="delisted" id="17" type="uint8" sinceVersion="6"/>
         </group>
     </sbe:message>
 
@@ -406,6 +420,25 @@
             <field name="makerRate" id="4" type="int32"/>
             <field name="takerRate" id="5" type="int32"/>
             <field name="auctionRate" id="6" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="DayRollReply" id="73" sinceVersion="6" description="When the day ends for instruments without a calendar">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="secondOfDay" id="2" type="int32" description="local time; -1 for never"/>
+        <field name="zone" id="3" type="Zone"/>
+    </sbe:message>
+
+    <sbe:message name="FeeTableReply" id="74" sinceVersion="6" description="One page of the rates that were set">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="feeAccountId" id="2" type="int64" description="0 for none"/>
+        <field name="nextRow" id="3" type="int32" description="ask again from this; 0 at the end"/>
+        <group name="rates" id="4" dimensionType="groupSizeEncoding" description="by ascending participant, -1 first, and class">
+            <field name="participantId" id="5" type="int32"/>
+            <field name="feeClass" id="6" type="int32"/>
+            <field name="makerRate" id="7" type="int32"/>
+            <field name="takerRate" id="8" type="int32"/>
+            <field name="auctionRate" id="9" type="int32"/>
         </group>
     </sbe:message>
 

@@ -117,6 +117,7 @@
         <field name="baseAssetId" id="4" type="int32"/>
         <field name="quoteAssetId" id="5" type="int32"/>
         <field name="symbol" id="6" type="Symbol"/>
+        <field name="delisted" id="7" type="uint8" sinceVersion="6" description="1 where a later instrument may have its symbol"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOrders" id="13" description="By ascending instrument, the book before the stops before those at the close before the trailing stops, buys before sells, in priority: best price first, oldest first">
@@ -182,6 +183,16 @@
         <data name="calendar" id="5" type="varBytes" description="the SetCalendar command, header included; empty without one"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotDayRoll" id="40" sinceVersion="6" description="Where days roll: one record, behind SnapshotGroup">
+        <field name="nextRollNs" id="1" type="int64"/>
+        <field name="secondOfDay" id="2" type="int32"/>
+        <field name="zone" id="3" type="Zone"/>
+        <group name="transitions" id="20" dimensionType="groupSizeEncoding" description="as in SetCalendar">
+            <field name="atUtcSecond" id="21" type="int64"/>
+            <field name="offsetSecond" id="22" type="int32"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="SnapshotSteps" id="18" description="Changes of phase that are under way, in order">
         <group name="steps" id="1" dimensionType="groupSizeEncoding">
             <field name="groupId" id="2" type="int32"/>
@@ -211,6 +222,7 @@
             <field name="halted" id="16" type="uint8"/>
             <field name="dayOver" id="19" type="uint8" description="1 until its next day begins"/>
             <field name="indicativeSide" id="17" type="Side"/>
+            <field name="uncountedTrades" id="20" type="int64" sinceVersion="6" description="trades up to this number count against no limit of the day"/>
         </group>
     </sbe:message>
 

@@ -23,7 +23,7 @@
     <type name="Name" primitiveType="char" length="32" characterEncoding="US-ASCII" description="a-z, A-Z, 0-9, '.', '_' and '-', zero padded"/>
     <type name="Key" primitiveType="uint8" length="32" description="An SHA-256 value"/>
     <type name="Salt" primitiveType="uint8" length="16"/>
-    <type name="Why" primitiveType="char" length="64" characterEncoding="US-ASCII" description="An operator's reason: printable, zero padded, at least one character"/>
+    <type name="Why" primitiveType="char" length="64" characterEncoding="UTF-8" description="An operator's reason: printable, zero padded, at least one character; ASCII before version 6"/>
     <type name="Addresses" primitiveType="char" length="128" characterEncoding="US-ASCII" description="From where a key may be used, separated by commas, zero padded; none for anywhere"/>
     <type name="Credential" primitiveType="uint8" length="64" description="Of a key, zero padded: the secret as the gateways sealed it, or the public key"/>
     <type name="Zone" primitiveType="char" length="32" characterEncoding="US-ASCII" description="IANA time zone name, zero padded"/>
@@ -93,6 +93,8 @@
         <validValue name="ACCOUNT_STATUS" description="the account was suspended or closed">16</validValue>
         <validValue name="DAY_LIMIT" description="the day's notional limit was reached">17</validValue>
         <validValue name="NO_ROOM" description="there is no room for another price level">18</validValue>
+        <validValue name="DELISTED" description="from version 6: the instrument was delisted">19</validValue>
+        <validValue name="TICK_OR_LOT_CHANGED" description="from version 6: the instrument got another tick or lot">20</validValue>
     </enum>
     <enum name="Role" encodingType="uint8">
         <validValue name="TRADER">1</validValue>
@@ -186,6 +188,8 @@
         <validValue name="INVALID_CL_ORD_ID" description="The clOrdId is not 1 to 36 printable ASCII characters without spaces, or begins with 'exitOf:'. A replace may leave it empty.">20</validValue>
         <validValue name="DUPLICATE_CL_ORD_ID" description="The participant has used the clOrdId today, or an open order has it.">21</validValue>
         <validValue name="UNKNOWN_INSTRUMENT" description="No instrument has this id.">22</validValue>
+        <validValue name="INSTRUMENT_DELISTED" description="The instrument is delisted.">130</validValue>
+        <validValue name="INSTRUMENT_CHANGED" description="The symbol has another instrument id, tick or lot than the command counts in. Or a replace or a correction does not say what it counts in, where that is in doubt.">131</validValue>
         <validValue name="UNKNOWN_ACCOUNT" description="No account has this id.">23</validValue>
         <validValue name="ACCOUNT_NOT_OWNED" description="The account belongs to another participant.">24</validValue>
         <validValue name="UNKNOWN_ORDER" description="The participant has no such open order.">25</validValue>
@@ -231,7 +235,7 @@
         <validValue name="INVALID_TIMEOUT" description="A grace (5 s to 1 h), a dead man's timer (1 s to 1 h) or an auction's length (up to a day) is neither 0 nor in its range.">94</validValue>
         <validValue name="CANCEL_UNDER_WAY" description="The participant has a mass cancel under way, or the venue has too many.">95</validValue>
         <validValue name="INVALID_SYMBOL" description="The symbol is not 1 to 16 of A-Z, 0-9, '.', '-' and '/'.">50</validValue>
-        <validValue name="DUPLICATE_SYMBOL" description="The symbol is taken.">51</validValue>
+        <validValue name="DUPLICATE_SYMBOL" description="The symbol is taken. That of a delisted instrument which has traded is free only for the same two assets.">51</validValue>
         <validValue name="UNKNOWN_ASSET" description="There is no such asset, or base and quote are the same.">52</validValue>
         <validValue name="INVALID_TICK_SIZE" description="The tick size is not above 0. Or a tick of one lot is not worth a whole number of minor units, or overflows.">53</validValue>
         <validValue name="INVALID_LOT_SIZE" description="The lot size is not 1 to 2^62.">54</validValue>
@@ -243,10 +247,10 @@
         <validValue name="BALANCE_OVERFLOW" description="All balances of the asset together would exceed 2^62 minor units.">60</validValue>
         <validValue name="TOO_MANY" description="A table of the venue is at its bound: assets, instruments, participants, accounts, limits, balances, positions or API keys.">61</validValue>
         <validValue name="INVALID_DECIMALS" description="The decimals are not 0 to 12.">62</validValue>
-        <validValue name="INVALID_WHY" description="The reason of an admin command is not 1 to 64 printable characters.">100</validValue>
+        <validValue name="INVALID_WHY" description="The reason of an admin command is not 1 to 64 bytes of printable UTF-8, or of ASCII before behaviour 5.">100</validValue>
         <validValue name="UNKNOWN_TRADE" description="The trade is not among the last 262,144.">101</validValue>
         <validValue name="TRADE_BUSTED" description="The trade is busted already.">102</validValue>
-        <validValue name="INVALID_CALENDAR" description="The times do not ascend within a day; weekdays, zone or offsets are missing; there are too many offsets or days; or a half day does not fit.">103</validValue>
+        <validValue name="INVALID_CALENDAR" description="The times do not ascend within a day; weekdays, zone or offsets are missing; there are too many offsets or days; a half day does not fit; or a roll is at no time of day.">103</validValue>
         <validValue name="INVALID_GROUP" description="The group is not 0 to 255.">104</validValue>
         <validValue name="INVALID_PHASE" description="It is HALTED, VOLATILITY_AUCTION, or no phase.">105</validValue>
         <validValue name="INVALID_COLLAR" description="A band is not 0 to 9,999; a dynamic band has no pause; the pause is above a day; or the reference is no price.">106</validValue>

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestFactory;
 class FrozenMessagesTest
 {
     private static final Set<String> NOT_IN_VERSION_1 = Set.of("NULL_VAL", "PARTICIPANT_DISABLED", "LAST_OPERATOR",
+        "INSTRUMENT_DELISTED", "INSTRUMENT_CHANGED", "DELISTED", "TICK_OR_LOT_CHANGED",
         "DEADLINE_PASSED", "ORDER_MISMATCH", "STOP_WOULD_TRIGGER", "MARKET_IF_TOUCHED", "LIMIT_IF_TOUCHED");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
@@ -271,7 +272,8 @@ class FrozenMessagesTest
             .thenComparing((method) -> method.getParameterTypes()[0].getName()));
         for (final Method setter : setters)
         {
-            value += 7;
+            // The frozen values count a setter of why that it had only while it was ASCII.
+            value += "why".equals(setter.getName()) && 1 == setter.getParameterCount() ? 14 : 7;
             final Class<?>[] types = setter.getParameterTypes();
             final Object[] arguments = new Object[types.length];
             if (1 == types.length)

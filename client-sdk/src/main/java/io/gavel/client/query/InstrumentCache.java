@@ -1,20 +1,25 @@
 package io.gavel.client.query;
 
+import io.gavel.client.ListingStatus;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
-/** The instruments that the venue is known to list. Written by the client's thread, read by any. */
+/** The instruments that the venue is known to list. For any thread. */
 public final class InstrumentCache
 {
     private final Map<String, Listing> bySymbol = new ConcurrentHashMap<>();
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
+
+    private final Set<Integer> successorIds = ConcurrentHashMap.newKeySet();
 
     /** By instrumentId, which is contiguous from 1; a new array for each change. */
     private volatile Listing[] byId = new Listing[1];
@@ -53,32 +58,71 @@ public final class InstrumentCache
         return instrument;
     }
 
+    /** Whether an instrument took its symbol over from another. */
+    public boolean hasPredecessor(final Listing instrument)
+    {
+        return !successorIds.isEmpty() && successorIds.contains(instrument.instrumentId());
+    }
+
+    /** The instruments that have had the symbol of one, in the same assets, itself included. */
+    public List<Listing> everUnder(final Listing instrument)
+    {
+        return Arrays.stream(byId).filter((each) -> each != null && each.symbol().equals(instrument.symbol()) &&
+            each.base().equals(instrument.base()) && each.quote().equals(instrument.quote())).toList();
+    }
+
     /** Forgets all but these, which were taken over before: a restore may have lost the others. */
-    public void retain(final List<Listing> listed)
+    public synchronized void retain(final List<ListingStatus> listed)
     {
         final Set<Asset> used = new HashSet<>();
-        listed.forEach((instrument) -> used.addAll(List.of(instrument.base(), instrument.quote())));
+        final Map<String, Listing> newest = new HashMap<>();
+        for (final ListingStatus each : listed)
+        {
+            used.addAll(List.of(each.listing().base(), each.listing().quote()));
+            newest.put(each.listing().symbol(), each.listing());
+        }
         assets.values().retainAll(used);
-        bySymbol.values().retainAll(new HashSet<>(listed));
+        bySymbol.putAll(newest);
+        bySymbol.keySet().retainAll(newest.keySet());
+        successorIds.retainAll(listed.stream().map(ListingStatus::successorId).collect(Collectors.toSet()));
         byId = Arrays.copyOf(byId, listed.size() + 1);
     }
 
+    /** An instrument has taken a symbol over. */
+    public synchronized void onSuccessor(final Listing instrument)
+    {
+        final Listing known = bySymbol.get(instrument.symbol());
+        if (known == null || known.instrumentId() < instrument.instrumentId())
+        {
+            successorIds.add(instrument.instrumentId());
+            update(List.of(new ListingStatus(instrument, false, 0)));
+        }
+    }
+
     /** Takes over what the venue lists. */
-    public void update(final List<Listing> listed)
+    public synchronized void update(final List<ListingStatus> listed)
     {
         int idMax = byId.length - 1;
-        for (final Listing instrument : listed)
+        for (final ListingStatus each : listed)
         {
-            idMax = Math.max(idMax, instrument.instrumentId());
+            idMax = Math.max(idMax, each.listing().instrumentId());
         }
         final Listing[] instruments = Arrays.copyOf(byId, idMax + 1);
-        for (final Listing instrument : listed)
+        listed.forEach((each) -> instruments[each.listing().instrumentId()] = each.listing());
+        byId = instruments;
+        for (final ListingStatus each : listed)
         {
-            instruments[instrument.instrumentId()] = instrument;
-            bySymbol.put(instrument.symbol(), instrument);
+            final Listing instrument = each.listing();
+            if (each.successorId() == 0)
+            {
+                bySymbol.put(instrument.symbol(), instrument);
+            }
+            else
+            {
+                successorIds.add(each.successorId());
+            }
             update(instrument.base());
             update(instrument.quote());
         }
-        byId = instruments;
     }
 }

@@ -3,9 +3,12 @@ package io.gavel.client.query;
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.ApiKey;
+import io.gavel.client.DayRoll;
 import io.gavel.client.FeeRates;
+import io.gavel.client.FeeTable;
 import io.gavel.client.Identity;
 import io.gavel.client.InstrumentGroup;
+import io.gavel.client.ListingStatus;
 import io.gavel.client.OpenOrder;
 import io.gavel.client.Participant;
 import io.gavel.client.RiskLimit;
@@ -13,8 +16,12 @@ import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.schema.*;
+import io.gavel.schema.DayRollQueryEncoder;
+import io.gavel.schema.DayRollReplyDecoder;
 import io.gavel.schema.FeeQueryEncoder;
 import io.gavel.schema.FeeReplyDecoder;
+import io.gavel.schema.FeeTableQueryEncoder;
+import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
@@ -108,10 +115,10 @@ public final class Queries
             List::copyOf);
     }
 
-    /** Every instrument; the cache then knows them. */
-    public static Query<?, ?, List<Listing>> instruments()
+    /** Every instrument, also the delisted ones; the cache then knows them. */
+    public static Query<?, ?, List<ListingStatus>> listings()
     {
-        return new Query<InstrumentReplyDecoder, Listing, List<Listing>>(
+        return new Query<InstrumentReplyDecoder, ListingStatus, List<ListingStatus>>(
             "the query for the instruments", 0,
             (id, after) -> message(new InstrumentQueryEncoder()).correlationId(id).afterInstrumentId((int)after),
             new InstrumentReplyDecoder(),
@@ -119,15 +126,55 @@ public final class Queries
             {
                 for (final InstrumentReplyDecoder.InstrumentsDecoder row : reply.instruments())
                 {
-                    rows.add(new Listing(row.instrumentId(), row.symbol(),
-                        new Asset(row.baseAssetId(), row.baseSymbol(), row.baseDecimals()),
-                        new Asset(row.quoteAssetId(), row.quoteSymbol(), row.quoteDecimals()),
-                        row.tickSize(), row.lotSize()));
+                    final int successorId = Math.max(0, row.successorId());
+                    rows.add(new ListingStatus(
+                        new Listing(row.instrumentId(), successorId == 0 ? row.symbol() : row.formerSymbol(),
+                            new Asset(row.baseAssetId(), row.baseSymbol(), row.baseDecimals()),
+                            new Asset(row.quoteAssetId(), row.quoteSymbol(), row.quoteDecimals()),
+                            row.tickSize(), row.lotSize()),
+                        row.delisted() == 1, successorId));
                 }
                 instruments.update(rows);
                 return reply.nextInstrumentId();
             },
             List::copyOf);
+    }
+
+    /** When days roll. */
+    public static Query<?, ?, Optional<DayRoll>> dayRoll()
+    {
+        return new Query<DayRollReplyDecoder, DayRoll, Optional<DayRoll>>(
+            "the query for the roll of days", 0,
+            (id, after) -> message(new DayRollQueryEncoder()).correlationId(id),
+            new DayRollReplyDecoder(),
+            (reply, instruments, rows) ->
+            {
+                if (reply.secondOfDay() >= 0)
+                {
+                    rows.add(new DayRoll(LocalTime.ofSecondOfDay(reply.secondOfDay()), ZoneId.of(reply.zone())));
+                }
+                return 0;
+            },
+            (rows) -> rows.stream().findFirst());
+    }
+
+    /** Everybody's fee rates. */
+    public static Query<?, ?, FeeTable> feeTable()
+    {
+        return new Query<FeeTableReplyDecoder, FeeTable, FeeTable>(
+            "the query for all fees", 0,
+            (id, from) -> message(new FeeTableQueryEncoder()).correlationId(id).fromRow((int)from),
+            new FeeTableReplyDecoder(),
+            (reply, instruments, pages) ->
+            {
+                final List<FeeRates> rates = new ArrayList<>();
+                reply.rates().forEach((row) -> rates.add(new FeeRates(
+                    row.participantId(), row.feeClass(), row.makerRate(), row.takerRate(), row.auctionRate())));
+                pages.add(new FeeTable(reply.feeAccountId(), rates));
+                return reply.nextRow();
+            },
+            (pages) -> new FeeTable(pages.get(pages.size() - 1).feeAccountId(),
+                pages.stream().flatMap((page) -> page.rates().stream()).toList()));
     }
 
     /** Every asset. */
@@ -350,7 +397,12 @@ public final class Queries
                 final List<TradingState> states = new ArrayList<>();
                 for (final TradingStateReplyDecoder.InstrumentsDecoder row : reply.instruments())
                 {
-                    states.add(new TradingState(instruments.require(row.instrumentId()), row.groupId(), row.feeClass(),
+                    final Listing instrument = instruments.require(row.instrumentId());
+                    if (row.delisted() == 1)
+                    {
+                        continue;
+                    }
+                    states.add(new TradingState(instrument, row.groupId(), row.feeClass(),
                         WireEnum.TRADING_PHASE.get(row.phaseRaw()), row.phaseUntilNs(), row.halted() == 1,
                         row.referencePriceTicks(), row.lastPriceTicks(), row.staticBandBps(), row.dynamicBandBps(),
                         row.pauseNs()));

@@ -1,7 +1,7 @@
 package io.gavel.client.query;
 
 import io.gavel.client.GavelException;
-import io.gavel.venue.Listing;
+import io.gavel.client.ListingStatus;
 import io.gavel.client.transport.Transport;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
@@ -138,12 +138,13 @@ public final class QueryDesk
         }
     }
 
-    private void refreshInstruments()
+    /** Asks for the instruments again, unless that is under way. */
+    public void refreshInstruments()
     {
         if (!isRefreshing)
         {
             isRefreshing = true;
-            final Query<?, ?, List<Listing>> refresh = Queries.instruments();
+            final Query<?, ?, List<ListingStatus>> refresh = Queries.listings();
             refresh.future().whenComplete((listed, failure) -> readHeld());
             ask(refresh);
         }

@@ -8,7 +8,10 @@ import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.QueryDesk;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.*;
+import io.gavel.schema.DayRollReplyDecoder;
 import io.gavel.schema.FeeReplyDecoder;
+import io.gavel.schema.FeeTableReplyDecoder;
+import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
@@ -95,9 +98,26 @@ public final class MessageAdapter
                 session.onReport(report(adminReport.wrapAndApplyHeader(buffer, offset, header)));
             case CommandReportDecoder.TEMPLATE_ID ->
                 session.onReport(report(commandReport.wrapAndApplyHeader(buffer, offset, header)));
+            case InstrumentAddedDecoder.TEMPLATE_ID ->
+                onSuccessor(new InstrumentAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
             }
+        }
+    }
+
+    // Sessions are told of an instrument only where it takes a symbol over.
+    private void onSuccessor(final InstrumentAddedDecoder event)
+    {
+        final Listing old = instruments.get(event.symbol());
+        if (old != null && old.base().assetId() == event.baseAssetId() && old.quote().assetId() == event.quoteAssetId())
+        {
+            instruments.onSuccessor(new Listing(
+                event.instrumentId(), old.symbol(), old.base(), old.quote(), event.tickSize(), event.lotSize()));
+        }
+        else
+        {
+            queries.refreshInstruments();
         }
     }
 
@@ -139,6 +159,7 @@ public final class MessageAdapter
                 InstrumentReplyDecoder.TEMPLATE_ID, ParticipantReplyDecoder.TEMPLATE_ID, SelfReplyDecoder.TEMPLATE_ID,
                 TradingStateReplyDecoder.TEMPLATE_ID, LimitReplyDecoder.TEMPLATE_ID, GroupReplyDecoder.TEMPLATE_ID,
                 AssetReplyDecoder.TEMPLATE_ID, ApiKeyReplyDecoder.TEMPLATE_ID, CalendarReplyDecoder.TEMPLATE_ID,
+                DayRollReplyDecoder.TEMPLATE_ID, FeeTableReplyDecoder.TEMPLATE_ID,
                 FeeReplyDecoder.TEMPLATE_ID, EpochReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);
             default ->

@@ -5,6 +5,7 @@ import io.gavel.client.ConnectionListener;
 import io.gavel.client.DisconnectCause;
 import io.gavel.client.FencedException;
 import io.gavel.client.GavelException;
+import io.gavel.client.ListingStatus;
 import io.gavel.client.NodeAttempt;
 import io.gavel.client.Report;
 import io.gavel.client.VersionMismatchException;
@@ -18,7 +19,6 @@ import io.gavel.client.transport.TransportListener;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
-import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 
@@ -213,7 +213,7 @@ public final class VenueSession implements TransportListener
 
     private void loadInstruments()
     {
-        final Query<?, ?, List<Listing>> query = Queries.instruments();
+        final Query<?, ?, List<ListingStatus>> query = Queries.listings();
         query.future().whenComplete((listed, error) ->
         {
             if (state == SessionState.LOADING && listed != null)
@@ -381,6 +381,11 @@ public final class VenueSession implements TransportListener
         if (!resume.isProbe())
         {
             watch.onLive(unresolved, nowNs);
+            if (connected.isDone() && versionAtResume >= SchemaVersion.UNATTENDED)
+            {
+                // Only sessions that are there are told that a symbol has a successor.
+                queries.refreshInstruments();
+            }
         }
         connected.complete(ack.participantId());
     }
@@ -447,6 +452,10 @@ public final class VenueSession implements TransportListener
 
     void onReport(final Report report)
     {
+        if (report.rejectReason() == RejectReason.INSTRUMENT_CHANGED)
+        {
+            queries.refreshInstruments();
+        }
         final boolean isInOrder = reports.onReport(report, nowNs);
         if (commands.conflict() != null)
         {

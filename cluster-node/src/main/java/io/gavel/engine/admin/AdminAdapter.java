@@ -10,6 +10,7 @@ import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
@@ -34,8 +35,13 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.BusinessHash;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.DayRollSetEncoder;
+import io.gavel.schema.DelistInstrumentDecoder;
+import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetStrictDecoder;
+import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.schema.StrictSetEncoder;
+import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
 
 /**
@@ -62,6 +68,7 @@ public final class AdminAdapter
     private final SnapshotWriter snapshotWriter;
     private final LedgerCommands ledger;
     private final KeyCommands keys;
+    private final ListingCommands listings;
     private final ParticipantCommands participants;
     // The command that is being executed.
     private InboundMessage frame;
@@ -86,6 +93,7 @@ public final class AdminAdapter
         snapshotWriter = new SnapshotWriter(venue, massCancels, phases.indicatives());
         ledger = new LedgerCommands(this);
         keys = new KeyCommands(this);
+        listings = new ListingCommands(this, phases, massCancels);
         participants = new ParticipantCommands(this, output, connections, keys, massCancels);
     }
 
@@ -103,7 +111,8 @@ public final class AdminAdapter
         {
             answer(0, NOT_PERMITTED);
         }
-        else if (!SymbolTable.isText(WHY_LETTERS, buffer, whyOffset(), AdminReportEncoder.whyEncodingLength()))
+        else if (venue.behaviour().version() >= Behaviour.FIFTH ? !Why.isValid(buffer, whyOffset()) :
+            !SymbolTable.isText(WHY_LETTERS, buffer, whyOffset(), AdminReportEncoder.whyEncodingLength()))
         {
             answer(0, INVALID_WHY);
         }
@@ -159,6 +168,9 @@ public final class AdminAdapter
             case AddAssetDecoder.TEMPLATE_ID -> onAddAsset(frame.decode(new AddAssetDecoder()));
             case AddInstrumentDecoder.TEMPLATE_ID -> onAddInstrument(frame.decode(new AddInstrumentDecoder()));
             case SetInstrumentDecoder.TEMPLATE_ID -> onSetInstrument(frame.decode(new SetInstrumentDecoder()));
+            case DelistInstrumentDecoder.TEMPLATE_ID -> listings.onDelist(frame.decode(new DelistInstrumentDecoder()));
+            case SetTickAndLotDecoder.TEMPLATE_ID -> listings.onSetTickAndLot(frame.decode(new SetTickAndLotDecoder()));
+            case SetDayRollDecoder.TEMPLATE_ID -> onSetDayRoll(frame.decode(new SetDayRollDecoder()));
             case SetCollarDecoder.TEMPLATE_ID -> onSetCollar(frame.decode(new SetCollarDecoder()));
             case SetCalendarDecoder.TEMPLATE_ID -> onSetCalendar(frame.decode(new SetCalendarDecoder()));
             case SetPhaseDecoder.TEMPLATE_ID -> onSetPhase(frame.decode(new SetPhaseDecoder()));
@@ -278,7 +290,7 @@ public final class AdminAdapter
         final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
         final RejectReason reason =
             !SymbolTable.isSymbol(command.buffer(), symbolAt) ? INVALID_SYMBOL :
-            instruments.symbols().contains(command.buffer(), symbolAt) ? DUPLICATE_SYMBOL :
+            !instruments.isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
             !venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote ? UNKNOWN_ASSET :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
@@ -292,6 +304,10 @@ public final class AdminAdapter
                 balances.obtain(feeAccountId, quote);
             }
             events.instrumentAdded(instrument);
+            if (0 != instrument.trading().predecessorId)
+            {
+                events.tellAllSessions();
+            }
             phases.enter(instrument, phases.groupPhase(instrument), PhaseReason.OPERATOR, 0);
         }
     }
@@ -303,7 +319,7 @@ public final class AdminAdapter
         final int groupId = command.groupId();
         final int feeClass = command.feeClass();
         final RejectReason reason =
-            null == instrument ? UNKNOWN_INSTRUMENT :
+            !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             KEEP != groupId && !Markets.isGroup(groupId) ? INVALID_GROUP :
             feeClass < KEEP || feeClass >= FeeSchedule.CLASSES ? INVALID_FEES : NONE;
         if (answer(0, reason))
@@ -321,6 +337,11 @@ public final class AdminAdapter
         }
     }
 
+    private static boolean isListed(final Instrument instrument)
+    {
+        return null != instrument && !instrument.trading().isDelisted;
+    }
+
     /** Emits AdminReport and CollarSet. Orders that are outside of the new band stay. */
     private void onSetCollar(final SetCollarDecoder command)
     {
@@ -330,7 +351,7 @@ public final class AdminAdapter
             0 == reference && null != instrument ? instrument.trading().collar.referenceTicks() : reference,
             command.staticBandBps(), command.dynamicBandBps(), command.pauseNs());
         final RejectReason reason =
-            null == instrument ? UNKNOWN_INSTRUMENT :
+            !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             !collar.isValid() || collar.pauseNs() > AUCTION_MAX_NS ||
                 0 != collar.dynamicBandBps() && 0 == collar.pauseNs() ? INVALID_COLLAR : NONE;
         if (answer(0, reason))
@@ -353,6 +374,21 @@ public final class AdminAdapter
         }
     }
 
+    /** Emits AdminReport and DayRollSet. */
+    private void onSetDayRoll(final SetDayRollDecoder command)
+    {
+        final boolean isOff = DayRoll.NEVER == command.secondOfDay();
+        final DayRoll roll = isOff ? null : DayRoll.of(command);
+        final RejectReason reason =
+            null != roll ? NONE : !isOff ? RejectReason.INVALID_CALENDAR :
+            null == venue.markets().roll() ? ALREADY_SO : NONE;
+        if (answer(0, reason))
+        {
+            events.begin(new DayRollSetEncoder()).secondOfDay(command.secondOfDay()).zone(isOff ? "" : roll.zone());
+            calendars.roll(roll);
+        }
+    }
+
     /** Emits AdminReport, and TradingPhaseChanged with all that comes of it for each instrument. */
     private void onSetPhase(final SetPhaseDecoder command)
     {
@@ -372,7 +408,7 @@ public final class AdminAdapter
     {
         final Instrument instrument = venue.instruments().get(command.instrumentId());
         final RejectReason reason =
-            0 != command.instrumentId() && null == instrument ? UNKNOWN_INSTRUMENT :
+            0 != command.instrumentId() && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             isHalted(instrument) ? ALREADY_SO : NONE;
         if (!answer(0, reason))
         {
@@ -404,7 +440,7 @@ public final class AdminAdapter
         final Instrument instrument = venue.instruments().get(command.instrumentId());
         final long auctionNs = command.auctionNs();
         final RejectReason reason =
-            0 != command.instrumentId() && null == instrument ? UNKNOWN_INSTRUMENT :
+            0 != command.instrumentId() && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             auctionNs < 0 || auctionNs > AUCTION_MAX_NS ? INVALID_TIMEOUT :
             isHalted(instrument) ? NONE : NOT_HALTED;
         if (answer(0, reason))
@@ -481,8 +517,9 @@ public final class AdminAdapter
         final long value = command.value();
         final int burst = LimitType.ORDER_RATE == type && value >= 0 ? command.burst() : 0;
         final RejectReason owner = Scope.MARKET == scope ? INVALID_SCOPE : checkOwner(scope, command.ownerId());
+        final Instrument instrument = venue.instruments().get(instrumentId);
         final RejectReason reason =
-            0 != instrumentId && null == venue.instruments().get(instrumentId) ? UNKNOWN_INSTRUMENT :
+            0 != instrumentId && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             NONE != owner ? owner :
             !isLimit(type, value, burst, instrumentId) ? INVALID_LIMIT :
             !limits.canSet(ownerId, instrumentId, type) ? TOO_MANY : NONE;
@@ -594,7 +631,7 @@ public final class AdminAdapter
         {
             massCancels.begin(new MassCancel()
                 .participant(participantId).account(0 == accountId ? MassCancel.ANY : (int)accountId)
-                .instrument(0 == instrumentId ? MassCancel.ANY : instrumentId).side(side)
+                .instrument(0 == instrumentId ? MassCancel.ANY : venue.instruments().newestId(instrumentId)).side(side)
                 .because(ExecType.CANCELED, CancelReason.MASS_CANCEL));
         }
     }

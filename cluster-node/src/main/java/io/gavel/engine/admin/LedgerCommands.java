@@ -15,6 +15,8 @@ import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import io.gavel.venue.Epochs;
 
+import java.math.RoundingMode;
+
 /**
  * What moves balances: deposits and withdrawals, transfers, fees, and trades that are taken back. With an account that
  * is closed nothing moves, and nobody's balance goes below zero.
@@ -224,13 +226,19 @@ final class LedgerCommands
     void onCorrectTrade(final CorrectTradeDecoder command)
     {
         final long matchId = command.matchId();
-        final long priceTicks = command.priceTicks();
-        final int lots = (int)command.quantityLots();
         final RejectReason known = find(matchId);
+        final boolean hasUnits = NONE == known && command.tickSize() > 0 && command.lotSize() > 0;
+        final long priceTicks = !hasUnits ? command.priceTicks() :
+            exactly(command.priceTicks(), command.tickSize(), instrument.tickSize());
+        final long quantityLots = !hasUnits ? command.quantityLots() :
+            exactly(command.quantityLots(), command.lotSize(), instrument.lotSize());
+        final int lots = (int)quantityLots;
         final RejectReason reason =
             NONE != known ? known :
+            !hasUnits && 0 != (instrument.trading().predecessorId | instrument.trading().successorId) ?
+                RejectReason.INSTRUMENT_CHANGED :
             priceTicks <= 0 || priceTicks > Limits.PRICE_TICKS_MAX ? INVALID_PRICE :
-            command.quantityLots() <= 0 || command.quantityLots() > trade.lots() ? INVALID_QUANTITY :
+            quantityLots <= 0 || quantityLots > trade.lots() ? INVALID_QUANTITY :
             priceTicks == trade.priceTicks() && lots == trade.lots() ? ALREADY_SO :
             plan(priceTicks, lots);
         if (admin.answer(matchId, reason))
@@ -243,6 +251,13 @@ final class LedgerCommands
             admin.reports.trade(trade, Side.BUY, ExecType.TRADE_CORRECT);
             admin.reports.trade(trade, Side.SELL, ExecType.TRADE_CORRECT);
         }
+    }
+
+    // So many steps of one size in steps of another: 0 where that is no whole number above 0.
+    private static long exactly(final long steps, final long fromSize, final long toSize)
+    {
+        final long down = ListingCommands.convert(Math.max(0, steps), fromSize, toSize, RoundingMode.DOWN);
+        return down == ListingCommands.convert(Math.max(0, steps), fromSize, toSize, RoundingMode.UP) ? down : 0;
     }
 
     private RejectReason find(final long matchId)
@@ -307,7 +322,8 @@ final class LedgerCommands
             ledger.debit(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId()), baseMinor, 0);
             ledger.credit(ledger.find(trade.accountId(Side.SELL), instrument.baseAssetId()), baseMinor);
         }
-        if (trade.day() == venue.day())
+        if (trade.day() == venue.day() &&
+            venue.lineage().trades().seq(trade.matchId()) > instrument.trading().uncountedTrades)
         {
             expose(trade.accountId(Side.BUY), backLots);
             expose(trade.accountId(Side.SELL), backLots);

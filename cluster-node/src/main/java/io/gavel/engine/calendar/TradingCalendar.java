@@ -18,9 +18,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class TradingCalendar
 {
+    static final int OFFSET_SECONDS_MAX = 64_800;
+    static final int TRANSITIONS_MAX = 128;
+
     private static final int DAY_SECONDS = 86_400;
-    private static final int OFFSET_SECONDS_MAX = 64_800;
-    private static final int TRANSITIONS_MAX = 128;
     private static final int DAYS_MAX = 512;
     private static final int GROUPS_MAX = 256;
     private static final int WEEKDAYS_ALL = 127;

@@ -102,6 +102,14 @@ public final class FeeSchedule
         return null == rates ? NONE : rates[feeClass * KINDS + kind];
     }
 
+    /** Whether a participant has rates of its own in a class; with -1, whether a common rate is above 0. */
+    public boolean isSet(final int participantId, final int feeClass)
+    {
+        final int maker = own(participantId, feeClass, MAKER);
+        return participantId >= 0 ? NONE != maker :
+            0 != (maker | own(participantId, feeClass, TAKER) | own(participantId, feeClass, AUCTION));
+    }
+
     /** Whether each rate is 0..{@link #RATE_MAX}. */
     public static boolean areRates(final int maker, final int taker, final int auction)
     {

@@ -9,6 +9,7 @@ import io.gavel.engine.book.OrderPool;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -49,7 +50,8 @@ public final class Instruments
     }
 
     /**
-     * Lists an instrument, whose symbol is at an offset of a buffer, with an empty book.
+     * Lists an instrument, whose symbol is at an offset of a buffer, with an empty book. It takes the symbol over from
+     * a delisted one.
      *
      * @throws InvariantViolation where something is out of its bounds: ask first.
      */
@@ -63,11 +65,21 @@ public final class Instruments
             throw new InvariantViolation("instrument " + (count() + 1) + ": there are already " +
                 Limits.INSTRUMENTS_MAX + ", or a tick of a lot is worth no whole number");
         }
-        symbols.add(buffer, offset);
-        final int id = count();
+        final Instrument predecessor = get(symbols.newestId(buffer, offset));
+        final int id = count() + 1;
         final Instrument instrument = new Instrument(id, baseAssetId, quoteAssetId, tickSize, lotSize, tickLotMinor,
             firstOfBase.get(baseAssetId), new OrderBook(pool, id),
             new TradingState(new OrderBook(pool, id), new OrderBook(pool, id)));
+        if (null != predecessor && predecessor.trading().isDelisted)
+        {
+            symbols.handOver(predecessor.instrumentId());
+            predecessor.trading().successorId = id;
+            instrument.trading().predecessorId = predecessor.instrumentId();
+        }
+        else
+        {
+            symbols.add(buffer, offset);
+        }
         instruments.add(instrument);
         firstOfBase.put(baseAssetId, instrument);
         return instrument;
@@ -77,6 +89,39 @@ public final class Instruments
     public Instrument get(final int instrumentId)
     {
         return instrumentId > 0 && instrumentId <= count() ? instruments.get(instrumentId - 1) : null;
+    }
+
+    /** Whether a symbol is new, or of a delisted instrument. All trades under a symbol are in the same assets. */
+    public boolean isFree(final DirectBuffer buffer, final int offset, final int baseAssetId, final int quoteAssetId)
+    {
+        boolean isFree = true;
+        for (Instrument each = get(symbols.newestId(buffer, offset)); null != each;
+            each = get(each.trading().predecessorId))
+        {
+            isFree &= each.trading().isDelisted && (0 == each.trading().lastTicks ||
+                each.baseAssetId() == baseAssetId && each.quoteAssetId() == quoteAssetId);
+        }
+        return isFree;
+    }
+
+    /** The id of the newest instrument that has the symbol of one that is there. */
+    public int newestId(final int instrumentId)
+    {
+        int id = instrumentId;
+        while (0 != get(id).trading().successorId)
+        {
+            id = get(id).trading().successorId;
+        }
+        return id;
+    }
+
+    /** Why a command can't be for an instrument, which may be null: NONE where it is listed. */
+    public RejectReason checkListed(final Instrument instrument)
+    {
+        return null == instrument ? RejectReason.UNKNOWN_INSTRUMENT :
+            !instrument.trading().isDelisted ? RejectReason.NONE :
+            get(newestId(instrument.instrumentId())).trading().isDelisted ? RejectReason.INSTRUMENT_DELISTED :
+            RejectReason.INSTRUMENT_CHANGED;
     }
 
     /** The first of the instruments that trade a base asset, see {@link Instrument#nextOfBase()}. */

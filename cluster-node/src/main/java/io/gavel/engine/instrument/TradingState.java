@@ -27,6 +27,16 @@ public final class TradingState
     /** The class of its fees: 0..63. */
     public int feeClass;
 
+    /** Whether it takes no more orders, for good. */
+    public boolean isDelisted;
+
+    /** The instrument whose symbol it took over, and the one that took its symbol over: 0 for none. */
+    public int predecessorId;
+    public int successorId;
+
+    /** The last trade's number when only some instruments began a day for limits: those up to it count no more. */
+    public long uncountedTrades;
+
     private final DayStatistics day = new DayStatistics();
     private final WatchedOrders watched = new WatchedOrders();
     private final OrderBook stops;

@@ -3,9 +3,12 @@ package io.gavel.engine.market;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
+import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.order.Trading;
+import io.gavel.schema.DayRolledEncoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.TradingPhase;
 import java.util.List;
@@ -23,14 +26,20 @@ public final class Calendars
     private final EngineOutput output;
     private final Phases phases;
     private final Trading trading;
+    private final EventEncoder events;
+    private final Days days;
 
     /** Calendars of a venue. */
-    public Calendars(final Venue venue, final EngineOutput output, final Phases phases, final Trading trading)
+    public Calendars(
+        final Venue venue, final EngineOutput output, final EventEncoder events, final Phases phases,
+        final Trading trading)
     {
         this.venue = venue;
         this.output = output;
         this.phases = phases;
         this.trading = trading;
+        this.events = events;
+        days = new Days(venue);
     }
 
     /** Gives a group a calendar; the group goes into the phase that it says at once. */
@@ -40,7 +49,17 @@ public final class Calendars
         wantTimer();
     }
 
-    /** Calendars change phases. Of changes that were missed, as the venue was down, the end of the day comes late. */
+    /** Days roll from now on, or with null do not. The day that is under way ends at the next such time. */
+    public void roll(final DayRoll roll)
+    {
+        venue.markets().roll(roll, null == roll ? Group.NO_CHANGE : roll.nextNs(venue.timeNs()));
+        wantTimer();
+    }
+
+    /**
+     * Calendars change phases, and the day rolls. Of changes that were missed, as the venue was down, the end of the
+     * day comes late, and once.
+     */
     public void onTimer()
     {
         for (int id = 0; id < Markets.GROUPS; id++)
@@ -50,6 +69,14 @@ public final class Calendars
             {
                 follow(group, group.calendar());
             }
+        }
+        final Markets markets = venue.markets();
+        if (null != markets.roll() && markets.nextRollNs() <= venue.timeNs())
+        {
+            markets.roll(markets.roll(), markets.roll().nextNs(venue.timeNs()));
+            events.begin(new DayRolledEncoder()).nextRollNs(markets.nextRollNs());
+            days.onRoll();
+            addStep(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, true);
         }
         wantTimer();
     }
@@ -89,7 +116,7 @@ public final class Calendars
         venue.markets().group(group);
         if (group.tradingDate() > venue.tradingDate() && !Group.isClosed(group.phase()))
         {
-            venue.beginDay(group.tradingDate());
+            days.onNewDate(group.tradingDate());
         }
     }
 
@@ -188,7 +215,10 @@ public final class Calendars
         }
         else if (TradingPhase.NULL_VAL == step.phase)
         {
-            phases.closeDay(instrument);
+            if (!step.isBySchedule || !venue.markets().hasCalendar(instrument))
+            {
+                phases.closeDay(instrument);
+            }
         }
         else if (Markets.EVERY_GROUP == step.groupId || instrument.trading().groupId == step.groupId)
         {
@@ -203,7 +233,7 @@ public final class Calendars
 
     private void wantTimer()
     {
-        long next = Group.NO_CHANGE;
+        long next = venue.markets().nextRollNs();
         for (int id = 0; id < Markets.GROUPS; id++)
         {
             next = Math.min(next, venue.markets().group(id).nextChangeNs());

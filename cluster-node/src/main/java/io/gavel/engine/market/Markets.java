@@ -1,5 +1,7 @@
 package io.gavel.engine.market;
 
+import io.gavel.engine.calendar.DayRoll;
+import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.TradingPhase;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,8 @@ public final class Markets
     private final List<Step> steps = new ArrayList<>();
     private boolean isHalted;
     private Step resume;
+    private DayRoll roll;
+    private long nextRollNs = Group.NO_CHANGE;
 
     /** Groups without calendars, in continuous trading. */
     public Markets()
@@ -32,9 +36,9 @@ public final class Markets
     {
         /** Whose instruments: group id, {@link Markets#EVERY_GROUP} for all. */
         public final int groupId;
-        /** Where they go: the null value where an operator ends their day, or a halt ends. */
+        /** Where they go: the null value where an operator or a roll ends their day, or a halt ends. */
         public final TradingPhase phase;
-        /** Whether a calendar says so, or an operator. */
+        /** Whether a calendar or a roll says so, or an operator. */
         public final boolean isBySchedule;
         /** When the auctions end that the end of a halt begins: log time, 0 where it begins none. */
         public final long auctionUntilNs;
@@ -68,6 +72,29 @@ public final class Markets
     public static boolean isGroup(final int groupId)
     {
         return groupId >= 0 && groupId < GROUPS;
+    }
+
+    public boolean hasCalendar(final Instrument instrument)
+    {
+        return null != groups[instrument.trading().groupId].calendar();
+    }
+
+    /** When the day ends for instruments without a calendar: null where only an operator ends it. */
+    public DayRoll roll()
+    {
+        return roll;
+    }
+
+    /** In log time; {@link Group#NO_CHANGE} where days do not roll. */
+    public long nextRollNs()
+    {
+        return nextRollNs;
+    }
+
+    public void roll(final DayRoll next, final long nextNs)
+    {
+        roll = next;
+        nextRollNs = nextNs;
     }
 
     /** What is under way, in order, but for the end of a halt. */

@@ -61,6 +61,10 @@ public final class Phases implements Trading.Pauses
         final Instrument instrument, final TradingPhase target, final PhaseReason reason, final long untilNs)
     {
         final TradingState state = instrument.trading();
+        if (state.isDelisted)
+        {
+            return;
+        }
         final TradingPhase before = state.phase();
         final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId());
         final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
@@ -185,14 +189,31 @@ public final class Phases implements Trading.Pauses
     }
 
     /**
-     * An operator ends the day of an instrument, whatever its phase: orders for the day end, and without a calendar its
-     * figures begin anew. Emits DayStatistics then, where it has traded.
+     * Closes an instrument for good. An auction ends without trading. Emits TradingPhaseChanged, and DayStatistics
+     * where it has traded in a day that is under way.
+     */
+    public void delist(final Instrument instrument)
+    {
+        final TradingState state = instrument.trading();
+        state.isDelisted = true;
+        state.indicative = TradingState.Indicative.NONE;
+        change(instrument, TradingPhase.CLOSED, PhaseReason.OPERATOR, 0);
+        if (!state.isDayOver && 0 != state.day().openTicks())
+        {
+            events.dayStatistics(instrument, true);
+        }
+        state.isDayOver = true;
+    }
+
+    /**
+     * An operator or a roll ends the day of an instrument, whatever its phase: orders for the day end, and without a
+     * calendar its figures begin anew. Emits DayStatistics then, where it has traded.
      */
     void closeDay(final Instrument instrument)
     {
         endOrders(instrument);
         final TradingState state = instrument.trading();
-        if (null == venue.markets().group(state.groupId).calendar() && 0 != state.day().openTicks())
+        if (!state.isDelisted && !venue.markets().hasCalendar(instrument) && 0 != state.day().openTicks())
         {
             events.dayStatistics(instrument, true);
             state.day().reset();

@@ -102,7 +102,8 @@ public final class OrderEntry
         instrument = venue.instruments().get(exit.instrumentId);
         priceTicks = form.priceTicks;
         isReduction = false;
-        RejectReason reason = risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
+        RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
+            risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
         reason = NONE != reason ? reason : checkMeansAndRoom(exit.accountId, owner);
         if (NONE == reason)
         {
@@ -166,7 +167,7 @@ public final class OrderEntry
         RejectReason reason =
             clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : checkClOrdId(participant, historyKey(participant));
         reason = NONE != reason ? reason : isLate ? RejectReason.DEADLINE_PASSED :
-            null == instrument ? RejectReason.UNKNOWN_INSTRUMENT :
+            null == instrument || instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
             form.check(venue.timeNs());
         reason = NONE != reason ? reason : risk.checkStanding((int)account, participantId, senderId);
@@ -379,7 +380,7 @@ public final class OrderEntry
         // The limit stays behind the fixed fields: the form tells a plain replace by it.
         clOrdId.read(command.buffer(), command.limit() + 1 + command.origClOrdIdLength(), participant.hashSalt());
         final int slot = openOrders.find(participant.participantId(), command.orderId(), origClOrdId);
-        final RejectReason reason = check(command, participant, connection.participantId(), slot);
+        final RejectReason reason = check(command, participant, connection, slot);
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
@@ -444,7 +445,7 @@ public final class OrderEntry
     }
 
     private RejectReason check(
-        final OrderCancelReplaceRequestDecoder command, final Participant participant, final int senderId,
+        final OrderCancelReplaceRequestDecoder command, final Participant participant, final Connection connection,
         final int slot)
     {
         final Orders orders = venue.orders();
@@ -457,12 +458,12 @@ public final class OrderEntry
         RejectReason reason = !clOrdId.isValid() ? RejectReason.INVALID_CL_ORD_ID :
             clOrdId.isEmpty() ? NONE : checkClOrdId(participant, clOrdId.hash());
         reason = NONE != reason ? reason : Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
-            form.amend(command, orders, slot, venue.timeNs());
+            checkUnits(command, connection, slot);
+        reason = NONE != reason ? reason : form.amend(command, orders, slot, venue.timeNs());
         if (NONE != reason)
         {
             return reason;
         }
-        instrument = venue.instruments().get(orders.instrumentId(slot));
         priceTicks = form.priceTicks;
         if (form.lots == orders.cumQty(slot))
         {
@@ -472,7 +473,7 @@ public final class OrderEntry
             return NONE;
         }
         isReduction = form.isReductionOf(orders, slot);
-        reason = risk.checkStanding(venue.accountId(slot), participant.participantId(), senderId);
+        reason = risk.checkStanding(venue.accountId(slot), participant.participantId(), connection.participantId());
         reason = NONE != reason ? reason : checkPhase(slot);
         reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(orders.awaitsRise(slot));
         if (NONE == reason)
@@ -483,6 +484,18 @@ public final class OrderEntry
         return NONE != reason ||
             hasLevel(orders.place(slot), orders.isWatched(slot), orders.side(slot), orders.awaitsRise(slot)) ?
             reason : RejectReason.PRICE_LEVELS_FULL;
+    }
+
+    // A client that missed a change of tick or lot counts in the old ones. The order's own connection has seen it.
+    private RejectReason checkUnits(
+        final OrderCancelReplaceRequestDecoder command, final Connection connection, final int slot)
+    {
+        instrument = venue.instruments().get(venue.orders().instrumentId(slot));
+        final int namedId = OrderForm.isPlain(command) || command.actingVersion() < SchemaVersion.UNATTENDED ? 0 :
+            command.instrumentId();
+        final boolean isSure = 0 != namedId ? namedId == instrument.instrumentId() :
+            0 == instrument.trading().predecessorId || connection.handle() == venue.orders().connection(slot);
+        return isSure ? venue.instruments().checkListed(instrument) : RejectReason.INSTRUMENT_CHANGED;
     }
 
     private RejectReason checkPhase(final int slot)
@@ -543,7 +556,8 @@ public final class OrderEntry
             massCancels.begin(new MassCancel()
                 .participant(participantId)
                 .account(0 == command.accountId() ? MassCancel.ANY : (int)command.accountId())
-                .instrument(0 == command.instrumentId() ? MassCancel.ANY : command.instrumentId())
+                .instrument(0 == command.instrumentId() ? MassCancel.ANY :
+                    venue.instruments().newestId(command.instrumentId()))
                 .side(OrderForm.side(command.sideRaw())));
         }
     }

@@ -205,8 +205,7 @@ final class OrderForm
         final boolean isMarket = orders.isMarket(slot);
         final boolean isOneCancelsOther = orders.isOneCancelsOther(slot);
         final boolean isWaitingStop = Orders.PLACE_STOPS == orders.place(slot) || isOneCancelsOther;
-        final boolean isPlain =
-            command.encodedLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
+        final boolean isPlain = isPlain(command);
         knowsConditions = !isPlain && command.actingVersion() >= SchemaVersion.CONDITIONS;
         if (knowsConditions && 0 != command.endsIfFilled() && command.orderQtyLots() > 0 &&
             command.orderQtyLots() <= orders.cumQty(slot))
@@ -375,5 +374,11 @@ final class OrderForm
     boolean isIceberg()
     {
         return 0 != displayLots && displayLots < lots;
+    }
+
+    /** Whether a replace ends before its rare terms. */
+    static boolean isPlain(final OrderCancelReplaceRequestDecoder command)
+    {
+        return command.encodedLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
     }
 }

@@ -2,10 +2,12 @@ package io.gavel.engine.query;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
+import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.admin.Permissions;
+import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Collar;
@@ -22,8 +24,12 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.schema.*;
+import io.gavel.schema.DayRollQueryDecoder;
+import io.gavel.schema.DayRollReplyEncoder;
 import io.gavel.schema.FeeQueryDecoder;
 import io.gavel.schema.FeeReplyEncoder;
+import io.gavel.schema.FeeTableQueryDecoder;
+import io.gavel.schema.FeeTableReplyEncoder;
 import io.gavel.venue.Epochs;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
@@ -44,6 +50,7 @@ public final class Queries
 
     /** Slots of orders that one page looks at, so that no query holds trading up for long. */
     private static final int PAGE_SLOTS = 8_192;
+    private static final int PAGE_FEE_ROWS = 65_536;
     private static final int PAGE_BYTES_MAX = 8 * 1024;
     // Orders with the longest ids fill a page before it has all its rows.
     private static final int LAST_ORDER_OFFSET =
@@ -105,6 +112,8 @@ public final class Queries
                 onTradingStateQuery(message.decode(new TradingStateQueryDecoder()));
             case GroupQueryDecoder.TEMPLATE_ID -> onGroupQuery(message.decode(new GroupQueryDecoder()));
             case CalendarQueryDecoder.TEMPLATE_ID -> onCalendarQuery(message.decode(new CalendarQueryDecoder()));
+            case DayRollQueryDecoder.TEMPLATE_ID -> onDayRollQuery();
+            case FeeTableQueryDecoder.TEMPLATE_ID -> onFeeTableQuery(message.decode(new FeeTableQueryDecoder()));
             case ApiKeyQueryDecoder.TEMPLATE_ID -> onApiKeyQuery(message.decode(new ApiKeyQueryDecoder()));
             default -> onQueryOfAccounts(message.templateId());
         }
@@ -191,6 +200,43 @@ public final class Queries
         send(reply);
     }
 
+    /** A page of the rates that were set, which may be empty although more follow. A row is a class of an owner. */
+    private void onFeeTableQuery(final FeeTableQueryDecoder query)
+    {
+        if (!seesAll)
+        {
+            reject(RejectReason.NOT_PERMITTED);
+            return;
+        }
+        final FeeSchedule fees = venue.fees();
+        final int total = (venue.participants().count() + 1) * FeeSchedule.CLASSES;
+        int row = Math.max(0, Math.min(query.fromRow(), total));
+        final int stop = Math.min(total, row + PAGE_FEE_ROWS);
+        final FeeTableReplyEncoder reply = begin(new FeeTableReplyEncoder()).feeAccountId(fees.accountId());
+        final FeeTableReplyEncoder.RatesEncoder rows = reply.ratesCount(PAGE_ROWS);
+        for (int count = 0; row < stop && count < PAGE_ROWS; row++)
+        {
+            final int id = row / FeeSchedule.CLASSES - 1;
+            final int feeClass = row % FeeSchedule.CLASSES;
+            if (fees.isSet(id, feeClass))
+            {
+                rows.next().participantId(id).feeClass(feeClass).makerRate(fees.own(id, feeClass, FeeSchedule.MAKER))
+                    .takerRate(fees.own(id, feeClass, FeeSchedule.TAKER))
+                    .auctionRate(fees.own(id, feeClass, FeeSchedule.AUCTION));
+                count++;
+            }
+        }
+        rows.resetCountToIndex();
+        send(reply.nextRow(row == total ? 0 : row));
+    }
+
+    private void onDayRollQuery()
+    {
+        final DayRoll roll = venue.markets().roll();
+        send(begin(new DayRollReplyEncoder()).secondOfDay(null == roll ? DayRoll.NEVER : roll.secondOfDay())
+            .zone(null == roll ? "" : roll.zone()));
+    }
+
     private void onInstrumentQuery(final InstrumentQueryDecoder query)
     {
         page(query.afterInstrumentId(), venue.instruments().count());
@@ -205,15 +251,30 @@ public final class Queries
             final int quote = instrument.quoteAssetId();
             rows.next().tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
                 .baseAssetId(base).quoteAssetId(quote)
-                .baseDecimals((short)assets.decimals(base)).quoteDecimals((short)assets.decimals(quote));
-            venue.instruments().symbols().encode(
-                id, buffer, row + InstrumentReplyEncoder.InstrumentsEncoder.symbolEncodingOffset());
+                .baseDecimals((short)assets.decimals(base)).quoteDecimals((short)assets.decimals(quote))
+                .delisted(flag(instrument.trading().isDelisted)).successorId(instrument.trading().successorId);
+            encodeSymbol(instrument, row);
             assets.symbols().encode(
                 base, buffer, row + InstrumentReplyEncoder.InstrumentsEncoder.baseSymbolEncodingOffset());
             assets.symbols().encode(
                 quote, buffer, row + InstrumentReplyEncoder.InstrumentsEncoder.quoteSymbolEncodingOffset());
         }
         send(reply);
+    }
+
+    // A client that knows of no successors binds each row's symbol to its id, page by page.
+    private void encodeSymbol(final Instrument instrument, final int row)
+    {
+        final SymbolTable symbols = venue.instruments().symbols();
+        final int id = instrument.instrumentId();
+        final int symbolAt = row + InstrumentReplyEncoder.InstrumentsEncoder.symbolEncodingOffset();
+        if (0 == instrument.trading().successorId)
+        {
+            symbols.encode(id, buffer, symbolAt);
+            return;
+        }
+        symbols.encodeFormer(id, buffer, symbolAt);
+        symbols.encode(id, buffer, row + InstrumentReplyEncoder.InstrumentsEncoder.formerSymbolEncodingOffset());
     }
 
     private void onAssetQuery(final AssetQueryDecoder query)
@@ -296,7 +357,7 @@ public final class Queries
                 .lastPriceTicks(trading.lastTicks).pauseNs(collar.pauseNs()).instrumentId(id)
                 .groupId(trading.groupId).staticBandBps(collar.staticBandBps())
                 .dynamicBandBps(collar.dynamicBandBps()).feeClass(trading.feeClass).phase(trading.phase())
-                .halted(flag(trading.isHalted));
+                .halted(flag(trading.isHalted)).delisted(flag(trading.isDelisted));
         }
         send(reply);
     }

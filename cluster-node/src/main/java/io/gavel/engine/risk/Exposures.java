@@ -4,6 +4,8 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.RowTable;
 import io.gavel.schema.Side;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.function.LongUnaryOperator;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -49,8 +51,7 @@ public final class Exposures extends RowTable
     {
         for (int i = 0; i < rowCount(); i++, hand = (hand + 1) % rowCount())
         {
-            if (0 == (openBuyLots(hand) | openSellLots(hand) | openNotionalMinor(hand) | dayTradedLots(hand) |
-                dayTradedNotionalMinor(hand)))
+            if (isIdle(hand))
             {
                 return hand;
             }
@@ -72,7 +73,7 @@ public final class Exposures extends RowTable
         final LongArrayList keys = new LongArrayList();
         for (int row = 0; row < rowCount(); row++)
         {
-            if (0 != dayTradedLots(row) || 0 != dayTradedNotionalMinor(row))
+            if (hasTraded(row))
             {
                 keys.addLong(key(owner(row), item(row)));
             }
@@ -90,6 +91,52 @@ public final class Exposures extends RowTable
     public void beginDay(final int newDay)
     {
         day = newDay;
+    }
+
+    /** Begins a day in some instruments only, which takes a look at each row. */
+    public void forgetTraded(final IntPredicate isOfInstrument)
+    {
+        for (int row = 0; row < rowCount(); row++)
+        {
+            if (hasTraded(row) && isOfInstrument.test(item(row)))
+            {
+                restoreDay(row, 0, 0);
+            }
+        }
+    }
+
+    /** Whether {@link #copyTraded} has room. Rows without figures do not count, as no snapshot has them. */
+    public boolean canCopyTraded(final int instrumentId)
+    {
+        int needed = 0;
+        for (int row = 0; row < rowCount(); row++)
+        {
+            needed += isIdle(row) ? -1 : instrumentId == item(row) && hasTraded(row) ? 1 : 0;
+        }
+        return roomFor(needed);
+    }
+
+    /** Counts what was traded today in an instrument as traded in a new one too, whose lots may be others. */
+    public void copyTraded(final int fromId, final int toId, final LongUnaryOperator toLots)
+    {
+        for (int row = 0; row < rowCount(); row++)
+        {
+            if (fromId == item(row) && hasTraded(row))
+            {
+                restoreDay(obtain(owner(row), toId), toLots.applyAsLong(dayTradedLots(row)),
+                    dayTradedNotionalMinor(row));
+            }
+        }
+    }
+
+    private boolean hasTraded(final int row)
+    {
+        return 0 != (dayTradedLots(row) | dayTradedNotionalMinor(row));
+    }
+
+    private boolean isIdle(final int row)
+    {
+        return 0 == (openBuyLots(row) | openSellLots(row) | openNotionalMinor(row)) && !hasTraded(row);
     }
 
     /** Adds open quantity, of an order that was accepted or grew; a sum that no long holds is an invariant violated. */

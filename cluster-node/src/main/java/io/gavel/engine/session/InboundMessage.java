@@ -1,8 +1,13 @@
 package io.gavel.engine.session;
 
 import io.gavel.schema.*;
+import io.gavel.schema.DayRollQueryDecoder;
+import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.FeeQueryDecoder;
+import io.gavel.schema.FeeTableQueryDecoder;
+import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetStrictDecoder;
+import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -41,6 +46,8 @@ public final class InboundMessage
             new InstrumentQueryDecoder(), new ParticipantQueryDecoder(), new AssetQueryDecoder(),
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
+        add(ADMIN, Kind.ADMIN, 0, new DelistInstrumentDecoder(), new SetTickAndLotDecoder(), new SetDayRollDecoder());
         add(ADMIN, Kind.ADMIN, 0,
             new AddInstrumentDecoder(), new AddParticipantDecoder(), new AddAssetDecoder(), new AddAccountDecoder(),
             new AdjustBalanceDecoder(), new TransferDecoder(), new HashStateDecoder(), new CloseDayDecoder(),
@@ -160,6 +167,11 @@ public final class InboundMessage
                 version.rowLength(schemaId, templateId, 0, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength()));
             return groupEnd(days, bodyLength,
                 version.rowLength(schemaId, templateId, 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength()));
+        }
+        if (Kind.ADMIN == kind && SetDayRollDecoder.TEMPLATE_ID == templateId)
+        {
+            return groupEnd(blockLength, bodyLength,
+                version.rowLength(schemaId, templateId, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength()));
         }
         final int first = 0 == clOrdIds ? blockLength : idEnd(blockLength, bodyLength);
         return clOrdIds < 2 ? first : idEnd(first, bodyLength);

@@ -10,6 +10,7 @@ import io.gavel.engine.UnknownBehaviour;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.calendar.DayRoll;
 import io.gavel.engine.calendar.TradingCalendar;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
@@ -33,6 +34,7 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotDayRollDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -165,6 +167,7 @@ public final class SnapshotLoader
                 (row) -> venue.pool().restoreRetired(row.slot()));
             case SnapshotMarketDecoder.TEMPLATE_ID -> loadMarket();
             case SnapshotGroupDecoder.TEMPLATE_ID -> loadGroup();
+            case SnapshotDayRollDecoder.TEMPLATE_ID -> loadDayRoll();
             case SnapshotStepsDecoder.TEMPLATE_ID -> read(new SnapshotStepsDecoder()).steps().forEach(
                 (row) -> venue.markets().steps().add(new Markets.Step(
                     row.groupId(), row.phase(), 0 != row.bySchedule(), 0, row.lastInstrumentId())));
@@ -338,7 +341,8 @@ public final class SnapshotLoader
     {
         final SnapshotInstrumentDecoder from = read(new SnapshotInstrumentDecoder());
         venue.instruments().add(record, BODY + SnapshotInstrumentDecoder.symbolEncodingOffset(),
-            from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize());
+            from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize())
+            .trading().isDelisted = 1 == from.delisted();
     }
 
     private void loadOrders()
@@ -399,6 +403,12 @@ public final class SnapshotLoader
             TradingCalendar.fromBytes(calendar), from.phase(), from.tradingDate(), from.nextChangeNs()));
     }
 
+    private void loadDayRoll()
+    {
+        final SnapshotDayRollDecoder from = read(new SnapshotDayRollDecoder());
+        venue.markets().roll(DayRoll.of(from), from.nextRollNs());
+    }
+
     private void loadTrading()
     {
         for (final SnapshotTradingDecoder.InstrumentsDecoder row : read(new SnapshotTradingDecoder()).instruments())
@@ -409,6 +419,7 @@ public final class SnapshotLoader
             state.feeClass = row.feeClass();
             state.tradingDate = row.tradingDate();
             state.dayEndSeq = row.dayEndSeq();
+            state.uncountedTrades = Math.max(0, row.uncountedTrades());
             state.isDayOver = 0 != row.dayOver();
             state.collar = new Collar(row.referenceTicks(), row.staticBandBps(), row.dynamicBandBps(), row.pauseNs());
             state.lastTicks = row.lastTicks();

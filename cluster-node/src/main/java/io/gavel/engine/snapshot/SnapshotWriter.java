@@ -33,6 +33,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotDayRollEncoder;
 import io.gavel.venue.Epochs;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -116,6 +117,7 @@ public final class SnapshotWriter
         writeSlots();
         writeMarket();
         writeGroups();
+        writeDayRoll();
         writeSteps();
         writeTrading();
         writeStatistics();
@@ -381,7 +383,8 @@ public final class SnapshotWriter
         {
             final Instrument instrument = venue.instruments().get(id);
             begin(record).tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
-                .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId());
+                .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId())
+                .delisted(flag(instrument.trading().isDelisted));
             venue.instruments().symbols().encode(id, buffer, BODY + SnapshotInstrumentEncoder.symbolEncodingOffset());
             send(record);
         }
@@ -512,6 +515,15 @@ public final class SnapshotWriter
         }
     }
 
+    private void writeDayRoll()
+    {
+        final Markets markets = venue.markets();
+        if (null != markets.roll())
+        {
+            send(markets.roll().encode(begin(new SnapshotDayRollEncoder()).nextRollNs(markets.nextRollNs())));
+        }
+    }
+
     private void writeSteps()
     {
         final List<Markets.Step> steps = venue.markets().steps();
@@ -536,7 +548,7 @@ public final class SnapshotWriter
                 .groupId(trading.groupId).feeClass(trading.feeClass).tradingDate(trading.tradingDate)
                 .staticBandBps(collar.staticBandBps()).dynamicBandBps(collar.dynamicBandBps()).phase(trading.phase())
                 .halted(flag(trading.isHalted)).dayOver(flag(trading.isDayOver))
-                .indicativeSide(trading.indicative.surplusSide());
+                .indicativeSide(trading.indicative.surplusSide()).uncountedTrades(trading.uncountedTrades);
         }
         rows.end();
     }
@@ -612,8 +624,7 @@ public final class SnapshotWriter
                 final int maker = venue.fees().own(id, feeClass, FeeSchedule.MAKER);
                 final int taker = venue.fees().own(id, feeClass, FeeSchedule.TAKER);
                 final int auction = venue.fees().own(id, feeClass, FeeSchedule.AUCTION);
-                // Common rates are 0, and own rates none, where they were never set.
-                if (FeeSchedule.NONE != maker && (id >= 0 || 0 != (maker | taker | auction)))
+                if (venue.fees().isSet(id, feeClass))
                 {
                     begin(record).ratesCount(1).next().participantId(id).feeClass(feeClass).makerRate(maker)
                         .takerRate(taker).auctionRate(auction);

@@ -290,7 +290,7 @@ public final class MessageSchema
         {
             final byte[] bytes = new byte[type.count];
             buffer.getBytes(offset, bytes);
-            final String text = new String(bytes, StandardCharsets.US_ASCII);
+            final String text = new String(bytes, StandardCharsets.UTF_8);
             final int end = text.indexOf(0);
             document.put(field.name, end < 0 ? text : text.substring(0, end));
         }

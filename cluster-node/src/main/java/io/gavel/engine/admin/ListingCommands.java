@@ -1,0 +1,211 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Limits;
+import io.gavel.engine.SymbolTable;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.instrument.Collar;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.instrument.Instruments;
+import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.market.Phases;
+import io.gavel.engine.order.MassCancel;
+import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.order.Orders;
+import io.gavel.engine.risk.LimitTable;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.CollarSetEncoder;
+import io.gavel.schema.DelistInstrumentDecoder;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.InstrumentDelistedEncoder;
+import io.gavel.schema.InstrumentSetEncoder;
+import io.gavel.schema.LimitSetEncoder;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.PhaseReason;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SetTickAndLotDecoder;
+import io.gavel.schema.Side;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.gavel.schema.RejectReason.ALREADY_SO;
+import static io.gavel.schema.RejectReason.INVALID_LOT_SIZE;
+import static io.gavel.schema.RejectReason.INVALID_TICK_SIZE;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.TOO_MANY;
+
+/**
+ * Delists instruments. The tick and lot of an instrument id never change, as every stored price and quantity counts in
+ * them: a symbol gets others with a successor, which has a new id.
+ */
+final class ListingCommands
+{
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Instruments instruments;
+    private final EventEncoder events;
+    private final Phases phases;
+    private final MassCancels massCancels;
+
+    private record Limit(int ownerId, LimitType type, long value)
+    {
+    }
+
+    ListingCommands(final AdminAdapter admin, final Phases phases, final MassCancels massCancels)
+    {
+        this.admin = admin;
+        this.phases = phases;
+        this.massCancels = massCancels;
+        venue = admin.venue;
+        instruments = venue.instruments();
+        events = admin.events;
+    }
+
+    /** Emits AdminReport, InstrumentDelisted, its phase and figures, the cancels of its orders, and LimitSet. */
+    void onDelist(final DelistInstrumentDecoder command)
+    {
+        final Instrument instrument = instruments.get(command.instrumentId());
+        if (admin.answer(0, instruments.checkListed(instrument)))
+        {
+            delist(instrument, 0, CancelReason.DELISTED);
+            handOverLimits(instrument, null);
+        }
+    }
+
+    /** Emits what a delisting does, then InstrumentAdded and the events of all that the successor takes over. */
+    void onSetTickAndLot(final SetTickAndLotDecoder command)
+    {
+        final Instrument old = instruments.get(command.instrumentId());
+        final RejectReason listed = instruments.checkListed(old);
+        final long tick = command.tickSize();
+        final long lot = command.lotSize();
+        if (!admin.answer(instruments.count() + 1L, NONE != listed ? listed : check(old, tick, lot)))
+        {
+            return;
+        }
+        delist(old, instruments.count() + 1, CancelReason.TICK_OR_LOT_CHANGED);
+        final UnsafeBuffer symbol = new UnsafeBuffer(new byte[SymbolTable.SYMBOL_LENGTH]);
+        instruments.symbols().encode(old.instrumentId(), symbol, 0);
+        final Instrument next = instruments.add(symbol, 0, old.baseAssetId(), old.quoteAssetId(), tick, lot);
+        events.instrumentAdded(next);
+        events.tellAllSessions();
+        takeOverTerms(old, next);
+        handOverLimits(old, next);
+        venue.accountExposures().copyTraded(
+            old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
+        venue.participantExposures().copyTraded(
+            old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
+        phases.enter(next, phases.groupPhase(next), PhaseReason.OPERATOR, 0);
+    }
+
+    private RejectReason check(final Instrument old, final long tick, final long lot)
+    {
+        return lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
+            tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0 ||
+                !fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick) ?
+                INVALID_TICK_SIZE :
+            tick == old.tickSize() && lot == old.lotSize() ? ALREADY_SO :
+            instruments.count() >= Limits.INSTRUMENTS_MAX ||
+                !venue.accountExposures().canCopyTraded(old.instrumentId()) ||
+                !venue.participantExposures().canCopyTraded(old.instrumentId()) ? TOO_MANY : NONE;
+    }
+
+    private static boolean fits(final Instrument old, final long ticks, final long tickSize)
+    {
+        return price(old, ticks, tickSize) <= Limits.PRICE_TICKS_MAX;
+    }
+
+    // The nearest price in other ticks; 0, which is none, stays 0, and no other becomes it.
+    private static long price(final Instrument old, final long ticks, final long tickSize)
+    {
+        return 0 == ticks ? 0 : Math.max(1, convert(ticks, old.tickSize(), tickSize, RoundingMode.HALF_UP));
+    }
+
+    /** So many steps of one size in steps of another, at most what a long holds. */
+    static long convert(final long steps, final long fromSize, final long toSize, final RoundingMode rounding)
+    {
+        return BigDecimal.valueOf(steps).multiply(BigDecimal.valueOf(fromSize))
+            .divide(BigDecimal.valueOf(toSize), 0, rounding).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact();
+    }
+
+    private void delist(final Instrument instrument, final int successorId, final CancelReason reason)
+    {
+        events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId()).successorId(successorId);
+        phases.delist(instrument);
+        // A mass cancel looks at every order of the venue.
+        if (hasOrders(instrument, Side.BUY) || hasOrders(instrument, Side.SELL))
+        {
+            massCancels.begin(
+                new MassCancel().instrument(instrument.instrumentId()).because(ExecType.CANCELED, reason));
+        }
+    }
+
+    private static boolean hasOrders(final Instrument instrument, final Side side)
+    {
+        final TradingState trading = instrument.trading();
+        return Orders.NIL != instrument.book().first(side) || Orders.NIL != trading.stops().first(side) ||
+            Orders.NIL != trading.atClose().first(side) || trading.watched().count() > 0;
+    }
+
+    private void takeOverTerms(final Instrument old, final Instrument next)
+    {
+        final TradingState from = old.trading();
+        final TradingState to = next.trading();
+        to.groupId = from.groupId;
+        to.feeClass = from.feeClass;
+        to.isHalted = from.isHalted;
+        to.lastTicks = price(old, from.lastTicks, next.tickSize());
+        to.collar = from.collar;
+        to.referenceTicks(price(old, from.collar.referenceTicks(), next.tickSize()));
+        final Collar collar = to.collar;
+        events.begin(new InstrumentSetEncoder()).instrumentId(next.instrumentId()).groupId(to.groupId)
+            .feeClass(to.feeClass);
+        events.begin(new CollarSetEncoder()).referencePriceTicks(collar.referenceTicks()).pauseNs(collar.pauseNs())
+            .instrumentId(next.instrumentId()).staticBandBps(collar.staticBandBps())
+            .dynamicBandBps(collar.dynamicBandBps());
+    }
+
+    // Without a successor, null, they end. Those in lots are rounded down, so that none allows more than it did.
+    private void handOverLimits(final Instrument old, final Instrument next)
+    {
+        handOverLimits(Scope.ACCOUNT, venue.accountLimits(), old, next);
+        handOverLimits(Scope.PARTICIPANT, venue.participantLimits(), old, next);
+    }
+
+    private void handOverLimits(final Scope scope, final LimitTable table, final Instrument old, final Instrument next)
+    {
+        final List<Limit> limits = new ArrayList<>();
+        table.forEach((ownerId, instrumentId, type, value, burst, arrivalNs) ->
+        {
+            if (instrumentId == old.instrumentId())
+            {
+                limits.add(new Limit(ownerId, type, value));
+            }
+        });
+        for (final Limit limit : limits)
+        {
+            final boolean isInLots = LimitType.MAX_ORDER_LOTS == limit.type || LimitType.MAX_DAY_LOTS == limit.type ||
+                LimitType.MAX_POSITION_LOTS == limit.type;
+            set(scope, table, limit, old, LimitTable.NONE);
+            if (null != next)
+            {
+                set(scope, table, limit, next,
+                    isInLots ? convert(limit.value, old.lotSize(), next.lotSize(), RoundingMode.DOWN) : limit.value);
+            }
+        }
+    }
+
+    private void set(
+        final Scope scope, final LimitTable table, final Limit limit, final Instrument instrument, final long value)
+    {
+        table.set(limit.ownerId, instrument.instrumentId(), limit.type, value, 0);
+        events.begin(new LimitSetEncoder()).value(value).ownerId(limit.ownerId).instrumentId(instrument.instrumentId())
+            .burst(0).scope(scope).limitType(limit.type);
+    }
+}

@@ -1,0 +1,72 @@
+package io.gavel.engine.market;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.instrument.Instrument;
+
+/**
+ * Begins new days for limits and client order ids. Where days roll, the limits of each instrument follow either the
+ * calendars or the roll, so that they begin anew once a day. Client order ids belong to no instrument: they follow the
+ * calendars, and the roll on the days that those leave out.
+ */
+final class Days
+{
+    private final Venue venue;
+
+    Days(final Venue venue)
+    {
+        this.venue = venue;
+    }
+
+    /** The first calendar begins a date: days since 1970-01-01. */
+    void onNewDate(final int date)
+    {
+        if (null == venue.markets().roll())
+        {
+            venue.beginDay(date);
+            return;
+        }
+        beginLimits(true, date);
+        venue.beginClOrdIds();
+    }
+
+    /** The time of the roll has come, and that of the next is known. */
+    void onRoll()
+    {
+        beginLimits(false, venue.tradingDate());
+        boolean areCalendarsIdle = true;
+        for (int id = 0; id < Markets.GROUPS; id++)
+        {
+            final Group group = venue.markets().group(id);
+            areCalendarsIdle &= null == group.calendar() ||
+                Group.isClosed(group.phase()) && group.nextChangeNs() >= venue.markets().nextRollNs();
+        }
+        if (areCalendarsIdle)
+        {
+            venue.beginClOrdIds();
+        }
+    }
+
+    // Of the instruments with a calendar, or of those without. Only a venue that has both looks at each row.
+    private void beginLimits(final boolean haveCalendar, final int date)
+    {
+        final boolean[] isDue = new boolean[venue.instruments().count() + 1];
+        int due = 0;
+        for (int id = 1; id < isDue.length; id++)
+        {
+            final Instrument instrument = venue.instruments().get(id);
+            isDue[id] = haveCalendar == venue.markets().hasCalendar(instrument);
+            if (isDue[id])
+            {
+                instrument.trading().uncountedTrades = venue.matchId();
+                due++;
+            }
+        }
+        final boolean isOfAll = due == venue.instruments().count();
+        venue.restoreDay(venue.day() + (isOfAll ? 1 : 0), date);
+        if (!isOfAll && due > 0)
+        {
+            venue.accountExposures().forgetTraded((id) -> isDue[id]);
+            venue.participantExposures().forgetTraded((id) -> isDue[id]);
+        }
+    }
+}
