@@ -13,6 +13,10 @@ data:
     gavel.idle=backoff
     # Remove this one if net.core.rmem_max and wmem_max of the machines allow 2m. A pod cannot raise them.
     gavel.socket.buffer.length=128k
+    # A session takes 6 MiB of /dev/shm with these, and a feed 48 MiB. Each further GiB there is 170 sessions more.
+    gavel.ingress.term.length=1m
+    gavel.egress.term.length=1m
+    gavel.feeds.max=24
 ---
 apiVersion: v1
 kind: Service

@@ -85,7 +85,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Venue {{ $labels.venue }} has few places for sessions left.
-          action: Raise gavel.sessions.max, one node at a time.
+          action: Raise gavel.sessions.max, and enlarge /dev/shm if the node asks for that at its start. Take one node at a time.
 
       - alert: GavelSlowAnswers
         expr: gavel_command_stage_seconds{stage="answer", percentile="99"} > 0.05

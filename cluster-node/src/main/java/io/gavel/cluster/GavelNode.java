@@ -145,11 +145,11 @@ public final class GavelNode implements AutoCloseable
         figures.startTimes().end(StartTimes.Phase.FILES);
         final WarmUp warmUp = WarmUp.begin(isWarmUpWorthIt(files) ? context.timeouts().warmUpNs() : 0);
         final long sessionTimeoutMs = TimeUnit.NANOSECONDS.toMillis(context.timeouts().sessionNs());
+        driverDirectory = DriverDirectory.of(context.aeronDir());
         final OpenSessions sessions = new OpenSessions(
-            context.sizes().sessionsMax(), context.sizes().sessionsPerParticipantMax(), sessionTimeoutMs);
+            sessionsFitting(out), context.sizes().sessionsPerParticipantMax(), sessionTimeoutMs);
         final VenueAuthenticator authenticator = new VenueAuthenticator(
             credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
-        driverDirectory = DriverDirectory.of(context.aeronDir());
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops()));
@@ -162,6 +162,20 @@ public final class GavelNode implements AutoCloseable
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, files.logTo()));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
+    }
+
+    private int sessionsFitting(final PrintStream out)
+    {
+        final long totalBytes = driverDirectory.totalBytes();
+        final int fitting = context.sizes().sessionsFitting(totalBytes, context.feedsMax());
+        if (fitting < context.sizes().sessionsMax())
+        {
+            out.println("node " + context.node().nodeId() + " admits " + fitting + " sessions, not the " +
+                context.sizes().sessionsMax() + " of gavel.sessions.max: each takes " +
+                (context.sizes().sessionBytes() >> 20) + " MiB, and the file system of " + driverDirectory.path() +
+                " has " + (totalBytes >> 20) + " MiB. For more, enlarge it or lower gavel.feeds.max");
+        }
+        return fitting;
     }
 
     // Where the node has much log to execute, that warms it up, and with the venue's own commands. Where it had much to

@@ -124,7 +124,7 @@ record NodeMonitor(
     private void registerSessions(final Meters meters)
     {
         meters.gauge("gavel_sessions", "Open sessions.", figures::sessions);
-        meters.gauge("gavel_sessions_capacity", "Sessions at most.", context.sizes()::sessionsMax);
+        meters.gauge("gavel_sessions_capacity", "Sessions at most.", sessions::capacity);
         meters.counter("gavel_sessions_ended_total", "Sessions closed as they sent garbage.",
             figures::sessionsEndedCount);
         meters.counter("gavel_logons_failed_total", "Wrong names or passwords.", figures.failedLogons()::count);

@@ -128,6 +128,16 @@ class LauncherTest
     }
 
     @Test
+    void shouldEndEveryServerThatIsOutOfMemory() throws Exception
+    {
+        for (final String server : List.of("node", "gateway", "client-gateway", "drop-copy", "console", "backup", "up"))
+        {
+            assertTrue(run(root.resolve("gavel"), path(), server).out.containsAll(
+                List.of("-XX:OnOutOfMemoryError=kill -9 %p", "-XX:+ExitOnOutOfMemoryError")), server);
+        }
+    }
+
+    @Test
     void shouldBuildAModuleOnlyWhereACommandOfItIsCalled() throws Exception
     {
         script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\" >>\"$MVN_LOG\"\n" +

@@ -2,6 +2,7 @@ package io.gavel.venue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -88,6 +89,17 @@ public final class DriverDirectory implements AutoCloseable
     public String path()
     {
         return path;
+    }
+
+    /** The size of its file system, also before the driver has made the directory. */
+    public long totalBytes()
+    {
+        Path existing = Path.of(path).toAbsolutePath();
+        while (!Files.exists(existing))
+        {
+            existing = existing.getParent();
+        }
+        return existing.toFile().getTotalSpace();
     }
 
     /** Removes the directory, unless somebody chose it. */

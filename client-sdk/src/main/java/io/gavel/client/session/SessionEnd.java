@@ -42,7 +42,8 @@ public final class SessionEnd
     static LogonRefusedException logonRefused(final Throwable cause)
     {
         return new LogonRefusedException("the venue refused the logon: check the participant's name and password, " +
-            "that it is not disabled, and that it has not too many sessions", cause);
+            "that it is not disabled, and that it has not too many sessions. The venue may also have no place " +
+            "for another session", cause);
     }
 
     /** The venue does not resume the connection. */

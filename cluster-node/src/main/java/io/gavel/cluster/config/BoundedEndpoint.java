@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 /** A port that takes no stream with longer terms than the node allows. Aeron makes three of the sender's length. */
 final class BoundedEndpoint extends ReceiveChannelEndpoint
 {
-    private static final int SDK_TERM_LENGTH = 1 << 20;
+    static final int SDK_TERM_LENGTH = 1 << 20;
     // An SDK of release 113992e2 on a driver that it shares has Aeron's default.
     private static final int OLD_TERM_LENGTH = 16 << 20;
 

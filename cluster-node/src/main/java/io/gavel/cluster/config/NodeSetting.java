@@ -39,7 +39,7 @@ public enum NodeSetting
     /** A client session that is silent for so long is closed. */
     SESSION_TIMEOUT("gavel.session.timeout", "a duration such as 10s", "10s", "10s"),
 
-    /** Client sessions at one time; a quarter, up to 8, of these places are for operators and risk officers alone. */
+    /** Client sessions at one time; fewer if /dev/shm is small. A quarter, up to 8, are for the venue's staff alone. */
     SESSIONS_MAX("gavel.sessions.max", "a number from 1 to 65536", "1024", "8192"),
 
     /** Client sessions of one participant at one time. */

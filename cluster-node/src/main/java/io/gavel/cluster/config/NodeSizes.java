@@ -1,6 +1,10 @@
 package io.gavel.cluster.config;
 
+import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.venue.EventStream;
+
+import static io.aeron.logbuffer.LogBufferDescriptor.PARTITION_COUNT;
+import static io.gavel.cluster.config.BoundedEndpoint.SDK_TERM_LENGTH;
 
 /**
  * How much a node holds, and how hard it writes.
@@ -23,6 +27,29 @@ public record NodeSizes(
 {
     private static final int TERM_MIN = 64 * 1024;
     private static final int TERM_MAX = 1 << 30;
+    // The log, that of the term before, and its replays for a node that catches up and for a backup.
+    private static final long LOGS = 4;
+    private static final long EVENT_STREAMS = 2;
+    // Operators and gateways get in however little room there is.
+    private static final int SESSIONS_MIN = 32;
+
+    /** What a session takes of the leader's buffers once it has been busy. */
+    public long sessionBytes()
+    {
+        return (long)PARTITION_COUNT * (egressTermLength + (long)Math.max(SDK_TERM_LENGTH, ingressTermLength));
+    }
+
+    /**
+     * The sessions that a node admits: {@link #sessionsMax}, or as many as fit beside the feeds and its own streams.
+     *
+     * @param totalBytes of the file system that has the driver's buffers.
+     */
+    public int sessionsFitting(final long totalBytes, final int feedsMax)
+    {
+        final long ownBytes = PARTITION_COUNT * (LOGS * logTermLength + EVENT_STREAMS * EventStream.TERM_LENGTH);
+        final long freeBytes = totalBytes - ownBytes - ArchiveGuard.feedsBytes(totalBytes, feedsMax);
+        return (int)Math.min(sessionsMax, Math.max(SESSIONS_MIN, freeBytes / sessionBytes()));
+    }
 
     static NodeSizes conclude(final NodeContext context)
     {

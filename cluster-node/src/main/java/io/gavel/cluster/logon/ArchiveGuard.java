@@ -209,13 +209,17 @@ public final class ArchiveGuard
         return caller.isFeed;
     }
 
+    /** What feeds may take of the file system of the driver's buffers. A node dies where that is full. */
+    public static long feedsBytes(final long totalBytes, final int feedsMax)
+    {
+        return FEED_BYTES * Math.min(feedsMax, Math.max(FEEDS_MIN, totalBytes / 2 / FEED_BYTES));
+    }
+
     private boolean admitFeed()
     {
-        // The log's buffers are in the same file system, and a node dies where that is full.
-        final long fitting = Math.max(FEEDS_MIN, driverDirectory.getTotalSpace() / 2 / FEED_BYTES);
         final long feeds = archive.countReplays(
             (sessionId) -> null != authenticator.caller(sessionId) && authenticator.caller(sessionId).isFeed);
-        if (feeds < Math.min(feedsMax, fitting))
+        if (feeds < feedsBytes(driverDirectory.getTotalSpace(), feedsMax) / FEED_BYTES)
         {
             return true;
         }

@@ -117,6 +117,12 @@ public final class OpenSessions
         return open;
     }
 
+    /** How many may be open. */
+    public int capacity()
+    {
+        return sessionsMax;
+    }
+
     /** How many logons were refused though the password was right, as there was no place. */
     public long refused()
     {

@@ -49,6 +49,18 @@ class NodeContextTest
     }
 
     @Test
+    void shouldAdmitAsManySessionsAsFitBesideLogAndFeeds() throws IOException
+    {
+        final NodeSizes sizes = load(file(
+            "gavel.profile=production\ngavel.ingress.term.length=1m\ngavel.egress.term.length=1m\n")).conclude().sizes();
+        assertEquals(6 << 20, sizes.sessionBytes());
+        assertEquals(346, sizes.sessionsFitting(4L << 30, 24));
+        assertEquals(202, sizes.sessionsFitting(4L << 30, 128));
+        assertEquals(8192, sizes.sessionsFitting(64L << 30, 128));
+        assertEquals(32, sizes.sessionsFitting(1L << 30, 128));
+    }
+
+    @Test
     void shouldPreferASystemPropertyToTheFile() throws IOException
     {
         final Properties properties = new Properties();
