@@ -3,6 +3,7 @@ package io.gavel.trading;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.format.UnknownFormatException;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.trading.alpaca.AlpacaDialect;
@@ -44,8 +45,10 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public boolean acceptsUnopenedKeys;
         /** A PostgreSQL database that gateways share, as JDBC names it; null for a file in the directory. */
         public String recordsUrl;
-        /** How long an order is kept after its end; 0 for ever. */
-        public int recordsDays;
+        /** How long an order is kept after its end; 0 for ever. See {@link Retention#orElse} for the default. */
+        public int recordsDays = Retention.NOT_GIVEN;
+        /** What the records may take; 0 for no limit. */
+        public long recordsBytes = Retention.NOT_GIVEN;
         /** Blank records begin with the newest snapshot where the venue has more events than this, or purged some. */
         public long replayMaxBytes = 64L * 1024 * 1024;
         /** Whether blank records begin with the venue's oldest event, however many there are. */

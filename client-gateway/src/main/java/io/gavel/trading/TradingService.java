@@ -23,6 +23,7 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
@@ -80,6 +81,8 @@ public final class TradingService implements AutoCloseable
     /** The message of a {@code DUPLICATE_CL_ORD_ID} where the records can't tell whether it is the same order. */
     public static final String FIRST_ANSWER_NOT_KEPT = "an order with this id was placed, and its first answer is " +
         "not kept here: it may be this order, so look at your orders and balances before you send it with a new id";
+    /** Begins the message of an {@code UNKNOWN_ORDER} where the records have lost old orders. A time follows. */
+    public static final String ORDER_NOT_KEPT = "you have no such order, or it is not kept here as it ended before ";
 
     private static final System.Logger LOGGER = System.getLogger(TradingService.class.getName());
     private static final long START_SECONDS = 60;
@@ -117,10 +120,10 @@ public final class TradingService implements AutoCloseable
             keys = new Keys(client, settings.masterKey, clock);
             driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
             final BiFunction<Checkpoint, EventListener, Projection.Stream> streams = streams(settings);
-            final int days = settings.recordsDays;
+            final Retention kept = new Retention(settings.recordsDays, settings.recordsBytes);
             records = settings.recordsUrl == null ?
-                Records.launch(settings.directory, days, listings::instrument, listings::asset, streams) :
-                Records.launch(settings.recordsUrl, days, listings::instrument, listings::asset, streams);
+                Records.launch(settings.directory, kept, listings::instrument, listings::asset, streams) :
+                Records.launch(settings.recordsUrl, kept, listings::instrument, listings::asset, streams);
             driver.feeds(records.sleeper());
             updates = new Updates(records, this::onAccessChanged);
             records.expectEpoch(link.epochs().current());
@@ -142,8 +145,9 @@ public final class TradingService implements AutoCloseable
     {
         final Members members = Members.parse(settings.logon.members());
         final ArchiveCredentials credentials = settings.logon.archiveCredentials();
-        return settings.replaysAll ? Projection.Stream.of(driver.aeron(), members, credentials) :
-            Projection.Stream.of(driver.aeron(), members, credentials, settings.replayMaxBytes);
+        return (from, listener) -> (settings.replaysAll && from.eventSeq() == 0 ?
+            Projection.Stream.of(driver.aeron(), members, credentials) :
+            Projection.Stream.of(driver.aeron(), members, credentials, settings.replayMaxBytes)).apply(from, listener);
     }
 
     private void logOn(final ClientGateway.Settings settings) throws IOException
@@ -485,9 +489,10 @@ public final class TradingService implements AutoCloseable
     /** How an order stands, open or closed. It fails with {@code UNKNOWN_ORDER} where the participant has none such. */
     public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
     {
-        return read(participantId, reader -> id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
-            reader.order(participantId, id.clOrdId()))
-            .thenApply(order -> order.orElseThrow(() -> rejected(RejectReason.UNKNOWN_ORDER)));
+        return read(participantId, reader -> (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
+            reader.order(participantId, id.clOrdId())).orElseThrow(() -> reader.completeFrom()
+            .map(time -> new CommandRejectedException(ORDER_NOT_KEPT + time, RejectReason.UNKNOWN_ORDER))
+            .orElseGet(() -> rejected(RejectReason.UNKNOWN_ORDER))));
     }
 
     /**

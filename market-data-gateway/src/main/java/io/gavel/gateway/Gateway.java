@@ -188,8 +188,8 @@ public final class Gateway implements Monitored, AutoCloseable
         try
         {
             return context.historyUrl().isEmpty() ?
-                History.launch(context.dataDir(), context.historyDays(), streams) :
-                History.launch(context.historyUrl(), context.historyDays(), streams);
+                History.launch(context.dataDir(), context.historyRetention(), streams) :
+                History.launch(context.historyUrl(), context.historyRetention(), streams);
         }
         catch (final IOException e)
         {

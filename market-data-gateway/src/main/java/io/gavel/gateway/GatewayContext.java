@@ -6,6 +6,7 @@ import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
@@ -55,6 +56,9 @@ public final class GatewayContext
     /** Days that trades are kept for; 0 for ever. */
     public static final String HISTORY_DAYS = "gavel.gateway.history.days";
 
+    /** What the history may take, such as 100g, or unlimited. 8g in a new history unless its days are set. */
+    public static final String HISTORY_SIZE = "gavel.gateway.history.size";
+
     /** PostgreSQL database that the history is in, as a URL of JDBC; none for a file in the data directory. */
     public static final String HISTORY_URL = "gavel.gateway.history.url";
 
@@ -101,7 +105,7 @@ public final class GatewayContext
     private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, FOLLOWER_KEY);
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, FOLLOWER_KEY);
 
     private final Properties properties = new Properties();
     private Members members;
@@ -109,6 +113,7 @@ public final class GatewayContext
     private HttpSettings http;
     private InetSocketAddress metricsAddress;
     private int historyDays;
+    private long historyBytes;
     private Users users;
     private int alertsMax;
     private Path dataDir;
@@ -200,6 +205,7 @@ public final class GatewayContext
             throw new GatewayConfigurationException(HTTP_HOST + " is empty: expected an address of this machine");
         }
         historyDays = historyDays(properties.getProperty(HISTORY_DAYS, "30").trim());
+        historyBytes = historyBytes(text(HISTORY_SIZE, ""));
         checkHistoryUrl(historyUrl());
         metricsAddress = new InetSocketAddress(
             text(METRICS_HOST, "127.0.0.1"), number(METRICS_PORT, 0, 65_535, "0 (none) to 65535"));
@@ -367,6 +373,18 @@ public final class GatewayContext
         return Integer.parseInt(text);
     }
 
+    private static long historyBytes(final String text)
+    {
+        try
+        {
+            return text.isEmpty() ? Retention.NOT_GIVEN : Retention.parseSize(text);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new GatewayConfigurationException(HISTORY_SIZE + "=" + e.getMessage(), e);
+        }
+    }
+
     private static void checkHistoryUrl(final String url)
     {
         if (!url.isEmpty() && !url.startsWith("jdbc:postgresql:"))
@@ -452,6 +470,12 @@ public final class GatewayContext
     public int historyDays()
     {
         return historyDays;
+    }
+
+    /** What the operator has set of the history's limits, once concluded. */
+    Retention historyRetention()
+    {
+        return new Retention(properties.containsKey(HISTORY_DAYS) ? historyDays : Retention.NOT_GIVEN, historyBytes);
     }
 
     /** The history's database; empty for a file in the data directory. */

@@ -95,6 +95,11 @@ final class History
         return query(isAscending).between(url.timeNs("after", -1) + 1, url.timeNs("until", Long.MAX_VALUE));
     }
 
+    void requireKept(final long fromNs)
+    {
+        records.requireKept(fromNs);
+    }
+
     RecordsQuery query(final boolean isAscending)
     {
         final RecordsQuery query = new RecordsQuery(caller.participantId(), caller.accountId());

@@ -1,5 +1,6 @@
 package io.gavel.trading.dropcopy;
 
+import io.gavel.gateway.projection.Retention;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 
@@ -16,7 +17,8 @@ public final class DropCopyContext
     private int readersMax = 64;
     private ArchiveCredentials credentials = ArchiveCredentials.NONE;
     private Path directory;
-    private int recordsDays;
+    private Retention retention = Retention.DEFAULT;
+    private long replayedEventsMax = 2_000_000;
     private SSLContext tls;
     private Gatekeeper gatekeeper;
 
@@ -80,18 +82,37 @@ public final class DropCopyContext
         return this;
     }
 
-    /** Where the records outlast the process. By default they are temporary, and written anew at each start. */
+    /** Where the records outlast the process. By default they are temporary, and begin with the newest events. */
     public DropCopyContext directory(final Path ofRecords)
     {
         directory = ofRecords;
         return this;
     }
 
-    /** How long an execution is kept; 0, for ever, by default. */
+    /** How long an execution is kept; 0 for ever. */
     public DropCopyContext recordsDays(final int days)
     {
-        recordsDays = days;
+        return retention(new Retention(days, retention.bytes()));
+    }
+
+    /** How much the records keep; by default 30 days and 16 GiB, and all in records of an earlier release. */
+    public DropCopyContext retention(final Retention limits)
+    {
+        retention = limits;
         return this;
+    }
+
+    /** About how many of the newest events temporary records begin with. */
+    DropCopyContext replayedEventsMax(final long events)
+    {
+        replayedEventsMax = events;
+        return this;
+    }
+
+    /** Records in a directory begin with all that the venue has. */
+    long replayedEventsMax()
+    {
+        return null == directory ? replayedEventsMax : Long.MAX_VALUE;
     }
 
     /** Serves only over TLS, with this certificate; without TLS by default. */
@@ -138,9 +159,9 @@ public final class DropCopyContext
         return directory;
     }
 
-    int recordsDays()
+    Retention retention()
     {
-        return recordsDays;
+        return retention;
     }
 
     Gatekeeper gatekeeper()

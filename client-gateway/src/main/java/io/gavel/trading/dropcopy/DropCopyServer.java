@@ -3,7 +3,9 @@ package io.gavel.trading.dropcopy;
 import io.aeron.Aeron;
 import io.gavel.events.RestorePolicy;
 import io.gavel.gateway.Certificates;
+import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
+import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.http.SilenceHandler;
@@ -65,6 +67,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private static final int MESSAGE_BYTES_MAX = 4 * 1024;
     private static final long PING_MILLIS = 15_000;
     private static final long SILENCE_MILLIS = 60_000;
+    private static final long SEARCH_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final DropCopyContext context;
@@ -113,11 +116,29 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         logonThreads = new ThreadPoolExecutor(0, LOGONS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
             new DefaultThreadFactory("drop-copy-logon", true));
         venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
-            .credentials(context.credentials()).stopOnFailure().onRestore(RestorePolicy.STOP));
-        records = Records.launchReports(directory, context.recordsDays(), venue.listings::instrument, venue);
+            .credentials(context.credentials()).stopOnFailure().onRestore(RestorePolicy.STOP), this::firstPlace);
+        records = Records.launchReports(directory, context.retention(), venue.listings::instrument, venue);
         driver.feeds(records.sleeper());
         updates = new Updates(records, participantId -> {});
         listen();
+    }
+
+    /** Where blank records begin, given the venue's newest event. New executions wait until they have caught up. */
+    private Checkpoint firstPlace(final long newestSeq)
+    {
+        final long firstSeq = newestSeq - context.replayedEventsMax();
+        if (firstSeq <= 1)
+        {
+            return Checkpoint.BEGINNING;
+        }
+        final Checkpoint place = new EventSearch(
+            driver.aeron(), context.members(), context.credentials(), SEARCH_TIMEOUT_NS, () -> !isClosed)
+            .find(firstSeq);
+        if (null == place)
+        {
+            throw new IllegalStateException("no node's archive says where event " + firstSeq + " is");
+        }
+        return place;
     }
 
     private Path takeDirectory() throws IOException

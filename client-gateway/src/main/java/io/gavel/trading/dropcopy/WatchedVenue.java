@@ -21,6 +21,7 @@ import org.agrona.DirectBuffer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +38,7 @@ final class WatchedVenue implements EventSource
     private final Map<Integer, Long> changedIds = new ConcurrentHashMap<>();
     private final Map<Integer, Long> disabledIds = new ConcurrentHashMap<>();
     private final Supplier<EventFeed.Context> feeds;
+    private final LongFunction<Checkpoint> firstPlace;
     private final TypedEvents notes = listings.listener()
         .on(new SnapshotEpochDecoder(), restore -> onEpoch(restore.epoch(), restore.afterSeq()))
         .on(new EpochBeganDecoder(), began -> onEpoch(began.epoch(), began.eventSeq() - 1))
@@ -49,8 +51,10 @@ final class WatchedVenue implements EventSource
     private volatile long surveyedSeq;
     private volatile FeedCounters counters = new FeedCounters();
 
-    WatchedVenue(final Supplier<EventFeed.Context> feeds)
+    /** The function gives the place at which blank records begin, for the venue's newest event. */
+    WatchedVenue(final Supplier<EventFeed.Context> feeds, final LongFunction<Checkpoint> firstPlace)
     {
+        this.firstPlace = firstPlace;
         this.feeds = feeds;
     }
 
@@ -127,8 +131,9 @@ final class WatchedVenue implements EventSource
             if (null == epochs && feed.isLive())
             {
                 surveyedSeq = feed.checkpoint().eventSeq();
+                final Checkpoint begin = 0 == from.eventSeq() ? firstPlace.apply(surveyedSeq) : from;
                 feed.onClose();
-                feed = new EventFeed(feeds.get().from(from).skipPurged().listener(this));
+                feed = new EventFeed(feeds.get().from(begin).skipPurged().listener(this));
                 counters = feed.counters();
                 epochs = noted;
                 feed.onStart();

@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.gateway.Certificates;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.text.PemFile;
 import io.gavel.trading.TradingService;
@@ -83,6 +84,8 @@ public final class FixAcceptor implements AutoCloseable
         public Duration logonTimeout = Duration.ofSeconds(10);
         /** A gateway hands in its own. QuickFIX/J stamps new messages by the system's. */
         public Clock clock = Clock.systemUTC();
+        /** Of each session's store; by default 30 days and 1 GiB, and all in a store of an earlier release. */
+        public Retention retention = Retention.DEFAULT;
         /** Session settings of QuickFIX/J that replace the gateway's. */
         public Map<String, String> engine = new HashMap<>();
     }

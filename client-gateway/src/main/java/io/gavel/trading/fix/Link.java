@@ -208,7 +208,7 @@ final class Link extends ApplicationAdapter
     private void open(final Message logon) throws IOException, SQLException, ConfigError, FieldNotFound
     {
         final SessionID id = new SessionID(version.beginString(), definition.venueCompId, definition.compId);
-        store = new SessionStore(settings.directory, definition, settings.clock);
+        store = new SessionStore(settings.directory, definition, settings.clock, settings.retention);
         application = desk.open();
         if (isResetDue() || definition.isResetOnDisconnect ||
             store.get(Mark.SESSION_ID_HASH) != id.toString().hashCode())
@@ -377,9 +377,15 @@ final class Link extends ApplicationAdapter
         final int asked = request.getInt(EndSeqNo.FIELD);
         final int last = Math.min(asked == 0 ? Integer.MAX_VALUE : asked, store.getNextSenderMsgSeqNum() - 1);
         int next = Math.max(1, request.getInt(BeginSeqNo.FIELD));
+        final int goneSeqNum = (int)store.trimmer().goneSeqNum();
+        if (next <= goneSeqNum)
+        {
+            publish(Reports.news("Messages are not kept", "Messages " + next + " to " + Math.min(last, goneSeqNum) +
+                " are no longer kept, and their gap is filled: ask for the status of your orders"));
+        }
         try
         {
-            for (int from = next; (long)from + RESEND_PAGE <= last; from += RESEND_PAGE)
+            for (int from = Math.max(next, goneSeqNum + 1); (long)from + RESEND_PAGE <= last; from += RESEND_PAGE)
             {
                 store.commit();
                 desk.onResending();

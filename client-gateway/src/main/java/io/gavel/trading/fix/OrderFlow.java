@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import io.gavel.client.BackPressureException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
 import io.gavel.trading.AccountListener;
 import io.gavel.trading.TradingService;
@@ -164,6 +165,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             final long commonSeq = epochs.keptSeq((int)store.get(Mark.EPOCH), store.get(Mark.EPOCH_AFTER_SEQ));
             Stream.of(Mark.REPORTED_SEQ, Mark.REPLAYED_SEQ).filter(store::has)
                 .forEach(mark -> store.set(mark, Math.min(store.get(mark), commonSeq)));
+            store.trimmer().onRestore(commonSeq);
             notice = Reports.news("The venue was restored", "Reports with an ExecID from " + (epochs.id(keptSeq) + 1) +
                 " to " + (epochs.id(keptSeq + 1) - 1) + " are void: ask for the status of your orders");
         }
@@ -393,7 +395,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             onAnswered(request);
             store.addOrder(event.orderId());
         }
-        if (request != null || link.definition().isDropCopy || isOwn(execution.order()))
+        if (request != null || link.definition().isDropCopy || isOwn(execution.order()) || mayBeOwn(execution))
         {
             final Message report = reports.execution(execution, request);
             if (event.execType() == ExecType.TRADE_CANCEL || event.execType() == ExecType.TRADE_CORRECT)
@@ -406,8 +408,37 @@ final class OrderFlow implements AccountListener, AutoCloseable
             }
             link.send(report);
             entry.onReported(execution.order());
+            keepWhileOpen(execution);
         }
         store.set(Mark.REPORTED_SEQ, event.eventSeq());
+    }
+
+    /** The exit of a bracket outlasts its entry, so the store has its id too. */
+    private void keepWhileOpen(final Execution execution)
+    {
+        final OrderRecord order = execution.order();
+        if (link.definition().isDropCopy || order.orderId() < 0)
+        {
+            return;
+        }
+        if (!order.isOpen())
+        {
+            store.trimmer().onOrderEnded(execution.eventSeq(), order.orderId(), service.clock().millis());
+        }
+        else if (order.terms().parentOrderId() != 0)
+        {
+            store.addOrder(order.orderId());
+        }
+    }
+
+    /** Where the store has deleted an order's id, a replayed report or a late bust is sent rather than dropped. */
+    private boolean mayBeOwn(final Execution execution)
+    {
+        final long goneSeq = store.trimmer().goneEventSeq();
+        final ExecutionReport last = execution.order().last();
+        // The records don't know the status of an order that they have deleted.
+        return goneSeq != 0 && (execution.eventSeq() <= goneSeq || last.ordStatus() == OrdStatus.NULL_VAL ||
+            !execution.order().isOpen() && last.eventSeq() <= goneSeq);
     }
 
     private boolean isOwn(final OrderRecord order)

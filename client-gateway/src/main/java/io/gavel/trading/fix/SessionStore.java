@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.gateway.projection.Migration;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.trading.records.Statements;
@@ -50,11 +51,12 @@ final class SessionStore implements MessageStore, AutoCloseable
         "CREATE TABLE IF NOT EXISTS messages (seq_num INTEGER PRIMARY KEY, text TEXT)",
         "CREATE TABLE IF NOT EXISTS requests (id INTEGER PRIMARY KEY, text TEXT)",
         "CREATE TABLE IF NOT EXISTS orders (order_id INTEGER PRIMARY KEY)"),
-        Migration.additive("CREATE TABLE later_marks (name TEXT PRIMARY KEY, value INTEGER)"));
+        Migration.additive("CREATE TABLE later_marks (name TEXT PRIMARY KEY, value INTEGER)"), StoreTrimmer.STEP);
 
     private final Connection connection;
     private final Statements sql;
     private final Clock clock;
+    private final StoreTrimmer trimmer;
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
     private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
     // What the next commit writes.
@@ -91,11 +93,11 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     SessionStore(final Path fixDirectory, final SessionDefinition session) throws IOException, SQLException
     {
-        this(fixDirectory, session, Clock.systemUTC());
+        this(fixDirectory, session, Clock.systemUTC(), Retention.DEFAULT);
     }
 
     /** Fails where another connection, of any gateway, has the session. */
-    SessionStore(final Path fixDirectory, final SessionDefinition session, final Clock clock)
+    SessionStore(final Path fixDirectory, final SessionDefinition session, final Clock clock, final Retention kept)
         throws IOException, SQLException
     {
         this.clock = clock;
@@ -117,6 +119,7 @@ final class SessionStore implements MessageStore, AutoCloseable
             connection.setAutoCommit(false);
             schema.migrate(connection);
             refresh();
+            trimmer = new StoreTrimmer(sql, kept);
         }
         catch (final SQLException | RuntimeException e)
         {
@@ -215,6 +218,11 @@ final class SessionStore implements MessageStore, AutoCloseable
             sql.number("SELECT COUNT(*) FROM orders WHERE order_id = ?", orderId) != 0;
     }
 
+    StoreTrimmer trimmer()
+    {
+        return trimmer;
+    }
+
     void commit() throws SQLException
     {
         // Whatever changes a table also moves a mark.
@@ -232,6 +240,7 @@ final class SessionStore implements MessageStore, AutoCloseable
             changed.forEach(mark ->
                 sql.update("REPLACE INTO " + mark.table() + " (name, value) VALUES (?, ?)", mark.name(), get(mark)));
             changed.clear();
+            trimmer.beforeCommit(clock.millis());
             connection.commit();
         }
     }
@@ -245,6 +254,7 @@ final class SessionStore implements MessageStore, AutoCloseable
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
             sql.update("REPLACE INTO messages (seq_num, text) VALUES (?, ?)", seqNum, message);
+            trimmer.onMessage();
         }
         return true;
     }
@@ -303,6 +313,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     public void reset()
     {
         sql.update("DELETE FROM messages");
+        trimmer.onReset();
         set(Mark.SENT_SEQ_NUM, 0);
         set(Mark.RECEIVED_SEQ_NUM, 0);
         set(Mark.RESET_MS, clock.millis());

@@ -66,8 +66,10 @@ public final class Errors
         }
         if (failure instanceof CommandRejectedException e)
         {
-            return TradingService.FIRST_ANSWER_NOT_KEPT.equals(e.getMessage()) ?
-                new ApiException(409, e.reason().name(), e.getMessage()) : rejected(e.reason());
+            final ApiException usual = rejected(e.reason());
+            final boolean isNotKept = TradingService.FIRST_ANSWER_NOT_KEPT.equals(e.getMessage()) ||
+                String.valueOf(e.getMessage()).startsWith(TradingService.ORDER_NOT_KEPT);
+            return isNotKept ? new ApiException(usual.httpStatus(), usual.code(), e.getMessage()) : usual;
         }
         if (failure instanceof QueryRejectedException e)
         {

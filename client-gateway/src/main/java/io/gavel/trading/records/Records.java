@@ -6,6 +6,7 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.PostgresDatabase;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.venue.Asset;
@@ -40,19 +41,19 @@ public final class Records extends Projection<RecordsReader>
 
     private final Database database;
     private final Schema schema;
-    private final int retentionDays;
+    private final Retention retention;
     private final Catalog catalog;
     private final boolean keepsReportsOnly;
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
 
-    private Records(final Database database, final int retentionDays, final Catalog catalog,
+    private Records(final Database database, final Retention retention, final Catalog catalog,
         final boolean keepsReportsOnly, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
         super("records", database, Tables.REACHED, COMMIT_INTERVAL_NS, streams);
         this.database = database;
         schema = Tables.schema(database);
-        this.retentionDays = retentionDays;
+        this.retention = retention;
         this.catalog = catalog;
         this.keepsReportsOnly = keepsReportsOnly;
         start();
@@ -83,8 +84,16 @@ public final class Records extends Projection<RecordsReader>
         final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
         final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
     {
+        return launch(directory, Retention.ofDays(retentionDays), instruments, assets, streams);
+    }
+
+    /** The same with limits of age and size. */
+    public static Records launch(final Path directory, final Retention retention,
+        final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
+        final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
+    {
         final Catalog catalog = new Catalog(instruments, assets);
-        return new Records(open(directory.resolve(FILE_NAME)), retentionDays, catalog, false, streams);
+        return new Records(open(directory.resolve(FILE_NAME)), retention, catalog, false, streams);
     }
 
     /**
@@ -95,8 +104,16 @@ public final class Records extends Projection<RecordsReader>
         final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
         throws IOException
     {
+        return launchReports(directory, Retention.ofDays(retentionDays), instruments, streams);
+    }
+
+    /** The same with limits of age and size. */
+    public static Records launchReports(final Path directory, final Retention retention,
+        final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
+        throws IOException
+    {
         final Catalog catalog = new Catalog(instruments, assetId -> null);
-        return new Records(open(directory.resolve(REPORTS_FILE_NAME)), retentionDays, catalog, true, streams);
+        return new Records(open(directory.resolve(REPORTS_FILE_NAME)), retention, catalog, true, streams);
     }
 
     private static Database open(final Path file) throws IOException
@@ -123,14 +140,21 @@ public final class Records extends Projection<RecordsReader>
     public static Records launch(final String url, final int retentionDays, final IntFunction<Listing> instruments,
         final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        return launch(new PostgresDatabase(url), retentionDays, instruments, assets, streams);
+        return launch(url, Retention.ofDays(retentionDays), instruments, assets, streams);
     }
 
-    static Records launch(final Database database, final int retentionDays, final IntFunction<Listing> instruments,
+    /** The same with limits of age and size. */
+    public static Records launch(final String url, final Retention retention, final IntFunction<Listing> instruments,
+        final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
+    {
+        return launch(new PostgresDatabase(url), retention, instruments, assets, streams);
+    }
+
+    static Records launch(final Database database, final Retention retention, final IntFunction<Listing> instruments,
         final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
         Tables.schema(database).tryMigrate();
-        return new Records(database, retentionDays, new Catalog(instruments, assets), false, streams);
+        return new Records(database, retention, new Catalog(instruments, assets), false, streams);
     }
 
     /**
@@ -216,7 +240,7 @@ public final class Records extends Projection<RecordsReader>
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        final RecordsWriter writer = new RecordsWriter(database, connection, catalog, retentionDays);
+        final RecordsWriter writer = new RecordsWriter(database, connection, catalog, retention);
         return keepsReportsOnly ? writer.reportsOnly() : writer;
     }
 

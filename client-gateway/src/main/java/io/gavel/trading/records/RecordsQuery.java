@@ -133,6 +133,18 @@ public final class RecordsQuery
         return after(new Cursor(timeNs, isOldestFirst ? Tables.lastId(eventSeq - 1) : Tables.id(eventSeq + 1)));
     }
 
+    /** Whether its list ends where the records do: it names no start, and wants more than open orders. */
+    public boolean mayBeCutOff()
+    {
+        return 0 == fromNs && !Boolean.TRUE.equals(isOpen);
+    }
+
+    /** The time from which it asks for what may be deleted; 0 where it names none. An order goes as a whole. */
+    long closedFromNs()
+    {
+        return Boolean.TRUE.equals(isOpen) || 0 != orderId ? 0 : fromNs;
+    }
+
     /** The first time that rows can have: behind a page that of its last row. */
     long beginNs()
     {

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,7 @@ public final class RecordsReader
     /** Lists orders in the order in which they were placed. */
     public Page<OrderRecord> orders(final RecordsQuery wanted)
     {
+        requireKept(wanted.closedFromNs());
         return page(row -> execution(row).order(), "(" + Tables.NEWEST_BODY.replace("?", "listed.order_id") + ")",
             null == wanted.isOpen ? Tables.IS_ORDER : wanted.isOpen ? Tables.IS_OPEN : "is_open = 0", wanted);
     }
@@ -119,12 +121,14 @@ public final class RecordsReader
     /** Lists trades, and what was said of them later: each TRADE, TRADE_CANCEL and TRADE_CORRECT. */
     public Page<Execution> trades(final RecordsQuery wanted)
     {
+        requireKept(wanted.closedFromNs());
         return page(this::execution, "body", Tables.IS_TRADE, wanted);
     }
 
     /** Lists deposits, withdrawals and transfers. */
     public Page<Movement> movements(final RecordsQuery wanted)
     {
+        requireKept(wanted.closedFromNs());
         return page(row -> MovementBody.of(row.getBytes(1)).movement(
             Tables.eventSeq(row.getLong(3)), wanted.participantId, catalog), "body", Tables.IS_MOVEMENT, wanted);
     }
@@ -175,6 +179,31 @@ public final class RecordsReader
         return sql.list(this::position, "SELECT instrument_id, lots, average_ticks FROM positions WHERE " +
             "participant_id = ? AND ? IN (0, account_id) AND lots > 0 ORDER BY account_id, instrument_id",
             participantId, accountId);
+    }
+
+    /** The time from which nothing is missing; empty where that is the venue's beginning. Open orders never are. */
+    public Optional<Instant> completeFrom()
+    {
+        return Optional.of(sql.number("SELECT complete_ns FROM updates_kept")).filter(timeNs -> 0 != timeNs)
+            .map(Instant.EPOCH::plusNanos);
+    }
+
+    /**
+     * Refuses a question that would get a short answer.
+     *
+     * @param fromNs the log time that it asks from; 0 or less where it takes what there is.
+     * @throws IllegalArgumentException where rows from that time on may be missing.
+     */
+    public void requireKept(final long fromNs)
+    {
+        if (fromNs > 0)
+        {
+            completeFrom().filter(Instant.EPOCH.plusNanos(fromNs)::isBefore).ifPresent(time ->
+            {
+                throw new IllegalArgumentException("the records are complete from " + time + " on only: " +
+                    "ask from a later time, or name none to get what is kept");
+            });
+        }
     }
 
     Extent extent()

@@ -8,6 +8,7 @@ import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.ApiKeyAddedDecoder;
@@ -23,10 +24,12 @@ import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
+import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
+import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
 
@@ -48,6 +51,12 @@ final class RecordsWriter implements ProjectionWriter
     private static final String INSERT_UPDATE = "INSERT INTO updates (id, participant_id, account_id, time_ns, " +
         "order_id, instrument_id, side, match_id, parent_id, is_open, cl_ord_id, body) " +
         "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final Retention NEW_RECORDS = new Retention(30, 16L << 30);
+    // Requests are sent again for minutes, and get their first answer from here. So these rows stay, whatever the size.
+    private static final long KEPT_NS_MIN = TimeUnit.MINUTES.toNanos(5);
+    // About what a row takes in PostgreSQL, with its indexes.
+    private static final int ROW_BYTES = 500;
+    private static final int MEASURED_ROWS = 250;
     private static final int FORGOTTEN_MIN = 1_000;
     private static final int CACHED_ORDERS_MAX = 50_000;
 
@@ -55,7 +64,7 @@ final class RecordsWriter implements ProjectionWriter
     private final Connection connection;
     private final Statements sql;
     private final Catalog catalog;
-    private final long retentionNs;
+    private final Retention limits;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
     // Invariant: has the newest update of each order that this transaction changes. Other open orders are a cache.
@@ -79,6 +88,9 @@ final class RecordsWriter implements ProjectionWriter
     // Rows up to this one were looked at, whether they are too old. The next one is of that time.
     private long lookedAtId;
     private long nextNs;
+    private long unmeasuredRows = MEASURED_ROWS;
+    private boolean isTooLarge;
+    private boolean isBehindGap;
 
     /** A row of updates. */
     private static final class Row
@@ -100,17 +112,17 @@ final class RecordsWriter implements ProjectionWriter
     /**
      * Goes on with what is there.
      *
-     * @param connection    that has the right to write.
-     * @param retentionDays that an order is kept for after its end; 0 for ever.
+     * @param connection that has the right to write.
+     * @param retention  its days count from an order's end.
      */
-    RecordsWriter(final Database database, final Connection connection, final Catalog catalog, final int retentionDays)
-        throws SQLException
+    RecordsWriter(final Database database, final Connection connection, final Catalog catalog,
+        final Retention retention) throws SQLException
     {
         this.database = database;
         this.connection = connection;
         this.catalog = catalog;
         sql = new Statements(connection);
-        retentionNs = TimeUnit.DAYS.toNanos(retentionDays);
+        limits = retention.orElse(NEW_RECORDS, 1 == sql.number("SELECT is_new FROM updates_kept"));
         load();
     }
 
@@ -145,6 +157,10 @@ final class RecordsWriter implements ProjectionWriter
         skipTo(decoder.eventSeq() - 1);
         eventSeq++;
         newestNs = Math.max(newestNs, decoder.timeNs());
+        if (isBehindGap)
+        {
+            completeFrom(newestNs);
+        }
         if (keepsReportsOnly)
         {
             if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
@@ -178,16 +194,52 @@ final class RecordsWriter implements ProjectionWriter
     }
 
     @Override
+    public boolean bridgesPurge()
+    {
+        return !keepsReportsOnly;
+    }
+
+    /** The snapshot replaces open orders and holdings. Orders that have ended stay, unless a restore lost some. */
+    @Override
     public void onSnapshot(final VenueSnapshot snapshot)
     {
+        if (0 != eventSeq && !hasOnlyKeptEvents(snapshot))
+        {
+            clear();
+        }
+        final long lastId = Tables.lastId(eventSeq);
+        final long lastNs = newestNs;
+        writeRows();
+        endTransaction();
+        orders.clear();
+        sql.update("DELETE FROM updates WHERE order_id IN (SELECT order_id FROM updates WHERE " + Tables.IS_OPEN + ")");
         skipTo(snapshot.place().eventSeq());
         epoch = snapshot.place().epoch();
+        newestNs = 0;
         for (final ExecutionBody body : new SnapshotImport(snapshot, holdings).read())
         {
+            if (body.firstId() <= lastId)
+            {
+                // The import may guess an order's event wrong by one.
+                sql.update("DELETE FROM updates WHERE id = ?", body.firstId());
+            }
             final ExecutionReportDecoder event = ExecutionBody.decode(body.report());
             newestNs = Math.max(newestNs, body.placedNs());
             addReport(body.firstId(), MessageAdapter.report(event, null), event.instrumentId(), body);
         }
+        newestNs = Math.max(newestNs, lastNs);
+        completeFrom(Math.max(newestNs, -snapshot.place().timeNs()) + 1);
+    }
+
+    private boolean hasOnlyKeptEvents(final VenueSnapshot snapshot)
+    {
+        final Epochs[] epochs = {Epochs.NONE};
+        new TypedEvents()
+            .on(new SnapshotEpochDecoder(), restore -> epochs[0] = epochs[0].then(restore.epoch(), restore.afterSeq()))
+            .onSnapshot(snapshot);
+        final long venueId = sql.number("SELECT venue_id FROM " + Tables.REACHED.tables());
+        final int ownEpoch = (int)sql.number("SELECT epoch FROM " + Tables.REACHED.tables());
+        return (0 == venueId || venueId == snapshot.place().venueId()) && eventSeq <= epochs[0].keptSeq(ownEpoch, 0);
     }
 
     private TypedEvents otherEvents()
@@ -232,6 +284,7 @@ final class RecordsWriter implements ProjectionWriter
             eventSeq = reachedSeq;
             nextTerms = ExecutionBody.EMPTY;
             holdings.onGap();
+            isBehindGap = true;
             onForgotten(reachedSeq);
         }
     }
@@ -399,6 +452,21 @@ final class RecordsWriter implements ProjectionWriter
     public void commit(final Checkpoint reached)
     {
         skipTo(reached.eventSeq());
+        writeRows();
+        try
+        {
+            trim();
+            Tables.REACHED.commit(connection, reached);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot commit", e);
+        }
+        endTransaction();
+    }
+
+    private void writeRows()
+    {
         // An order that begins and ends in one transaction is never written as open.
         sql.updateEach(INSERT_UPDATE, rows, row -> new Object[]{
             row.id, row.participantId, row.accountId, row.timeNs, row.orderId, row.instrumentId, row.side, row.matchId,
@@ -410,20 +478,22 @@ final class RecordsWriter implements ProjectionWriter
             sql.update("UPDATE updates_state SET next_terms = ?", (Object)nextTerms);
             committedTerms = nextTerms;
         }
-        if (0 != retentionNs && newestNs - retentionNs > nextNs)
+    }
+
+    private void trim() throws SQLException
+    {
+        unmeasuredRows += rows.size();
+        if (0 != limits.bytes() && (isTooLarge || unmeasuredRows >= MEASURED_ROWS))
+        {
+            unmeasuredRows = 0;
+            isTooLarge = database.usedBytes(connection, "updates", ROW_BYTES) > limits.bytes();
+        }
+        final long keptNs = isTooLarge ? KEPT_NS_MIN : TimeUnit.DAYS.toNanos(limits.days());
+        if (0 != keptNs && newestNs - keptNs > nextNs)
         {
             // About twice as much as came, so that no commit takes long.
-            forget(newestNs - retentionNs, FORGOTTEN_MIN + 2L * rows.size());
+            forget(newestNs - keptNs, FORGOTTEN_MIN + 2L * rows.size());
         }
-        try
-        {
-            Tables.REACHED.commit(connection, reached);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot commit", e);
-        }
-        endTransaction();
     }
 
     private void endTransaction()
@@ -445,6 +515,7 @@ final class RecordsWriter implements ProjectionWriter
             "WHERE id > ? ORDER BY id LIMIT ?) AS next WHERE time_ns < ?", lookedAtId, count, oldestNs);
         if (0 != endId)
         {
+            completeFrom(sql.number("SELECT time_ns FROM updates WHERE id = ?", endId) + 1);
             final List<Long> ended = sql.list(row -> row.getLong(1), "SELECT order_id FROM updates AS seen " +
                 "WHERE id > ? AND id <= ? AND order_id <> 0 AND " +
                 "id = (SELECT MAX(id) FROM updates WHERE order_id = seen.order_id) AND " +
@@ -456,6 +527,12 @@ final class RecordsWriter implements ProjectionWriter
             lookedAtId = endId;
         }
         nextNs = sql.number("SELECT time_ns FROM updates WHERE id > ? ORDER BY id LIMIT 1", lookedAtId);
+    }
+
+    private void completeFrom(final long timeNs)
+    {
+        sql.update("UPDATE updates_kept SET complete_ns = ? WHERE complete_ns < ?", timeNs, timeNs);
+        isBehindGap &= timeNs < newestNs;
     }
 
     private void onForgotten(final long lastSeq)

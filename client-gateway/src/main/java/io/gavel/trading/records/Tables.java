@@ -61,7 +61,10 @@ final class Tables
             REACHED.epochStep(), Migration.additive(
             // The newest event that the rows can't take back.
             "CREATE TABLE updates_settled (settled_seq BIGINT NOT NULL)",
-            "INSERT INTO updates_settled SELECT COALESCE(MAX(event_seq), 0) FROM " + REACHED.table())));
+            "INSERT INTO updates_settled SELECT COALESCE(MAX(event_seq), 0) FROM " + REACHED.table()),
+            // Whether default limits apply, and the log time from which no row is missing.
+            Migration.additive("CREATE TABLE updates_kept (is_new INTEGER NOT NULL, complete_ns BIGINT NOT NULL)",
+            "INSERT INTO updates_kept SELECT CASE WHEN COUNT(*) = 0 THEN 1 ELSE 0 END, 0 FROM " + REACHED.table())));
     }
 
     private static Migration firstTables(final Database database)
@@ -101,5 +104,6 @@ final class Tables
         Sql.update(connection, "UPDATE updates_state SET " +
             "rewrites = rewrites + 1, forgotten_seq = 0, fee_account_id = 0, next_terms = NULL");
         Sql.update(connection, "UPDATE updates_settled SET settled_seq = 0");
+        Sql.update(connection, "UPDATE updates_kept SET complete_ns = 0");
     }
 }

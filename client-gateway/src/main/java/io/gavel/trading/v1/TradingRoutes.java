@@ -249,7 +249,16 @@ public final class TradingRoutes implements Dialect
     private <T> CompletableFuture<?> page(final String name, final RecordsQuery query,
         final BiFunction<RecordsReader, RecordsQuery, RecordsReader.Page<T>> rows, final Function<T, ?> document)
     {
-        return service.read(query.participantId(), reader -> Documents.page(name, rows.apply(reader, query), document));
+        return service.read(query.participantId(), reader ->
+        {
+            final RecordsReader.Page<T> page = rows.apply(reader, query);
+            final Map<String, Object> answer = Documents.page(name, page, document);
+            if (page.next() == null && query.mayBeCutOff())
+            {
+                reader.completeFrom().ifPresent(time -> answer.put("completeFrom", time));
+            }
+            return answer;
+        });
     }
 
     private static <T> CompletableFuture<?> list(

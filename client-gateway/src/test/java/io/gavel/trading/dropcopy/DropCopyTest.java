@@ -50,6 +50,7 @@ class DropCopyTest
     private final ExecutionBatch events = new ExecutionBatch();
     private final List<AutoCloseable> clients = new ArrayList<>();
     private final List<Long> ofAlice = new ArrayList<>();
+    private final DropCopyContext context = new DropCopyContext();
     private EventNode first;
     private EventNode second;
     private Members members;
@@ -90,7 +91,7 @@ class DropCopyTest
 
     private void serve(final Path records) throws IOException
     {
-        server = DropCopyServer.launch(new DropCopyContext().members(members).directory(records).readersMax(4)
+        server = DropCopyServer.launch(context.members(members).directory(records).readersMax(4)
             .gatekeeper(new PasswordGatekeeper(Map.of(
                 "alice", new Reader(1, -1, Role.TRADER, "alice", 0),
                 "alice-copy", new Reader(8, 1, Role.DROP_COPY_READER, "alice-copy", 0),
@@ -267,6 +268,23 @@ class DropCopyTest
         final String error = assertThrows(IOException.class, () -> early.next(LONG)).getMessage();
         assertTrue(error.startsWith("EVENTS_GONE: events before 4 "), error);
         assertEquals(ofAlice, take(read("alice", 4L), 2));
+    }
+
+    @Test
+    void shouldBeginTemporaryRecordsWithTheNewestEvents() throws Exception
+    {
+        second.close();
+        members = new Members(members.nodes().subList(0, 1));
+        while (first.publish(nextBatch(30)) < EventStream.TERM_LENGTH + 100_000)
+        {
+            ofAlice.clear();
+        }
+        context.replayedEventsMax(100);
+        serve();
+
+        assertEquals(ofAlice, take(read("alice", ofAlice.get(0)), ofAlice.size()));
+        final DropCopyClient early = read("alice", 1L);
+        assertTrue(assertThrows(IOException.class, () -> early.next(LONG)).getMessage().startsWith("EVENTS_GONE"));
     }
 
     /** The venue had executions 1 and 2, of which a restore keeps the first. */

@@ -5,6 +5,7 @@ import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.gateway.Certificates;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Side;
@@ -37,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -177,6 +179,29 @@ class BrokerSessionTest
                 broker.expect("43=Y|11=o" + i, "43=Y|11=c" + i);
             }
             broker.expectNoMore();
+        }
+    }
+
+    @Test
+    void shouldFillTheGapOfDeletedMessagesAndSaySo() throws Exception
+    {
+        try (Broker broker = logOn(FixVersion.FIX44))
+        {
+            broker.send("35=D|44=99|11=old");
+            broker.expect("150=0|11=old");
+            broker.drop();
+            store().close();
+            try (SessionStore later = new SessionStore(
+                directory, session, Clock.offset(Clock.systemUTC(), Duration.ofDays(31)), Retention.DEFAULT))
+            {
+                later.incrNextSenderMsgSeqNum();
+                later.commit();
+            }
+            broker.store.setNextTargetMsgSeqNum(1);
+            broker.logOn(acceptor.port(), key);
+            broker.expect("35=B|148=Messages are not kept");
+            broker.send("35=F|11=cancel|41=old");
+            broker.expect("150=4|11=cancel");
         }
     }
 

@@ -8,6 +8,7 @@ import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.venue.DriverDirectory;
@@ -67,7 +68,7 @@ final class RecordedVenue implements AutoCloseable
     <T> T read(final Database database, final Function<RecordsReader, T> question)
     {
         final Listing listing = trader.instrument(SYMBOL);
-        try (Records records = Records.launch(database, 0, id -> listing,
+        try (Records records = Records.launch(database, Retention.DEFAULT, id -> listing,
             id -> 1 == id ? listing.quote() : listing.base(),
             Projection.Stream.of(driver.aeron(), cluster.members(), TestCluster.FOLLOWER)))
         {

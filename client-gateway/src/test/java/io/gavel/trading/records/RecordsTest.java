@@ -8,8 +8,11 @@ import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.gateway.projection.Retention;
+import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.schema.ApiKeyRevokedEncoder;
@@ -35,6 +38,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -66,6 +70,7 @@ class RecordsTest
 {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    private static final Retention FOR_EVER = Retention.ofDays(0);
     private static final Listing SHARE =
         new Listing(1, "ACME", new Asset(2, "ACME", 0), new Asset(1, "USD", 2), 10_000_000_000L, 10);
 
@@ -104,7 +109,7 @@ class RecordsTest
         final Database database, final int retentionDays,
         final BiFunction<Checkpoint, EventListener, Projection.Stream> streams)
     {
-        return Records.launch(database, retentionDays, id -> SHARE, id -> SHARE.quote(), streams);
+        return Records.launch(database, Retention.ofDays(retentionDays), id -> SHARE, id -> SHARE.quote(), streams);
     }
 
     /** Reads behind all that has happened. */
@@ -170,7 +175,7 @@ class RecordsTest
         {
             assertTrue(Tables.schema(database).claim(connection));
             final RecordsWriter writer = new RecordsWriter(
-                database, connection, new Catalog(id -> SHARE, id -> SHARE.quote()), 0);
+                database, connection, new Catalog(id -> SHARE, id -> SHARE.quote()), FOR_EVER);
             final ReplayedBatches stream =
                 new ReplayedBatches(batches, Tables.REACHED.read(connection), new EventListener()
                 {
@@ -379,6 +384,92 @@ class RecordsTest
         }
     }
 
+    private Records launch(final Retention retention)
+    {
+        return Records.launch(database, retention, id -> SHARE, id -> SHARE.quote(),
+            (from, listener) -> new ReplayedBatches(batches, from, listener));
+    }
+
+    @Test
+    void shouldLevelOffAtItsSizeAndKeepOpenAndNewOrders() throws SQLException
+    {
+        final long size = 2 << 20;
+        final ReportedOrders.Order open = orders.place(0, 0, 1, "open", 5);
+        try (Records records = launch(new Retention(0, size)); Connection connection = database.connect())
+        {
+            for (int minute = 0; minute < 60; minute++)
+            {
+                orders.at(ReportedOrders.FIRST_NS + TimeUnit.MINUTES.toNanos(minute));
+                for (int i = 0; i < 100; i++)
+                {
+                    orders.cancel(orders.place(0, 0, 1, minute + "-" + i, 5));
+                }
+                happen();
+                read(records, reader -> 0);
+            }
+            final long rows = Sql.numbers(connection, "SELECT COUNT(*) FROM updates").get(0);
+            assertTrue(rows > size / 1_000 && rows < size / 250, rows + " rows");
+            assertEquals(List.of(true, false, true), read(records, reader -> Stream.of("open", "1-0", "55-0")
+                .map(id -> reader.order(0, id).isPresent()).toList()));
+
+            final RecordsQuery early = new RecordsQuery(0, 0).between(ReportedOrders.FIRST_NS, Long.MAX_VALUE);
+            final Instant complete = read(records, RecordsReader::completeFrom).orElseThrow();
+            assertTrue(assertThrows(CompletionException.class, () -> read(records, reader -> reader.orders(early)))
+                .getMessage().contains("complete from " + complete));
+            assertEquals(open.orderId,
+                read(records, reader -> reader.orders(early.open(true))).rows().get(0).orderId());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldDeleteByDefaultOnlyInRecordsThatAreNew(final boolean isNew) throws SQLException
+    {
+        if (!isNew)
+        {
+            final Schema now = Tables.schema(database);
+            try (Connection connection = database.connect())
+            {
+                new Schema(database, now.name(), now.mainTable(), now.commitTable(), now.steps().subList(0, 3))
+                    .migrate(connection);
+                Tables.REACHED.commit(connection, Checkpoint.BEGINNING);
+            }
+        }
+        orders.cancel(orders.place(0, 0, 1, "old", 5));
+        orders.at(ReportedOrders.FIRST_NS + 31 * DAY_NS);
+        orders.place(0, 0, 1, "new", 5);
+        happen();
+        try (Records records = launch(Retention.DEFAULT))
+        {
+            assertEquals(isNew, read(records, reader -> reader.order(0, "old")).isEmpty());
+        }
+    }
+
+    @Test
+    void shouldReplaceItsOpenOrdersByThoseOfASnapshotBehindAPurge() throws SQLException
+    {
+        orders.cancel(orders.place(0, 0, 1, "closed", 5));
+        orders.place(0, 0, 1, "ended-unseen", 5);
+        happen();
+        try (Records records = launch(0))
+        {
+            read(records, reader -> 0);
+        }
+        try (Connection connection = database.connect())
+        {
+            final Catalog catalog = new Catalog(id -> SHARE, id -> SHARE.quote());
+            final RecordsWriter writer = new RecordsWriter(database, connection, catalog, FOR_EVER);
+            final Checkpoint place = new Checkpoint(900, 64_000, -ReportedOrders.FIRST_NS - DAY_NS);
+            writer.onSnapshot(new VenueSnapshot(place, List.of()));
+            writer.commit(place);
+
+            final RecordsReader reader = new RecordsReader(connection, catalog);
+            assertEquals(List.of("closed"),
+                reader.orders(new RecordsQuery(0, 0)).rows().stream().map(order -> order.last().clOrdId()).toList());
+            assertEquals(Instant.EPOCH.plusNanos(1 - place.timeNs()), reader.completeFrom().orElseThrow());
+        }
+    }
+
     /** The venue was restored from a backup, and has other events now. */
     @Test
     void shouldHoldAnAnswerThatIsFarAheadOfTheStreamsButNotForEver()
@@ -515,14 +606,15 @@ class RecordsTest
             final Listing listing = venue.trader.instrument(RecordedVenue.SYMBOL);
             final Catalog catalog = new Catalog(id -> listing, id -> listing.quote());
 
-            assertTrue(new RecordsWriter(database, connection, catalog, 0).goBack(kept));
+            assertTrue(new RecordsWriter(database, connection, catalog, FOR_EVER).goBack(kept));
             assertEquals(before, rows(connection));
             assertEquals(kept, Tables.REACHED.read(connection));
             connection.rollback();
 
             venue.operator.ledger().bustTrade(1).join();
             venue.read(database, reader -> 0);
-            assertFalse(new RecordsWriter(database, connection, catalog, 0).goBack(kept), "a bust can't be undone");
+            assertFalse(new RecordsWriter(database, connection, catalog, FOR_EVER).goBack(kept),
+                "a bust can't be undone");
         }
     }
 

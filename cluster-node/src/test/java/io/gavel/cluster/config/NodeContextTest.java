@@ -52,7 +52,8 @@ class NodeContextTest
     void shouldAdmitAsManySessionsAsFitBesideLogAndFeeds() throws IOException
     {
         final NodeSizes sizes = load(file(
-            "gavel.profile=production\ngavel.ingress.term.length=1m\ngavel.egress.term.length=1m\n")).conclude().sizes();
+            "gavel.profile=production\ngavel.ingress.term.length=1m\ngavel.egress.term.length=1m\n"))
+            .conclude().sizes();
         assertEquals(6 << 20, sizes.sessionBytes());
         assertEquals(346, sizes.sessionsFitting(4L << 30, 24));
         assertEquals(202, sizes.sessionsFitting(4L << 30, 128));

@@ -36,6 +36,12 @@ public interface EventListener
         return false;
     }
 
+    /** Whether it wants a snapshot where its next events are purged. A projection's stream asks before it begins. */
+    default boolean bridgesPurge()
+    {
+        return false;
+    }
+
     /** What the listener has of the venue is replaced; {@link #onBegin} with the snapshot's place follows. */
     default void onSnapshot(final VenueSnapshot snapshot)
     {

@@ -73,6 +73,17 @@ public interface Database
     /** Deletes all rows of tables. */
     void clear(Connection connection, String... tables) throws SQLException;
 
+    /**
+     * What the rows take, without the free space that later ones will use. It includes the present transaction.
+     *
+     * @param table    that has nearly all rows.
+     * @param rowBytes what one of them takes, for a database that only counts them.
+     */
+    default long usedBytes(final Connection connection, final String table, final int rowBytes) throws SQLException
+    {
+        return rowBytes * Sql.numbers(connection, "SELECT COUNT(*) FROM " + table).get(0);
+    }
+
     /** Where it is, for people. */
     @Override
     String toString();

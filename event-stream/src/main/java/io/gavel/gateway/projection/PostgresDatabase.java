@@ -197,6 +197,18 @@ public class PostgresDatabase implements Database
         execute(connection, "TRUNCATE " + String.join(", ", tables));
     }
 
+    /** A table's files don't tell their free space. The statistics count its rows, and what is not yet in them. */
+    @Override
+    public final long usedBytes(final Connection connection, final String table, final int rowBytes)
+        throws SQLException
+    {
+        return rowBytes * Sql.numbers(connection, """
+            SELECT SUM(pg_stat_get_live_tuples(oid) + pg_stat_get_xact_tuples_inserted(oid) -
+                pg_stat_get_xact_tuples_deleted(oid)) FROM pg_class WHERE relkind = 'r' AND oid IN
+                (SELECT %1$s UNION ALL SELECT inhrelid FROM pg_inherits WHERE inhparent = %1$s)
+            """.formatted("CAST('" + table + "' AS regclass)")).get(0);
+    }
+
     @Override
     public final String toString()
     {

@@ -97,14 +97,18 @@ public abstract class Projection<R> implements AutoCloseable
                 .onRestore(RestorePolicy.STOP)));
         }
 
-        /** The same, where a blank writer that takes a snapshot gets one in place of more than so many bytes. */
+        /**
+         * The same, where a blank writer that takes a snapshot gets one in place of more than so many bytes. A writer
+         * that bridges a purge gets one in place of purged events.
+         */
         static BiFunction<Checkpoint, EventListener, Stream> of(
             final Aeron aeron, final Members members, final ArchiveCredentials credentials, final long replayMaxBytes)
         {
-            return (from, listener) -> !listener.takesSnapshot() ?
+            return (from, listener) -> !listener.takesSnapshot() && !listener.bridgesPurge() ?
                 of(aeron, members, credentials).apply(from, listener) :
                 of(new EventFeed(new EventFeed.Context().credentials(credentials).aeron(aeron).members(members)
-                    .listener(listener).beginWithPrivateSnapshot(replayMaxBytes).nodesMax(1)
+                    .beginWithPrivateSnapshot(listener.takesSnapshot() ? replayMaxBytes : Long.MAX_VALUE)
+                    .listener(listener).from(from).nodesMax(1)
                     .onRestore(RestorePolicy.STOP)));
         }
 
@@ -248,6 +252,7 @@ public abstract class Projection<R> implements AutoCloseable
     /** Any thread: has everything written anew, as the venue has other events than before. */
     public final void forget()
     {
+        venueEpoch.set(0);
         isForgotten = true;
         sleeper.wake();
     }
@@ -458,7 +463,7 @@ public abstract class Projection<R> implements AutoCloseable
                 writer = writer(connection);
                 if (eventSeq > kept.eventSeq() && (0 == kept.eventSeq() || !writer.goBack(kept)))
                 {
-                    LOGGER.log(Level.WARNING, name + ": written anew from the first event");
+                    LOGGER.log(Level.WARNING, name + ": written anew from the events that the venue has");
                     clear();
                 }
                 release();
@@ -620,9 +625,15 @@ public abstract class Projection<R> implements AutoCloseable
         }
 
         @Override
+        public boolean bridgesPurge()
+        {
+            return writer.bridgesPurge();
+        }
+
+        @Override
         public void onSnapshot(final VenueSnapshot snapshot)
         {
-            if (!snapshot.records().isEmpty() && writer.takesSnapshot())
+            if (!snapshot.records().isEmpty() && (writer.takesSnapshot() || writer.bridgesPurge()))
             {
                 try
                 {
@@ -635,7 +646,7 @@ public abstract class Projection<R> implements AutoCloseable
                 writer.onSnapshot(snapshot);
                 deliveredSeq = snapshot.place().eventSeq();
                 LOGGER.log(Level.WARNING, name + ": beginning with the snapshot behind event " + deliveredSeq +
-                    ": what had ended by then is not kept in " + database);
+                    ": what ended before it may be missing in " + database);
             }
         }
 

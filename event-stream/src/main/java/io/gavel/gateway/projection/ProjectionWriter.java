@@ -16,7 +16,13 @@ public interface ProjectionWriter
         return false;
     }
 
-    /** Comes only where it {@link #takesSnapshot()}. */
+    /** Whether it goes on with such a snapshot where its next events are purged, whatever it has by then. */
+    default boolean bridgesPurge()
+    {
+        return false;
+    }
+
+    /** Comes only where it {@link #takesSnapshot()} or {@link #bridgesPurge()}. */
     default void onSnapshot(final VenueSnapshot snapshot)
     {
     }
@@ -25,7 +31,8 @@ public interface ProjectionWriter
     void commit(Checkpoint reached);
 
     /**
-     * Takes back what the events behind a place have written, and commits. Nothing is uncommitted at the call.
+     * Takes back what the events behind a place have written, and commits. It may go back to an earlier place.
+     * Nothing is uncommitted at the call.
      *
      * @return false where it can't, and has changed nothing. Then everything is written anew.
      */

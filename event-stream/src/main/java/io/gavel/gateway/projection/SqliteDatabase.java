@@ -13,6 +13,10 @@ import org.sqlite.SQLiteOpenMode;
 /** A file that one process has for itself. */
 public class SqliteDatabase implements Database
 {
+    /** A query for the bytes of the pages that are in use. */
+    public static final String USED_BYTES = "SELECT (page_count - freelist_count) * page_size " +
+        "FROM pragma_page_count(), pragma_freelist_count(), pragma_page_size()";
+
     private static final int BUSY_TIMEOUT_MS = 10_000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int CACHE_KIB = 32 * 1024;
@@ -124,6 +128,13 @@ public class SqliteDatabase implements Database
         {
             Sql.update(connection, "DELETE FROM " + table);
         }
+    }
+
+    @Override
+    public final long usedBytes(final Connection connection, final String table, final int rowBytes)
+        throws SQLException
+    {
+        return Sql.numbers(connection, USED_BYTES).get(0);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import java.io.IOException;
@@ -27,16 +28,16 @@ public final class History extends Projection<HistoryReader>
 
     private final HistoryStore store;
     private final Schema schema;
-    private final int retentionDays;
+    private final Retention retention;
     private final boolean isOlderThanTheVenue;
 
-    private History(final HistoryStore store, final int retentionDays, final boolean isOlderThanTheVenue,
+    private History(final HistoryStore store, final Retention retention, final boolean isOlderThanTheVenue,
         final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
         super("history", store, HistoryStore.REACHED, COMMIT_INTERVAL_NS, streams);
         this.store = store;
         schema = store.schema();
-        this.retentionDays = retentionDays;
+        this.retention = retention;
         this.isOlderThanTheVenue = isOlderThanTheVenue;
         start();
     }
@@ -57,6 +58,13 @@ public final class History extends Projection<HistoryReader>
     public static History launch(final Path directory, final int retentionDays,
         final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
     {
+        return launch(directory, Retention.ofDays(retentionDays), streams);
+    }
+
+    /** The same with limits of age and size. */
+    public static History launch(final Path directory, final Retention retention,
+        final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
+    {
         final HistoryStore store = new SqliteStore(directory.resolve(FILE_NAME));
         store.schema().inspect();
         final boolean isOlder;
@@ -71,7 +79,7 @@ public final class History extends Projection<HistoryReader>
             throw new IOException(store + " cannot be opened as a history (" + e.getMessage() +
                 "): move it away, and it is written anew from the venue's events", e);
         }
-        return new History(store, retentionDays, isOlder, streams);
+        return new History(store, retention, isOlder, streams);
     }
 
     /**
@@ -87,7 +95,7 @@ public final class History extends Projection<HistoryReader>
         try (Connection connection = store.connect())
         {
             store.claim(connection);
-            final HistoryWriter writer = new HistoryWriter(store, connection, 0);
+            final HistoryWriter writer = new HistoryWriter(store, connection, Retention.ofDays(0));
             trades.forEach((instrumentId, all) -> all.forEach(trade -> writer.onTrade(instrumentId, trade)));
             writer.commit(Checkpoint.BEGINNING);
         }
@@ -111,14 +119,21 @@ public final class History extends Projection<HistoryReader>
     public static History launch(final String url, final int retentionDays,
         final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        return launch(new PostgresStore(url), retentionDays, streams);
+        return launch(url, Retention.ofDays(retentionDays), streams);
     }
 
-    static History launch(final HistoryStore store, final int retentionDays,
+    /** The same with limits of age and size. */
+    public static History launch(final String url, final Retention retention,
+        final BiFunction<Checkpoint, EventListener, Stream> streams)
+    {
+        return launch(new PostgresStore(url), retention, streams);
+    }
+
+    static History launch(final HistoryStore store, final Retention retention,
         final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
         store.schema().tryMigrate();
-        return new History(store, retentionDays, false, streams);
+        return new History(store, retention, false, streams);
     }
 
     @Override
@@ -136,7 +151,7 @@ public final class History extends Projection<HistoryReader>
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        return new HistoryWriter(store, connection, retentionDays);
+        return new HistoryWriter(store, connection, retention);
     }
 
     @Override

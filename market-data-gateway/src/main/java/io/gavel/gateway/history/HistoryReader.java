@@ -46,6 +46,20 @@ public final class HistoryReader
         this.connection = connection;
     }
 
+    /** The second from which no trade is missing, since 1970; 0 where none ever was. */
+    public long completeSeconds()
+    {
+        try
+        {
+            return Math.floorDiv(Sql.numbers(connection, "SELECT complete_ns FROM trade_kept").get(0) - 1,
+                TimeUnit.SECONDS.toNanos(1)) + 1;
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot read how much is kept", e);
+        }
+    }
+
     /** Reads a candle from the columns of {@link #CANDLE}. */
     static Candle candle(final ResultSet row, final int column) throws SQLException
     {

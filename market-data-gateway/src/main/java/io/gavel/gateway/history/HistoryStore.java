@@ -36,7 +36,17 @@ interface HistoryStore extends Database
     /** The tables. A change to them is a new step at the end. */
     default Schema schema()
     {
-        return new Schema(this, "history", "trade", REACHED.table(), List.of(firstTables(), REACHED.epochStep()));
+        return new Schema(this, "history", "trade", REACHED.table(), List.of(firstTables(), REACHED.epochStep(),
+            Migration.additive(
+            // Whether the default size applies, from when no trade is missing, and the last date that lacks minutes.
+            "CREATE TABLE trade_kept (is_new INTEGER NOT NULL, complete_ns BIGINT NOT NULL, cut_date BIGINT NOT NULL)",
+            "INSERT INTO trade_kept SELECT CASE WHEN COUNT(*) = 0 THEN 1 ELSE 0 END, 0, 0 FROM " + REACHED.table(),
+            "CREATE TABLE trade_mark (second " + keyType() + " PRIMARY KEY, event_seq BIGINT NOT NULL, " +
+                "position BIGINT NOT NULL, time_ns BIGINT NOT NULL, venue_id BIGINT NOT NULL, " +
+                "epoch INTEGER NOT NULL, match_id BIGINT NOT NULL)",
+            "CREATE TABLE trade_before (after_seq BIGINT, instrument_id INTEGER, match_id BIGINT, " +
+                "price_ticks BIGINT NOT NULL, lots BIGINT NOT NULL, busted INTEGER NOT NULL, " +
+                "corrected INTEGER NOT NULL, PRIMARY KEY (after_seq, instrument_id, match_id))")));
     }
 
     /**
@@ -52,6 +62,16 @@ interface HistoryStore extends Database
     /** Makes room for the trades of a date in UTC, days since 1970. */
     void beginDate(Connection connection, long date) throws SQLException;
 
-    /** Deletes trades and candles of a minute whose trading date is before a date; about so many rows at once. */
-    void forget(Connection connection, long oldestDate, long rows) throws SQLException;
+    /** About what a trade takes. */
+    int tradeBytes();
+
+    /**
+     * Drops the partitions whose trading dates are all before a date. Only a shared database has partitions.
+     *
+     * @return the date in UTC behind the last one that it dropped; 0 for none.
+     */
+    default long dropBefore(final Connection connection, final long oldestDate) throws SQLException
+    {
+        return 0;
+    }
 }

@@ -3,10 +3,14 @@ package io.gavel.gateway.history;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
+import java.nio.ByteOrder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,6 +18,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -43,7 +48,12 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     private final Map<Integer, TradingDay> days = new HashMap<>();
     private final Map<Integer, TradingDay> changedDays = new HashMap<>();
     private final Map<Span, Part> parts = new LinkedHashMap<>();
-    private final int retentionDays;
+    private final HistoryTrimmer trimmer;
+    private final HistoryMarks marks;
+    private long eventSeq;
+    private long committedSeq;
+    private long lastMatchId;
+    private long newestNs;
     private long newestDate;
     private long begunDate = -1;
     private long tradesInTransaction;
@@ -61,14 +71,19 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     /**
      * Goes on with what is there.
      *
-     * @param connection    that has the right to write; owned by this from here on.
-     * @param retentionDays trades and candles of a minute are kept for; 0 for ever. Candles of a day always are.
+     * @param connection that has the right to write; owned by this from here on.
+     * @param retention  of trades and candles of a minute. Candles of a day are always kept.
      */
-    HistoryWriter(final HistoryStore store, final Connection connection, final int retentionDays) throws SQLException
+    HistoryWriter(final HistoryStore store, final Connection connection, final Retention retention) throws SQLException
     {
         this.store = store;
         this.connection = connection;
-        this.retentionDays = retentionDays;
+        committedSeq = HistoryStore.REACHED.read(connection).eventSeq();
+        eventSeq = committedSeq;
+        trimmer = new HistoryTrimmer(store, connection, retention);
+        marks = new HistoryMarks(connection, committedSeq);
+        lastMatchId = number("SELECT MAX((SELECT MAX(match_id) FROM trade " +
+            "WHERE trade.instrument_id = trading_day.instrument_id)) FROM trading_day");
         insertTrade = connection.prepareStatement("INSERT INTO trade (instrument_id, match_id, time_ns, " +
             "price_ticks, lots, aggressor, busted, corrected, date) VALUES (?, ?, ?, ?, ?, ?, 0, 0, ?)");
         addCandle = connection.prepareStatement(INSERT_CANDLE + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
@@ -109,7 +124,32 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     @Override
     public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
+        // Every event begins with its eventSeq.
+        final long seq = buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        if (seq > eventSeq + 1)
+        {
+            onGap(EventSearch.timeNs(buffer, offset));
+        }
+        eventSeq = seq;
         trades.onEvent(templateId, buffer, offset);
+    }
+
+    private void onGap(final long endNs)
+    {
+        try
+        {
+            trimmer.onGap(endNs);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot note that events are missing", e);
+        }
+    }
+
+    /** The start of a time's minute, epoch seconds. */
+    static long minuteOf(final long timeNs)
+    {
+        return CandleInterval.MINUTE.startOf(TimeUnit.NANOSECONDS.toSeconds(timeNs));
     }
 
     private TradingDay day(final int instrumentId)
@@ -140,20 +180,15 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             throw new DatabaseException("cannot write trade " + trade.matchId(), e);
         }
         tradesInTransaction++;
+        lastMatchId = trade.matchId();
+        newestNs = Math.max(newestNs, trade.timeNs());
         add(instrumentId, MINUTE, date, trade);
         add(instrumentId, DAY, date, trade);
     }
 
-    /** Trading date that trades and candles of a minute are kept from. */
-    private long oldestDate()
-    {
-        return 0 == retentionDays ? 0 : newestDate - retentionDays;
-    }
-
     private void add(final int instrumentId, final int seconds, final long date, final Trade trade)
     {
-        final long time = DAY == seconds ? TimeUnit.DAYS.toSeconds(date) :
-            CandleInterval.MINUTE.startOf(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()));
+        final long time = DAY == seconds ? TimeUnit.DAYS.toSeconds(date) : minuteOf(trade.timeNs());
         final Part part = new Part(trade.matchId(), Candle.of(time, trade.priceTicks(), trade.lots()));
         parts.merge(new Span(instrumentId, seconds, time, date), part,
             (before, later) -> new Part(before.firstMatchId(), before.candle().followedBy(later.candle())));
@@ -165,6 +200,8 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         try
         {
             writeParts();
+            marks.beforeChange(committedSeq, instrumentId, change.matchId());
+            newestNs = Math.max(newestNs, change.timeNs());
             update("UPDATE trade SET price_ticks = ?, lots = ?, busted = CASE WHEN ? = 1 THEN 1 ELSE busted END, " +
                 "corrected = CASE WHEN ? = 1 THEN corrected ELSE 1 END WHERE instrument_id = ? AND match_id = ?",
                 change.priceTicks(), change.lots(), change.isBust() ? 1 : 0, change.isBust() ? 1 : 0,
@@ -173,13 +210,9 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
                 connection.prepareStatement("SELECT time_ns, date FROM trade WHERE instrument_id = ? AND match_id = ?"),
                 instrumentId, change.matchId()); ResultSet trade = query.executeQuery())
             {
-                // Of a date that is too old, trades and minutes may be gone in part: its candle stays as it is.
-                if (trade.next() && trade.getLong(2) >= oldestDate())
+                if (trade.next())
                 {
-                    final long minute =
-                        CandleInterval.MINUTE.startOf(TimeUnit.NANOSECONDS.toSeconds(trade.getLong(1)));
-                    rebuildMinutes(instrumentId, minute, minute + MINUTE);
-                    rebuildDay(instrumentId, trade.getLong(2));
+                    rebuild(new HistoryMarks.Undone(instrumentId, trade.getLong(1), trade.getLong(2)));
                 }
             }
         }
@@ -187,6 +220,12 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         {
             throw new DatabaseException("cannot change trade " + change.matchId(), e);
         }
+    }
+
+    private void rebuild(final HistoryMarks.Undone trade) throws SQLException
+    {
+        rebuildMinutes(trade.instrumentId(), minuteOf(trade.timeNs()), minuteOf(trade.timeNs()) + MINUTE);
+        rebuildDay(trade.instrumentId(), trade.date());
     }
 
     @Override
@@ -201,10 +240,10 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
                 writeParts();
                 update("UPDATE trade SET date = ? WHERE instrument_id = ? AND match_id >= ?",
                     date, instrumentId, day.firstMatchId);
-                final long timeNs = number("SELECT time_ns FROM trade WHERE instrument_id = ? AND match_id = ?",
-                    instrumentId, day.firstMatchId);
-                rebuildMinutes(instrumentId, CandleInterval.MINUTE.startOf(TimeUnit.NANOSECONDS.toSeconds(timeNs)),
-                    Long.MAX_VALUE);
+                for (final long timeNs : firstTimeFrom(instrumentId, day.firstMatchId))
+                {
+                    rebuildMinutes(instrumentId, minuteOf(timeNs), Long.MAX_VALUE);
+                }
                 rebuildDay(instrumentId, dateBefore);
                 rebuildDay(instrumentId, date);
                 update("DELETE FROM candle WHERE instrument_id = ? AND seconds = ? AND time = ? AND trades = 0",
@@ -222,12 +261,27 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         }
     }
 
-    /** Makes the candles of minutes anew, of the trades that hold. */
-    private void rebuildMinutes(final int instrumentId, final long fromSeconds, final long toSeconds)
+    /** The time of an instrument's first trade from an id on; empty where there is none. */
+    private List<Long> firstTimeFrom(final int instrumentId, final long matchId) throws SQLException
+    {
+        return Sql.numbers(connection, "SELECT time_ns FROM trade WHERE instrument_id = ? AND match_id >= ? " +
+            "ORDER BY match_id LIMIT 1", instrumentId, matchId);
+    }
+
+    /** Makes the candles of minutes anew, of the trades that hold. One whose first trades are deleted stays. */
+    private void rebuildMinutes(final int instrumentId, final long firstMinute, final long toSeconds)
         throws SQLException
     {
+        final boolean isCut = 0 != number("SELECT COUNT(*) FROM candle WHERE instrument_id = ? AND seconds = ? AND " +
+            "time = ? AND first_match_id < (SELECT MIN(match_id) FROM trade WHERE instrument_id = ?)",
+            instrumentId, MINUTE, firstMinute, instrumentId);
+        final long fromSeconds = firstMinute + (isCut ? MINUTE : 0);
         final long firstMatchId = number("SELECT MIN(first_match_id) FROM candle WHERE instrument_id = ? AND " +
             "seconds = ? AND time >= ? AND time < ?", instrumentId, MINUTE, fromSeconds, toSeconds);
+        if (0 == firstMatchId)
+        {
+            return;
+        }
         // An empty candle stays where a minute has no trade left: it knows where the trades begin.
         update("UPDATE candle SET open = 0, high = 0, low = 0, close = 0, volume = 0, notional_high = 0, " +
             "notional_low = 0, trades = 0 WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ?",
@@ -248,10 +302,14 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         writeParts();
     }
 
-    /** Makes the candle of a day anew, of its minutes. */
+    /** Makes the candle of a day anew, of its minutes. It stays as it is where some of those may be deleted. */
     private void rebuildDay(final int instrumentId, final long date) throws SQLException
     {
         writeParts();
+        if (!trimmer.isWhole(date))
+        {
+            return;
+        }
         final long time = TimeUnit.DAYS.toSeconds(date);
         Part day = null;
         try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT first_match_id, " +
@@ -302,18 +360,63 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         {
             writeParts();
             writeDays();
-            if (0 != retentionDays && 0 != newestDate)
-            {
-                // About twice as much as came, so that no commit takes long.
-                store.forget(connection, oldestDate(), FORGOTTEN_MIN + 2 * tradesInTransaction);
-            }
+            // About twice as much as came, so that no commit takes long.
+            trimmer.trim(newestDate, FORGOTTEN_MIN + 2 * tradesInTransaction);
+            marks.add(new HistoryMarks.Mark(reached, lastMatchId), Math.max(newestNs, reached.timeNs()),
+                trimmer.completeNs());
             HistoryStore.REACHED.commit(connection, reached);
+            committedSeq = reached.eventSeq();
             changedDays.clear();
             tradesInTransaction = 0;
         }
         catch (final SQLException e)
         {
             throw new DatabaseException("cannot commit", e);
+        }
+    }
+
+    /** Goes back to the last mark that the venue has kept. The events from there on come again. */
+    @Override
+    public boolean goBack(final Checkpoint kept)
+    {
+        try
+        {
+            final HistoryMarks.Mark mark = marks.upTo(kept.eventSeq());
+            if (null == mark)
+            {
+                return false;
+            }
+            for (final HistoryMarks.Undone trade : marks.undoChanges(mark))
+            {
+                rebuild(trade);
+            }
+            for (final int instrumentId : days.keySet())
+            {
+                deleteBehind(instrumentId, mark.matchId());
+            }
+            HistoryStore.REACHED.commit(connection, mark.place());
+            return true;
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot go back to event " + kept.eventSeq(), e);
+        }
+    }
+
+    private void deleteBehind(final int instrumentId, final long matchId) throws SQLException
+    {
+        for (final long timeNs : firstTimeFrom(instrumentId, matchId + 1))
+        {
+            final String lost = " FROM trade WHERE instrument_id = ? AND match_id > ?";
+            final List<Long> dates = Sql.numbers(connection, "SELECT DISTINCT date" + lost, instrumentId, matchId);
+            update("DELETE" + lost, instrumentId, matchId);
+            rebuildMinutes(instrumentId, minuteOf(timeNs), Long.MAX_VALUE);
+            update("DELETE FROM candle WHERE instrument_id = ? AND seconds = ? AND time >= ? AND first_match_id > ?",
+                instrumentId, MINUTE, minuteOf(timeNs), matchId);
+            for (final long date : dates)
+            {
+                rebuildDay(instrumentId, date);
+            }
         }
     }
 
@@ -347,8 +450,14 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             newestDate = 0;
             begunDate = -1;
             tradesInTransaction = 0;
+            eventSeq = 0;
+            committedSeq = 0;
+            lastMatchId = 0;
+            newestNs = 0;
             connection.rollback();
-            store.clear(connection, HistoryStore.REACHED.table(), "trade", "candle", "trading_day");
+            store.clear(connection,
+                HistoryStore.REACHED.table(), "trade", "candle", "trading_day", "trade_mark", "trade_before");
+            trimmer.clear();
             connection.commit();
         }
         catch (final SQLException e)

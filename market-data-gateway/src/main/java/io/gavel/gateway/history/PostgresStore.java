@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class PostgresStore extends PostgresDatabase implements HistoryStore
 {
     private static final int WEEK_DAYS = 7;
-
-    private long forgottenDate;
+    private static final int TRADE_BYTES = 150;
 
     PostgresStore(final String url)
     {
@@ -69,17 +68,22 @@ final class PostgresStore extends PostgresDatabase implements HistoryStore
     }
 
     @Override
-    public void forget(final Connection connection, final long oldestDate, final long rows) throws SQLException
+    public int tradeBytes()
     {
-        if (oldestDate == forgottenDate)
-        {
-            return;
-        }
-        forgottenDate = oldestDate;
+        return TRADE_BYTES;
+    }
+
+    @Override
+    public long dropBefore(final Connection connection, final long oldestDate) throws SQLException
+    {
+        long endDate = 0;
         // A trading day may begin on the evening before its date.
         for (final long first : partitions(connection, 0, number(oldestDate - 1 - WEEK_DAYS)))
         {
             execute(connection, "DROP TABLE trade_" + first, "DROP TABLE candle_" + first);
+            endDate = Math.max(endDate,
+                LocalDate.parse(Long.toString(first), DateTimeFormatter.BASIC_ISO_DATE).toEpochDay() + WEEK_DAYS);
         }
+        return endDate;
     }
 }

@@ -352,19 +352,20 @@ final class MarketDataRoutes
                 market.trades().newest(TradeHistory.CAPACITY), market.trades().isWhole()));
         }).thenCompose(newest ->
         {
-            final CompletableFuture<Page<Trade>> found = after < 0 ? newest(newest, cursor, times, limit) :
+            final CompletableFuture<Kept<Page<Trade>>> found = after < 0 ? newest(newest, cursor, times, limit) :
                 askHistory(newest.eventSeq(), reader -> page(reader.tradesAfter(newest.instrument().instrumentId(),
                 times.fromSeconds(), times.toSeconds(), after, limit + 1), limit));
-            return found.thenApplyAsync(page -> Json.object(json ->
+            return found.thenApplyAsync(kept -> Json.object(json ->
             {
                 json.writeStringField("symbol", symbol);
-                Json.rows(json, "trades", newest.instrument(), page.rows(), MarketJson::trade);
-                json.writeStringField("next", page.next());
+                Json.rows(json, "trades", newest.instrument(), kept.found().rows(), MarketJson::trade);
+                json.writeStringField("next", kept.found().next());
+                kept.write(json, times);
             }), request.eventLoop());
         });
     }
 
-    private CompletableFuture<Page<Trade>> newest(
+    private CompletableFuture<Kept<Page<Trade>>> newest(
         final Answer<NewestTrades> newest, final long cursor, final Times times, final int limit)
     {
         final List<Trade> kept = newest.what().trades();
@@ -373,8 +374,8 @@ final class MarketDataRoutes
             .takeWhile(trade -> seconds(trade) >= times.fromSeconds()).limit(limit + 1L).toList());
         final boolean isAll = newest.what().isAll() || found.size() > limit ||
             !kept.isEmpty() && seconds(kept.get(kept.size() - 1)) < times.fromSeconds();
-        return isAll ?
-            CompletableFuture.completedFuture(page(found, limit)) : older(newest, found, cursor, times, limit);
+        return isAll ? CompletableFuture.completedFuture(new Kept<>(page(found, limit), 0)) :
+            older(newest, found, cursor, times, limit);
     }
 
     private static long seconds(final Trade trade)
@@ -388,7 +389,7 @@ final class MarketDataRoutes
     }
 
     /** Adds trades to those found, from behind the oldest that the feed's thread has. */
-    private CompletableFuture<Page<Trade>> older(final Answer<NewestTrades> newest, final List<Trade> found,
+    private CompletableFuture<Kept<Page<Trade>>> older(final Answer<NewestTrades> newest, final List<Trade> found,
         final long cursor, final Times times, final int limit)
     {
         final int instrumentId = newest.instrument().instrumentId();
@@ -404,17 +405,17 @@ final class MarketDataRoutes
                 Math.min(cursor, oldestId), limit + 1 - found.size());
         }).thenApply(older ->
         {
-            if (null != older)
+            if (null != older.found())
             {
-                found.addAll(older);
-                return page(found, limit);
+                found.addAll(older.found());
+                return new Kept<>(page(found, limit), older.completeSeconds());
             }
             if (found.isEmpty())
             {
                 throw new ApiException(
                     503, "HISTORY_BEHIND", "the history has not come as far as these trades: try again later");
             }
-            return new Page<>(found, Long.toString(found.get(found.size() - 1).matchId()));
+            return new Kept<>(new Page<>(found, Long.toString(found.get(found.size() - 1).matchId())), 0);
         });
     }
 
@@ -519,20 +520,39 @@ final class MarketDataRoutes
         }).thenCompose(now -> askHistory(now.eventSeq(), reader ->
             question.apply(reader, new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
                 Math.min(isForward ? times.toSeconds() : cursor, now.what() + aheadSeconds + 1), limit)))
-            .thenApplyAsync(page -> Json.object(json ->
+            .thenApplyAsync(kept -> Json.object(json ->
             {
+                final HistoryReader.Page<T> page = kept.found();
                 json.writeStringField("symbol", symbol);
                 head.write(json);
                 json.writeBooleanField("stale", now.stale() || republisher.history().eventSeq() < now.eventSeq());
                 Json.rows(json, name, now.instrument(), page.rows(), row);
                 json.writeStringField("next", 0 == page.olderSeconds() ? null : Long.toString(page.olderSeconds()));
+                // Candles of a day are never deleted.
+                if (0 == aheadSeconds)
+                {
+                    kept.write(json, times);
+                }
             }), request.eventLoop()));
     }
 
-    /** Asks the history as soon as it has an event, or after a second what there is. */
-    private <T> CompletableFuture<T> askHistory(final long eventSeq, final Function<HistoryReader, T> question)
+    /** An answer of the history, and the second from which that lacks no trade. */
+    private record Kept<T>(T found, long completeSeconds)
     {
-        return republisher.history().ask(eventSeq, HISTORY_WAIT_NS, question)
+        void write(final JsonGenerator json, final Times asked) throws IOException
+        {
+            if (asked.fromSeconds() < completeSeconds)
+            {
+                json.writeNumberField("completeFrom", completeSeconds);
+            }
+        }
+    }
+
+    /** Asks the history as soon as it has an event, or after a second what there is. */
+    private <T> CompletableFuture<Kept<T>> askHistory(final long eventSeq, final Function<HistoryReader, T> question)
+    {
+        return republisher.history()
+            .ask(eventSeq, HISTORY_WAIT_NS, reader -> new Kept<>(question.apply(reader), reader.completeSeconds()))
             .orTimeout(HISTORY_TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(MarketDataRoutes::unanswered);
     }
 

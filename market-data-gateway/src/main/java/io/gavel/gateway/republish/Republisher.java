@@ -56,6 +56,7 @@ public final class Republisher implements EventListener, MarketListener
     // The markets are those of a checkpoint, and no node has said yet that they are its own.
     private boolean isUnproven;
     private boolean wasLive;
+    private boolean isRestored;
     private long staleSinceNs = System.nanoTime();
     private long nextSecondNs = System.nanoTime();
     private volatile boolean isClosed;
@@ -201,16 +202,23 @@ public final class Republisher implements EventListener, MarketListener
             topics.clear();
         }
         wasLive = false;
+        isRestored = 0 != lost.epoch();
+        if (null != history)
+        {
+            history.expectEpoch(lost.epoch());
+        }
     }
 
     /** The markets are those of a checkpoint; where they turn out to be another venue's, all begins anew. */
     @Override
     public void onBegin(final Checkpoint from)
     {
-        if (null != history && from.eventSeq() < eventSeq)
+        // After a restore the history goes back by itself.
+        if (null != history && from.eventSeq() < eventSeq && !isRestored)
         {
             history.forget();
         }
+        isRestored = false;
         eventSeq = from.eventSeq();
         isUnproven = eventSeq > 0;
         if (!isUnproven)

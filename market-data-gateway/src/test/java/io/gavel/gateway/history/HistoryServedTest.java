@@ -1,6 +1,7 @@
 package io.gavel.gateway.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +10,7 @@ import io.gavel.gateway.GatewayRig;
 import io.gavel.schema.Side;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +56,14 @@ class HistoryServedTest
             assertEquals(0, older.get("candles").get(1).get("trades").asInt(), older.toString());
             assertEquals("1.00", older.get("candles").get(1).get("close").asText(), older.toString());
             assertTrue(older.get("next").isNull(), older.toString());
+            assertFalse(older.has("completeFrom"), older.toString());
+
+            rig.events().at(EventEncoder.FIRST_TIME_NS + TimeUnit.DAYS.toNanos(40))
+                .executed(AAPL, 1, Side.BUY, 100, 1, 989);
+            rig.publish();
+            final long complete = candles(rig, "").path("completeFrom").asLong();
+            assertEquals(TimeUnit.NANOSECONDS.toSeconds(EventEncoder.FIRST_TIME_NS + 3 * MINUTE_NS) + 2, complete);
+            assertFalse(candles(rig, "&startTime=" + complete).has("completeFrom"));
         }
     }
 

@@ -1,11 +1,13 @@
 package io.gavel.gateway.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.EventStream;
@@ -49,6 +51,7 @@ class HistoryTest
     private final EventEncoder events = new EventEncoder();
     private HistoryStore store;
     private HistoryWriter writer;
+    private Retention retention = Retention.DEFAULT;
 
     /** An empty one. */
     HistoryStore newStore() throws SQLException
@@ -67,7 +70,7 @@ class HistoryTest
     {
         final Connection connection = store.connect();
         assertTrue(store.claim(connection));
-        writer = new HistoryWriter(store, connection, 30);
+        writer = new HistoryWriter(store, connection, retention);
     }
 
     @AfterEach
@@ -240,6 +243,68 @@ class HistoryTest
         assertEquals(List.of(110L), read(reader -> reader.trades(AAPL, 0, Long.MAX_VALUE, Long.MAX_VALUE, 10)).stream()
             .map(Trade::priceTicks).toList());
         assertEquals(2, candles(CandleInterval.DAY, MIDNIGHT + 41 * 86_400).size());
+    }
+
+    private List<Trade> allTrades(final int instrumentId) throws SQLException
+    {
+        return read(reader -> reader.trades(instrumentId, 0, Long.MAX_VALUE, Long.MAX_VALUE, 1_000_000));
+    }
+
+    @Test
+    void shouldLevelOffAtItsSizeAndSayFromWhenItIsComplete() throws SQLException
+    {
+        retention = new Retention(0, 256 << 10);
+        writer.close();
+        open();
+        assertEquals(0, read(HistoryReader::completeSeconds));
+        trade(FIRST, 1, 1).executed(MSFT, 2, Side.BUY, 5, 5, 1);
+        for (int second = 1; second <= 200; second++)
+        {
+            for (int i = 0; i < 100; i++)
+            {
+                trade(FIRST + second * SECOND_NS, 100, 1);
+            }
+            write();
+        }
+
+        final List<Trade> kept = allTrades(AAPL);
+        final long bytes = (long)kept.size() * store.tradeBytes();
+        assertTrue(bytes > retention.bytes() / 2 && bytes < retention.bytes() * 5 / 4, kept.size() + " trades");
+        assertEquals(List.of(), allTrades(MSFT));
+        final long complete = read(HistoryReader::completeSeconds);
+        assertEquals(100 * (START + 201 - complete),
+            kept.stream().filter(each -> each.timeNs() >= complete * SECOND_NS).count());
+        // The oldest trade's minute is cut, and its candle stays.
+        trade(FIRST + 300 * SECOND_NS, 100, 1).busted(AAPL, kept.get(0).matchId() + 1, 100, 1)
+            .busted(AAPL, kept.get(kept.size() - 50).matchId(), 100, 1);
+        write();
+        assertEquals(20_001, candles(CandleInterval.DAY, MIDNIGHT + 86_400).get(0).trades());
+    }
+
+    @Test
+    void shouldGoBackToWhatItHadBeforeLostEvents() throws SQLException
+    {
+        trade(FIRST, 100, 1);
+        trade(FIRST + SECOND_NS, 105, 2);
+        write();
+        final Checkpoint kept = new Checkpoint(events.eventSeq(), 64 * events.eventSeq());
+        final long end = MIDNIGHT + 86_400;
+        final List<?> before = List.of(allTrades(AAPL), allTrades(MSFT), candles(CandleInterval.MINUTE, START + 600),
+            candles(CandleInterval.DAY, end));
+
+        trade(FIRST + 5 * SECOND_NS, 200, 3).corrected(AAPL, 1, 100, 1, 90, 4).executed(MSFT, 2, Side.BUY, 5, 5, 1);
+        write();
+        trade(FIRST + 130 * SECOND_NS, 50, 1).busted(AAPL, 1, 90, 4).busted(AAPL, 2, 105, 2).busted(AAPL, 3, 200, 3);
+        write();
+
+        assertFalse(writer.goBack(new Checkpoint(1, 64)), "no commit is that early");
+        assertTrue(writer.goBack(new Checkpoint(kept.eventSeq() + 1, 0)));
+        assertEquals(before, List.of(allTrades(AAPL), allTrades(MSFT), candles(CandleInterval.MINUTE, START + 600),
+            candles(CandleInterval.DAY, end)));
+        try (Connection connection = store.connect())
+        {
+            assertEquals(kept, HistoryStore.REACHED.read(connection));
+        }
     }
 
     /** Trades, busts and corrections at random: candles and averages equal those that are made of what holds. */

@@ -9,6 +9,7 @@ import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.ReplayedBatches;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresServer;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.Side;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -63,7 +64,8 @@ class PostgresHistoryTest extends HistoryTest
     /** One of the gateways that share a database. */
     private History launch(final HistoryStore store)
     {
-        return History.launch(store, 0, (from, listener) -> new ReplayedBatches(batches, from, listener));
+        return History.launch(store, Retention.DEFAULT,
+            (from, listener) -> new ReplayedBatches(batches, from, listener));
     }
 
     private void awaitAll(final History history)

@@ -1,12 +1,14 @@
 package io.gavel.ops.clientgateway;
 
 import io.gavel.client.ConnectionListener;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerOptions;
+import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.keys.MasterKey;
@@ -50,9 +52,13 @@ public final class ClientGatewayServeCommand extends VenueCommand
         description = "A PostgreSQL database for orders and executions (default: a file in --data).")
     private String records;
 
-    @Option(names = "--records-days", defaultValue = "0", paramLabel = "N",
-        description = "Days that an order is kept after its end; 0 for ever (default: ${DEFAULT-VALUE}).")
-    private int recordsDays;
+    @Option(names = "--records-days", paramLabel = "N", description = "Days that an order is kept after its end; 0 " +
+        "for ever. Without this and --records-size, new records keep 30 days and 16g, and older ones all.")
+    private Integer recordsDays;
+
+    @Option(names = "--records-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
+        description = "What the records may take, such as 100g, or unlimited.")
+    private Long recordsBytes;
 
     @Option(names = "--replay-all",
         description = "Fill blank records with all events that the venue has, however long that takes (default: " +
@@ -72,6 +78,14 @@ public final class ClientGatewayServeCommand extends VenueCommand
     @Option(names = "--fix-dir", paramLabel = "DIR",
         description = "Directory of the FIX sessions, which gateways may share (default: fix in --data).")
     private Path fixDirectory;
+
+    @Option(names = "--fix-days", paramLabel = "N", description = "Days that a FIX session can have a message " +
+        "resent; 0 for ever. Without this and --fix-size, a new store keeps 30 days and 1g, and an older one all.")
+    private Integer fixDays;
+
+    @Option(names = "--fix-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
+        description = "What the store of one FIX session may take, such as 500m, or unlimited.")
+    private Long fixBytes;
 
     @Option(names = "--sdk-port", paramLabel = "PORT",
         description = "Serve the SDK over TLS on this port; 0 for any that is free. Needs a certificate.")
@@ -117,7 +131,7 @@ public final class ClientGatewayServeCommand extends VenueCommand
 
     private ClientGateway.Settings settings(final BlockingQueue<RuntimeException> failures) throws IOException
     {
-        output.checkRange("--records-days", recordsDays, 0, 36_500);
+        final Retention kept = StoreSizeConverter.retention("--records-days", recordsDays, recordsBytes, output);
         if (records != null && (!records.startsWith("jdbc:postgresql://") || records.contains("password=")))
         {
             throw output.wrongArgument(
@@ -148,7 +162,8 @@ public final class ClientGatewayServeCommand extends VenueCommand
         settings.directory = data;
         settings.marketData = marketData;
         settings.recordsUrl = records;
-        settings.recordsDays = recordsDays;
+        settings.recordsDays = kept.days();
+        settings.recordsBytes = kept.bytes();
         settings.replaysAll = replaysAll;
         settings.patience = patience;
         server.applyTo(settings, data, output);
@@ -167,10 +182,12 @@ public final class ClientGatewayServeCommand extends VenueCommand
             settings.fix = server.fix(settings);
             settings.fix.port = fixPort;
             settings.fix.directory = fixDirectory;
+            settings.fix.retention = StoreSizeConverter.retention("--fix-days", fixDays, fixBytes, output);
         }
-        else if (fixDirectory != null)
+        else if (fixDirectory != null || fixDays != null || fixBytes != null)
         {
-            throw output.wrongArgument("expected --fix-dir together with --fix-port");
+            final String option = fixDirectory != null ? "--fix-dir" : fixDays != null ? "--fix-days" : "--fix-size";
+            throw output.wrongArgument("expected " + option + " together with --fix-port");
         }
         return settings;
     }

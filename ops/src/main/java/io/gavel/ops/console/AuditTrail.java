@@ -4,6 +4,7 @@ import io.gavel.client.AdminReport;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Who did what, when, why and with which result, in an SQLite file. For any thread. */
 final class AuditTrail implements AutoCloseable
@@ -40,9 +42,14 @@ final class AuditTrail implements AutoCloseable
         // A command of the console comes by the events too. The console's row knows more, and stays.
         "CREATE UNIQUE INDEX IF NOT EXISTS audit_event ON audit (event_seq, time_ns) WHERE event_seq > 0",
         "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
-        "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"), REACHED.epochStep());
+        "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"), REACHED.epochStep(),
+        Migration.additive("CREATE TABLE audit_kept AS SELECT NOT EXISTS (SELECT 1 FROM audit) AS is_new"));
+    // Seven years.
+    private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
+    private static final int DELETED_ROWS_MIN = 1_000;
 
     private final SqliteDatabase database;
+    private final Retention limits;
     // Null after a failure, until the next transaction.
     private Connection connection;
 
@@ -65,6 +72,11 @@ final class AuditTrail implements AutoCloseable
 
     AuditTrail(final Path file) throws IOException
     {
+        this(file, Retention.DEFAULT);
+    }
+
+    AuditTrail(final Path file, final Retention retention) throws IOException
+    {
         database = new SqliteDatabase(file);
         try
         {
@@ -72,6 +84,8 @@ final class AuditTrail implements AutoCloseable
             schema.inspect();
             connect();
             schema.claim(connection);
+            limits = retention.orElse(NEW_TRAIL, Sql.numbers(connection, "SELECT is_new FROM audit_kept").contains(1L));
+            connection.rollback();
         }
         catch (final SQLException e)
         {
@@ -117,9 +131,26 @@ final class AuditTrail implements AutoCloseable
             {
                 insert(entry);
             }
+            trim(reached.timeNs(), DELETED_ROWS_MIN + 2 * entries.size());
             REACHED.commit(connection, reached);
             return null;
         });
+    }
+
+    /** Deletes some of the oldest rows where they are beyond a limit. Row 0 says up to when. */
+    private void trim(final long nowNs, final int count) throws SQLException
+    {
+        final boolean isTooLarge = limits.bytes() != 0 && database.usedBytes(connection, "audit", 0) > limits.bytes();
+        final long beforeNs =
+            isTooLarge ? Long.MAX_VALUE : limits.days() == 0 ? 0 : nowNs - TimeUnit.DAYS.toNanos(limits.days());
+        final String oldest =
+            " FROM (SELECT id, time_ns FROM audit WHERE id > 0 AND time_ns < ? ORDER BY time_ns LIMIT ?)";
+        final long lastNs = Sql.numbers(connection, "SELECT MAX(time_ns)" + oldest, beforeNs, count).get(0);
+        if (update("DELETE FROM audit WHERE id IN (SELECT id" + oldest + ")", beforeNs, count) > 0)
+        {
+            update("REPLACE INTO audit (id, time_ns, who, source, action, detail, why, outcome, result, event_seq) " +
+                "VALUES (0, ?, '', 'console', 'Retention', '', '', 'DONE', 'Earlier entries are deleted.', 0)", lastNs);
+        }
     }
 
     /** Marks what was done behind an event and before a restore, which has lost it. Gives how many rows that is. */

@@ -1,5 +1,6 @@
 package io.gavel.ops.console;
 
+import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.ops.cli.Secrets;
@@ -44,6 +45,8 @@ public final class Console implements Monitored, AutoCloseable
         public ArchiveCredentials follower = ArchiveCredentials.NONE;
         /** Of the audit trail; made where it is not there. */
         public Path directory;
+        /** Of the audit trail; by default seven years and 1 GiB, and all in a trail of an earlier release. */
+        public Retention retention = Retention.DEFAULT;
         /** The connection that the console takes of each person who logs on. */
         public int connectionId = 13;
         /** How long a logon waits for the venue. */
@@ -73,7 +76,7 @@ public final class Console implements Monitored, AutoCloseable
     {
         Secrets.directory(settings.directory);
         sessions = new Sessions(settings);
-        audit = new AuditTrail(settings.directory.resolve("audit.db"));
+        audit = new AuditTrail(settings.directory.resolve("audit.db"), settings.retention);
         try
         {
             addViews(settings);

@@ -6,6 +6,7 @@ import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerOptions;
+import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.cli.VenueCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +33,14 @@ public final class ConsoleCommand extends VenueCommand
     @Option(names = "--data", paramLabel = "DIR",
         description = "Directory of the audit trail (default: one for this venue in ~/.local/state/gavel).")
     private Path data;
+
+    @Option(names = "--audit-days", paramLabel = "N", description = "Days that the audit trail keeps an entry; 0 for " +
+        "ever. Without this and --audit-size, a new trail keeps seven years and 1g, and an older one all.")
+    private Integer auditDays;
+
+    @Option(names = "--audit-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
+        description = "What the audit trail may take, such as 5g, or unlimited.")
+    private Long auditBytes;
 
     @Option(names = "--session-idle", defaultValue = "30m", paramLabel = "DURATION",
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
@@ -69,6 +78,7 @@ public final class ConsoleCommand extends VenueCommand
             "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
         settings.connectionId = venue.connectionId(output, settings.connectionId);
         settings.sessionIdle = sessionIdle;
+        settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);
         server.applyTo(settings, Secrets.directory(settings.directory), output);
         // Passwords must not be sent without TLS by mistake.

@@ -1,11 +1,13 @@
 package io.gavel.ops.dropcopy;
 
+import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerOptions;
+import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
@@ -59,9 +61,13 @@ public final class DropCopyServeCommand implements Callable<Integer>
         description = "Directory that keeps the records over a restart (default: a temporary one).")
     private Path data;
 
-    @Option(names = "--records-days", defaultValue = "0", paramLabel = "N",
-        description = "Days that an execution is kept; 0 for ever (default: ${DEFAULT-VALUE}).")
-    private int recordsDays;
+    @Option(names = "--records-days", paramLabel = "N", description = "Days that an execution is kept; 0 for ever. " +
+        "Without this and --records-size, new records keep 30 days and 16g, and older ones all.")
+    private Integer recordsDays;
+
+    @Option(names = "--records-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
+        description = "What the records may take, such as 100g, or unlimited.")
+    private Long recordsBytes;
 
     @Option(names = "--for", paramLabel = "DURATION", converter = DurationConverter.class,
         description = "End after this time.")
@@ -78,9 +84,9 @@ public final class DropCopyServeCommand implements Callable<Integer>
         {
             throw output.wrongArgument("--readers " + readers + ": expected 1 to " + READERS_MAX);
         }
-        output.checkRange("--records-days", recordsDays, 0, 36_500);
+        final Retention kept = StoreSizeConverter.retention("--records-days", recordsDays, recordsBytes, output);
         final Members members = venue.members(output);
-        try (DropCopyServer server = launch(members))
+        try (DropCopyServer server = launch(members, kept))
         {
             final Thread hook = new Thread(server::close, "drop-copy-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
@@ -101,13 +107,13 @@ public final class DropCopyServeCommand implements Callable<Integer>
         return 0;
     }
 
-    private DropCopyServer launch(final Members members)
+    private DropCopyServer launch(final Members members, final Retention kept)
     {
         try
         {
             return DropCopyServer.launch(
                 new DropCopyContext().members(members).host(host).port(port).readersMax(readers)
-                    .directory(data).recordsDays(recordsDays)
+                    .directory(data).retention(kept)
                     .tls(ServerOptions.tls(certificate, key, output)).credentials(venue.followerCredentials(output)));
         }
         catch (final IOException e)

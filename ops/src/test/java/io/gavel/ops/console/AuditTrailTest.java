@@ -2,6 +2,8 @@ package io.gavel.ops.console;
 
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.EventNode;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.AdjustBalanceEncoder;
@@ -34,7 +36,7 @@ class AuditTrailTest
     void shouldMarkWhatARestoreHasLost(@TempDir final Path directory) throws IOException, InterruptedException
     {
         final Members members = EventNode.freeMembers(1);
-        try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db")))
+        try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), Retention.ofDays(0)))
         {
             final AuditAdapter adapter = new AuditAdapter(members, ArchiveCredentials.NONE, trail, (name, ms) -> {});
             try (EventNode node = new EventNode(members.nodes().get(0), directory.resolve("first")).start())
@@ -56,6 +58,22 @@ class AuditTrailTest
             assertEquals(List.of("later DONE Event 3", " DONE All behind event 1 is lost, with 1 of the actions here.",
                 "lost FAILED Lost in the restore: Event 2", "kept DONE Event 1"), trail.find("", 0, 10).stream()
                 .map(row -> row.why() + " " + row.outcome() + " " + row.result()).toList());
+        }
+    }
+
+    @Test
+    void shouldDeleteOldEntriesAndSaySo(@TempDir final Path directory) throws IOException
+    {
+        final long dayNs = Duration.ofDays(1).toNanos();
+        try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), Retention.ofDays(10)))
+        {
+            for (final long day : List.of(1L, 2L, 8L, 15L))
+            {
+                trail.add(List.of(new AuditTrail.Entry(day * dayNs, "", "", "", "", "", AuditTrail.Outcome.DONE,
+                    "day " + day, day)), new Checkpoint(day, 0, day * dayNs));
+            }
+            assertEquals(List.of("day 15", "day 8", "Earlier entries are deleted."),
+                trail.find("", 0, 10).stream().map(AuditTrail.Entry::result).toList());
         }
     }
 
