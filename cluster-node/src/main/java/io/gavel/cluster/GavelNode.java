@@ -14,6 +14,7 @@ import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
+import io.gavel.cluster.retention.Retention;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeFormat;
@@ -55,6 +56,7 @@ public final class GavelNode implements AutoCloseable
     private ClusteredMediaDriver driver;
     private ClusteredServiceContainer container;
     private NodeStatus status;
+    private Retention retention;
     private MonitorServer statusServer;
     private boolean closed;
 
@@ -152,9 +154,14 @@ public final class GavelNode implements AutoCloseable
             credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
-        driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops()));
+        retention = openRetention(format);
+        driver = recovery.launch(
+            () -> contexts.launch(authenticator, credentials, strictness, figures.hops(), retention));
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
+        status.retention(retention);
+        retention.start(new Retention.Node(driver.consensusModule().context(), status::isElected,
+            figures::eventRecordedPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs,
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors).serve();
@@ -176,6 +183,18 @@ public final class GavelNode implements AutoCloseable
                 " has " + (totalBytes >> 20) + " MiB. For more, enlarge it or lower gavel.feeds.max");
         }
         return fitting;
+    }
+
+    private Retention openRetention(final NodeFormat format)
+    {
+        try
+        {
+            return new Retention(context, format, errors::warn);
+        }
+        catch (final StorageException e)
+        {
+            throw new NodeException(e.getMessage(), e);
+        }
     }
 
     // Where the node has much log to execute, that warms it up, and with the venue's own commands. Where it had much to
@@ -289,7 +308,7 @@ public final class GavelNode implements AutoCloseable
         final MediaDriver mediaDriver = null == driver ? null : driver.mediaDriver();
         // A service that died of an Error has not closed its client, whose thread reads the driver's memory.
         final Aeron serviceClient = null == container ? null : container.context().aeron();
-        CloseHelper.closeAll(figures.hops(), status, statusServer, consensusModule, container, serviceClient, archive,
-            mediaDriver, driverDirectory, directory);
+        CloseHelper.closeAll(figures.hops(), retention, status, statusServer, consensusModule, container, serviceClient,
+            archive, mediaDriver, driverDirectory, directory);
     }
 }

@@ -43,6 +43,8 @@ final class MatchingService implements NodeService
     private final EventPeers peers;
     private final NodeFormat format;
     private final long logEndAtStart;
+    // With room for a leader that was elected while this node warmed up, or whose clock is behind.
+    private final long bornNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - 5_000);
     private final Strictness strictness;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
@@ -210,6 +212,11 @@ final class MatchingService implements NodeService
     {
         try
         {
+            // Only the nodes that see the log begin know that no earlier release began it.
+            if (0 == termBaseLogPosition && 0 == logEndAtStart && timestamp >= bornNs && 0 == exchange.eventSeq())
+            {
+                format.markNewVenue();
+            }
             exchange.onNewLeadershipTerm(
                 timestamp, NodeBuild.behaviourVersionMax(appVersion), NodeBuild.restores(appVersion));
             applied();

@@ -106,6 +106,7 @@ record NodeMonitor(
     private void registerStorage(final Meters meters)
     {
         meters.disk(context.dataDir());
+        status.retention().register(meters);
         meters.counter("gavel_snapshots_total", "Snapshots taken.",
             counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID));
         meters.gauge("gavel_snapshot_age_seconds", "Age of the newest snapshot.",

@@ -16,6 +16,7 @@ import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.TableUse;
+import io.gavel.cluster.retention.Retention;
 import io.gavel.monitoring.LogFormat;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -46,6 +47,7 @@ final class NodeStatus implements AutoCloseable
     private long snapshotCountSeen = Aeron.NULL_VALUE;
     private long logRecordingId = Aeron.NULL_VALUE;
     private boolean closed;
+    private Retention retention;
 
     NodeStatus(
         final NodeContext context,
@@ -68,6 +70,22 @@ final class NodeStatus implements AutoCloseable
         counters = new CountersReader(driverContext.countersMetaDataBuffer(), driverContext.countersValuesBuffer());
         archiveId = driver.archive().context().archiveId();
         snapshots = new SnapshotStats(context.dataDir().toPath());
+    }
+
+    /** Once, before anybody asks. */
+    void retention(final Retention ofNode)
+    {
+        retention = ofNode;
+    }
+
+    Retention retention()
+    {
+        return retention;
+    }
+
+    synchronized void onSnapshotsDropped()
+    {
+        snapshotCountSeen = Aeron.NULL_VALUE;
     }
 
     /** The status as one JSON object: null once closed. */
@@ -120,6 +138,7 @@ final class NodeStatus implements AutoCloseable
             .append(",\"errors\":").append(errors.count())
             .append(",\"pid\":").append(ProcessHandle.current().pid())
             .append(",\"uptimeMs\":").append(ManagementFactory.getRuntimeMXBean().getUptime())
+            .append(",\"retention\":").append(retention.json())
             .append('}').toString();
     }
 

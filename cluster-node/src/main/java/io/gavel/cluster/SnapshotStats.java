@@ -46,6 +46,7 @@ final class SnapshotStats
         }
         final StringBuilder text = new StringBuilder("[");
         final List<RecordingLogFile.Snapshot> snapshots = storage.recordingLog().snapshots();
+        byRecording.keySet().retainAll(snapshots.stream().map((each) -> each.consensusModule().recordingId()).toList());
         for (int i = snapshots.size() - 1; i >= Math.max(0, snapshots.size() - SHOWN_MAX); i--)
         {
             final RecordingLogFile.Snapshot snapshot = snapshots.get(i);

@@ -2,6 +2,8 @@ package io.gavel.monitoring;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -59,6 +62,15 @@ public final class Meters
     public void gauge(final String name, final String help, final DoubleSupplier value, final String... labels)
     {
         Gauge.builder(name, value::getAsDouble).description(help).tags(labels).register(registry);
+    }
+
+    /** Adds a gauge for each value of a label, where those come and go. */
+    public void gauges(
+        final String name, final String help, final String label, final Supplier<Map<String, Long>> values)
+    {
+        final MultiGauge gauges = MultiGauge.builder(name).description(help).register(registry);
+        preparations.add(() -> gauges.register(values.get().entrySet().stream()
+            .map((each) -> MultiGauge.Row.of(Tags.of(label, each.getKey()), each.getValue())).toList(), true));
     }
 
     /** Adds a gauge that is 1 or 0. */

@@ -24,6 +24,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * A running copy of a venue: Aeron's {@link ClusterBackup} follows the Raft log and fetches the snapshots, and an
@@ -41,6 +42,7 @@ public final class Backup implements AutoCloseable
     private static final long PROGRESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PARK_FIRST_NS = 100_000;
     private static final long PARK_MAX_NS = 1_000_000;
+    private static final long RETENTION_MS = 250;
     private static final String ANY_PORT = ":0";
     // The alias makes the recording look like a node's own.
     private static final String LOG_CHANNEL =
@@ -54,6 +56,8 @@ public final class Backup implements AutoCloseable
     private Aeron aeron;
     private EventCopy events;
     private AgentRunner eventsRunner;
+    private BackupRetention retention;
+    private AgentRunner retentionRunner;
     private volatile Throwable failure;
     private boolean isClosed;
 
@@ -114,7 +118,11 @@ public final class Backup implements AutoCloseable
         events = new EventCopy(localArchive().aeron(aeron).ownsAeronClient(false), idle(), context.members(),
             context.credentials(), progress::followedNode, context.host(), progress::fail);
         eventsRunner = new AgentRunner(idle(), this::onEventsError, null, events);
+        retention = new BackupRetention(context, format, aeron, this::copied);
+        retentionRunner =
+            new AgentRunner(new SleepingMillisIdleStrategy(RETENTION_MS), this::onEventsError, null, retention);
         AgentRunner.startOnThread(eventsRunner);
+        AgentRunner.startOnThread(retentionRunner);
     }
 
     private MediaDriver.Context driver(final String aeronDir)
@@ -229,6 +237,24 @@ public final class Backup implements AutoCloseable
     /** How far it is. */
     public synchronized BackupStatus status()
     {
+        return copied();
+    }
+
+    /** Whether it deletes by itself. */
+    public boolean isRetentionOn()
+    {
+        return retention.isOn();
+    }
+
+    /** Why something that should be deleted stays; empty where all is well. */
+    public String retentionProblem()
+    {
+        return retention.problem();
+    }
+
+    // Without the lock for the threads that a close waits for.
+    private BackupStatus copied()
+    {
         final ClusterBackup.Context counters = driver.clusterBackup().context();
         final ClusterBackup.State state = ClusterBackup.State.get(counters.stateCounter());
         if (ClusterBackup.State.BACKING_UP == state)
@@ -238,7 +264,9 @@ public final class Backup implements AutoCloseable
             progress.logPosition(counters.liveLogPositionCounter().get());
         }
         return new BackupStatus(state.name(), progress.followedNode(), progress.logPosition(), events.position(),
-            events.node(), progress.snapshotPositions(), progress.lastFailure());
+            events.node(),
+            progress.snapshotPositions().stream().filter((each) -> each >= retention.snapshotsFrom()).toList(),
+            progress.lastFailure());
     }
 
     /** Why it ended by itself: null while it runs. */
@@ -256,6 +284,6 @@ public final class Backup implements AutoCloseable
             return;
         }
         isClosed = true;
-        CloseHelper.closeAll(eventsRunner, aeron, driver, driverDirectory, directory);
+        CloseHelper.closeAll(retentionRunner, eventsRunner, aeron, driver, driverDirectory, directory);
     }
 }

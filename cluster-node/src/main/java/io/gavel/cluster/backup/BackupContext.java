@@ -1,7 +1,9 @@
 package io.gavel.cluster.backup;
 
+import io.gavel.cluster.config.RetentionLimits;
 import io.gavel.engine.Limits;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
 import java.io.File;
 import java.io.IOException;
@@ -22,6 +24,8 @@ public final class BackupContext
     private boolean followsAnyNode;
     private Duration queryInterval = Duration.ofSeconds(5);
     private PrintStream out = System.err;
+    private RetentionLimits retention = RetentionLimits.NONE;
+    private String consumer;
 
     /** Whose log, snapshots and events are copied. */
     public BackupContext members(final Members nodes)
@@ -84,6 +88,20 @@ public final class BackupContext
     public BackupContext queryInterval(final Duration interval)
     {
         queryInterval = interval;
+        return this;
+    }
+
+    /** What the copy keeps; by default everything. */
+    public BackupContext retention(final RetentionLimits limits)
+    {
+        retention = limits;
+        return this;
+    }
+
+    /** The name under which the nodes keep what the copy lacks; by default it has none. */
+    public BackupContext consumer(final String name)
+    {
+        consumer = ConsumerPlace.checkName(name);
         return this;
     }
 
@@ -166,6 +184,16 @@ public final class BackupContext
     Duration queryInterval()
     {
         return queryInterval;
+    }
+
+    RetentionLimits retention()
+    {
+        return retention;
+    }
+
+    String consumer()
+    {
+        return consumer;
     }
 
     PrintStream out()

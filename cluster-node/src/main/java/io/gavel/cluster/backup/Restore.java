@@ -121,7 +121,12 @@ public final class Restore
         for (int i = 0; i < directories.targets().size(); i++)
         {
             // A node has to know before it has replayed its log that the venue may be strict.
-            new NodeFormat(directories.staged(i), NodeBuild.newestBehaviour()).mark(behaviourVersion);
+            final NodeFormat format = new NodeFormat(directories.staged(i), NodeBuild.newestBehaviour());
+            format.mark(behaviourVersion);
+            if (new NodeFormat(from, NodeBuild.newestBehaviour()).isNewVenue())
+            {
+                format.markNewVenue();
+            }
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
         }
         return result;
@@ -229,7 +234,17 @@ public final class Restore
             throw new BackupException(from + " has a log from position " + begin +
                 " on and no snapshot to begin with that its events reach: restore from another copy");
         }
+        if (begin < storage.log().startPosition())
+        {
+            throw new BackupException(from + " has a log from position " + storage.log().startPosition() +
+                " on, and its snapshot is of position " + begin + ": choose a later one, or another copy");
+        }
         executeLog(storage, replay, begin);
+        if (null != events && events.startPosition() > 0 && replay.eventPosition() <= events.startPosition())
+        {
+            throw new BackupException("the events of log position " + logPosition + " are purged from " + from +
+                ": restore to a later position, or from another copy");
+        }
         behaviourVersion = replay.exchange().venue().behaviour().version();
         final Epochs epochs = replay.exchange().venue().lineage().events();
         final int before = epochs.restores().size();

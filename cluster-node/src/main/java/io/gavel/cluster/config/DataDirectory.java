@@ -36,6 +36,20 @@ public final class DataDirectory implements AutoCloseable
     static void check(final File dir, final long spaceMin)
     {
         final String key = NodeSetting.DATA_DIR.key() + "=" + dir;
+        checkWritable(NodeSetting.DATA_DIR, dir);
+        final long space = dir.getUsableSpace();
+        if (space < spaceMin)
+        {
+            throw new ConfigurationException(key + " is on a disk with " + (space >> 20) + " MiB free, " +
+                NodeSetting.DATA_SPACE_MIN.key() + " asks for " + (spaceMin >> 20) +
+                " MiB: free some, or give another directory");
+        }
+    }
+
+    /** Makes the directory that a setting names, and checks that it can be written. */
+    static void checkWritable(final NodeSetting setting, final File dir)
+    {
+        final String key = setting.key() + "=" + dir;
         if (dir.exists() && !dir.isDirectory())
         {
             throw new ConfigurationException(key + " is not a directory: give one, or a path that does not exist yet");
@@ -50,13 +64,6 @@ public final class DataDirectory implements AutoCloseable
         {
             throw new ConfigurationException(key + " cannot be written (" + e.getClass().getSimpleName() + ": " +
                 e.getMessage() + "): give a directory that this user may write to, on a disk with free space", e);
-        }
-        final long space = dir.getUsableSpace();
-        if (space < spaceMin)
-        {
-            throw new ConfigurationException(key + " is on a disk with " + (space >> 20) + " MiB free, " +
-                NodeSetting.DATA_SPACE_MIN.key() + " asks for " + (spaceMin >> 20) +
-                " MiB: free some, or give another directory");
         }
     }
 

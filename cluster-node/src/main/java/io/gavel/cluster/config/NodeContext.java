@@ -36,6 +36,7 @@ public final class NodeContext
     private CpuPinning pinning;
     private NodeSizes sizes;
     private NodeNetwork network;
+    private NodeRetention retention;
 
     /**
      * Reads the file, and the system properties over it.
@@ -123,6 +124,10 @@ public final class NodeContext
     {
         concludeSettings();
         DataDirectory.check(dataDir, dataSpaceMinBytes);
+        if (null != retention.coldDir())
+        {
+            DataDirectory.checkWritable(NodeSetting.COLD_DIR, retention.coldDir().toFile());
+        }
         return this;
     }
 
@@ -146,6 +151,7 @@ public final class NodeContext
         sizes = NodeSizes.conclude(this);
         network = NodeNetwork.conclude(this);
         feedsMax = text(NodeSetting.FEEDS_MAX).integer(1, ArchiveGuard.FEEDS_MAX);
+        retention = NodeRetention.conclude(this);
         concludeDirectories();
         return this;
     }
@@ -186,6 +192,14 @@ public final class NodeContext
             aeronDir = new File(aeronDir).getAbsolutePath();
             checkAeronDir();
         }
+        final Path cold = retention.coldDir();
+        if (null != cold && (cold.startsWith(dataDir.toPath().normalize()) ||
+            !aeronDir.isEmpty() && cold.startsWith(aeronDir)))
+        {
+            throw new ConfigurationException(NodeSetting.COLD_DIR.key() + "=" + cold + " is within a directory that " +
+                "a rebuild or a start replaces: give it one outside " + NodeSetting.DATA_DIR.key() + " and " +
+                NodeSetting.AERON_DIR.key());
+        }
     }
 
     private void checkAeronDir()
@@ -208,6 +222,11 @@ public final class NodeContext
             throw new ConfigurationException(NodeSetting.AERON_DIR.key() + "=" + aeronDir + " holds " + names[0] +
                 ", which is no media driver's, and is wiped at every start: give it a directory of its own");
         }
+    }
+
+    boolean isGiven(final NodeSetting setting)
+    {
+        return given.containsKey(setting);
     }
 
     SettingText text(final NodeSetting setting)
@@ -281,6 +300,11 @@ public final class NodeContext
     public NodeSizes sizes()
     {
         return sizes;
+    }
+
+    public NodeRetention retention()
+    {
+        return retention;
     }
 
     public NodeNetwork network()

@@ -21,6 +21,7 @@ import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.events.EventPeers;
+import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.IngressGuard;
@@ -97,6 +98,14 @@ public final class NodeContexts
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
         final Hops hops)
     {
+        return launch(authenticator, credentials, strictness, hops, null);
+    }
+
+    /** The same, with what the node answers in place of its archive. */
+    public ClusteredMediaDriver launch(
+        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
+        final Hops hops, final ArchiveAdditions additions)
+    {
         final MediaDriver.Context driver = ReceiveBuffers.widen(driver())
             .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
         final Archive.Context archive = archive();
@@ -106,8 +115,8 @@ public final class NodeContexts
             letSleep(new DriverSignals(driver), consensus);
         }
         final Supplier<IdleStrategy> recorderIdle = AfterWork.of(archiveIdle, hops::onArchiveCycle);
-        final Runnable guard =
-            ArchiveGuard.install(archive, context.operatorVerifier(), credentials, strictness, context.feedsMax());
+        final Runnable guard = ArchiveGuard.install(
+            archive, context.operatorVerifier(), credentials, strictness, context.feedsMax(), additions);
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
             .idleStrategySupplier(AfterWork.always(
                 ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard));

@@ -90,6 +90,45 @@ public enum NodeSetting
     /** Free space below which a node does not start. */
     DATA_SPACE_MIN("gavel.data.space.min", "a number of bytes such as 256m", "256m", "4g"),
 
+    /** Whether the node takes snapshots and deletes by itself. Auto: in a new venue, and not in an upgraded one. */
+    RETENTION("gavel.retention", "auto, on or off", "auto", "auto"),
+
+    /** The leader has a snapshot taken after so much log. */
+    SNAPSHOT_LOG_SIZE("gavel.snapshot.log.size", "a size from 64k, or unlimited", "1g", "4g"),
+
+    /** The leader has a snapshot taken after so long, if the log has grown. */
+    SNAPSHOT_INTERVAL("gavel.snapshot.interval", "an age or unlimited", "1h", "1h"),
+
+    /** Older log and snapshots are deleted. */
+    LOG_KEEP_AGE("gavel.log.keep.age", "an age or unlimited", "7d", "7d"),
+
+    /** Log that is kept. */
+    LOG_KEEP_SIZE("gavel.log.keep.size", "a size or unlimited", "4g", "64g"),
+
+    /** Snapshots that are kept, together. */
+    SNAPSHOT_KEEP_SIZE("gavel.snapshot.keep.size", "a size or unlimited", "2g", "32g"),
+
+    /** Older events leave the data directory. */
+    EVENTS_KEEP_AGE("gavel.events.keep.age", "an age or unlimited", "30d", "30d"),
+
+    /** Events that the data directory keeps. */
+    EVENTS_KEEP_SIZE("gavel.events.keep.size", "a size or unlimited", "8g", "256g"),
+
+    /** Log, and events, that a node or a consumer that is behind may hold beyond the limits. */
+    HOLD_SIZE("gavel.hold.size", "a size or unlimited", "8g", "128g"),
+
+    /** A consumer that is silent for so long is forgotten. */
+    HOLD_AGE("gavel.hold.age", "an age or unlimited", "30d", "30d"),
+
+    /** Where old events go, compressed. By default they are deleted. */
+    COLD_DIR("gavel.events.cold.dir", "a directory", "", ""),
+
+    /** Older cold files are deleted. */
+    COLD_KEEP_AGE("gavel.events.cold.keep.age", "an age or unlimited", "365d", "365d"),
+
+    /** Cold files that are kept, together. */
+    COLD_KEEP_SIZE("gavel.events.cold.keep.size", "a size or unlimited", "unlimited", "unlimited"),
+
     /** How long a node waits for a peer that can fill a hole in its event stream. */
     EVENT_REFILL_TIMEOUT("gavel.event.refill.timeout", "a duration such as 30s", "30s", "120s"),
 

@@ -1,6 +1,7 @@
 package io.gavel.cluster.config;
 
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +16,7 @@ final class SettingText
 
     SettingText(final NodeSetting setting, final String text)
     {
-        if (null == text || (text.isBlank() && NodeSetting.AERON_DIR != setting))
+        if (null == text || (text.isBlank() && !"".equals(setting.defaultValue(NodeProfile.SMALL))))
         {
             throw new ConfigurationException(
                 setting.key() + " is not set: give it " + setting.form() +
@@ -89,6 +90,25 @@ final class SettingText
                 wrong("is out of range") + ", from " + bytesText(min) + " to " + bytesText(max));
         }
         return value << bits;
+    }
+
+    long limit(final ToLongFunction<String> parser, final long min, final String minText)
+    {
+        final long value;
+        try
+        {
+            value = parser.applyAsLong(text);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new ConfigurationException(setting.key() + "=" + text + " can't be read: " + e.getMessage(), e);
+        }
+        if (value < min)
+        {
+            throw new ConfigurationException(setting.key() + "=" + text + " is too small: expected " + minText +
+                " or more, or unlimited");
+        }
+        return value;
     }
 
     int powerOfTwo(final long min, final long max)

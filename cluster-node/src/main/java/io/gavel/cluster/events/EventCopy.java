@@ -118,6 +118,7 @@ public final class EventCopy implements Agent
         final int streamId = AeronArchive.Configuration.controlStreamId();
         final EventArchive.Recording source;
         final long sourcePosition;
+        final long sourceStart;
         try (AeronArchive peer = AeronArchive.connect(new AeronArchive.Context()
             .aeron(localContext.aeron())
             .ownsAeronClient(false)
@@ -129,6 +130,8 @@ public final class EventCopy implements Agent
         {
             source = EventArchive.find(peer);
             sourcePosition = null == source ? 0 : peer.getMaxRecordedPosition(source.recordingId());
+            // With its cold events.
+            sourceStart = null == source ? 0 : peer.getStartPosition(source.recordingId());
         }
         final EventArchive.Recording copied = local.find();
         if (null == source || null != copied && sourcePosition < copied.stopPosition())
@@ -136,9 +139,9 @@ public final class EventCopy implements Agent
             fail("events of node " + nodeId + " end at position " + sourcePosition + ", the copy at " + position);
             return;
         }
-        if (null != copied && source.startPosition() > copied.stopPosition())
+        if (null != copied && copied.stopPosition() > copied.startPosition() && sourceStart > copied.stopPosition())
         {
-            fail("events of node " + nodeId + " were purged up to position " + source.startPosition() +
+            fail("events of node " + nodeId + " were purged up to position " + sourceStart +
                 ", the copy ends at " + copied.stopPosition() + ": begin a new copy in a blank directory");
             return;
         }

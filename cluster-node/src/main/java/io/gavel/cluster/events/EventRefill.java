@@ -62,7 +62,8 @@ final class EventRefill
         while (System.nanoTime() < deadlineNs);
         throw new EventStreamException("this node's events end at position " + tail +
             ", its snapshot needs them up to " + until + ", and no peer has them (" + last +
-            "): start the other nodes, or start from an older snapshot");
+            "): start the other nodes, or start from an older snapshot, " +
+            "or rebuild this node by ./gavel rebuild-node");
     }
 
     private long findSource(final String channel, final long tail, final long until)
@@ -77,9 +78,16 @@ final class EventRefill
             .controlResponseChannel(peers.responseChannel())))
         {
             final EventArchive.Recording found = EventArchive.find(peer);
-            return null != found && found.startPosition() <= tail &&
+            return null != found && canBegin(peer, found, tail, until) &&
                 peer.getMaxRecordedPosition(found.recordingId()) >= until ? found.recordingId() : Aeron.NULL_VALUE;
         }
+    }
+
+    // A node without any events takes what the peer's recording has. Any other goes on from its tail, cold or not.
+    private static boolean canBegin(
+        final AeronArchive peer, final EventArchive.Recording found, final long tail, final long until)
+    {
+        return 0 == tail ? found.startPosition() < until : peer.getStartPosition(found.recordingId()) <= tail;
     }
 
     private void replicate(

@@ -37,6 +37,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -81,6 +82,7 @@ public final class ArchiveGuard
     private final int feedsMax;
     private final File driverDirectory;
     private ArchiveInternals archive;
+    private AddedRequests added;
     // Of the request that the archive is executing.
     private boolean isAuthorised;
     private long tendMs;
@@ -116,6 +118,14 @@ public final class ArchiveGuard
         final Strictness strictness,
         final int feedsMax)
     {
+        return install(context, verifier, directory, strictness, feedsMax, null);
+    }
+
+    /** The same, with what the node answers in place of the archive; null for nothing. */
+    public static Runnable install(final Archive.Context context, final ScramSha256.Verifier verifier,
+        final CredentialDirectory directory, final Strictness strictness, final int feedsMax,
+        final ArchiveAdditions additions)
+    {
         final ArchiveGuard guard =
             new ArchiveGuard(new ArchiveAuthenticator(verifier, directory, strictness), context, feedsMax);
         context.authenticatorSupplier(() -> guard.authenticator)
@@ -128,6 +138,7 @@ public final class ArchiveGuard
             .threadFactory((runner) ->
             {
                 guard.archive = new ArchiveInternals(((AgentRunner)runner).agent(), guard::onRequest);
+                guard.added = null == additions ? null : new AddedRequests(additions, guard.archive);
                 return new Thread(runner);
             });
         return guard::tend;
@@ -139,8 +150,18 @@ public final class ArchiveGuard
         if (nowMs >= tendMs)
         {
             tendMs = nowMs + TEND_MS;
-            authenticator.tend(archive.keepReplays(
-                (sessionId) -> Access.NONE != authenticator.access(authenticator.caller(sessionId))), nowMs);
+            final LongPredicate mayRead =
+                (sessionId) -> Access.NONE != authenticator.access(authenticator.caller(sessionId));
+            final Set<Long> replaying = archive.keepReplays(mayRead);
+            if (null != added)
+            {
+                added.keepReplays(mayRead, replaying);
+            }
+            authenticator.tend(replaying, nowMs);
+        }
+        if (null != added)
+        {
+            added.poll();
         }
     }
 
@@ -196,7 +217,17 @@ public final class ArchiveGuard
         {
             stripChannel(isFeed);
         }
-        return !isFeed || admitFeed();
+        return (!isFeed || admitFeed()) && !isAdded(image);
+    }
+
+    private boolean isAdded(final Image image)
+    {
+        if (null == added || !isAuthorised || ArchiveAuthenticator.isLocal(image))
+        {
+            return false;
+        }
+        final ArchiveCaller caller = authenticator.caller(field(0));
+        return added.take(request, caller, Access.ALL == authenticator.access(caller));
     }
 
     /** Of a replay request. An operator, or a caller without proof, may be a feed as well as a backup or a node. */

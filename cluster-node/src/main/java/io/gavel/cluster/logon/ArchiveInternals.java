@@ -29,6 +29,8 @@ final class ArchiveInternals
     private final Field sessionOfInfo = field("ControlSessionAdapter$SessionInfo", "controlSession");
     private final Field idOfSession = field("ControlSession", "controlSessionId");
     private final Field streamIdOfSummary = field("RecordingSummary", "streamId");
+    private final Field startOfSummary = field("RecordingSummary", "startPosition");
+    private final Method sendOk = method("ControlSession", "sendOkResponse", long.class, long.class);
     private final Method abort = method("ReplaySession", "abort", String.class);
     private final Method sendError =
         method("ControlSession", "sendErrorResponse", long.class, long.class, String.class);
@@ -72,6 +74,22 @@ final class ArchiveInternals
     {
         return reflect(() -> (Boolean)hasRecording.invoke(catalog, recordingId) ?
             streamIdOfSummary.getInt(summarise.invoke(catalog, recordingId, summary)) : 0);
+    }
+
+    /** Where a recording begins, which exists. */
+    long startPosition(final long recordingId)
+    {
+        return reflect(() -> startOfSummary.getLong(summarise.invoke(catalog, recordingId, summary)));
+    }
+
+    /** Answers a request with a number, in place of the archive. */
+    void answer(final long sessionId, final long correlationId, final long value)
+    {
+        final Object info = controlSessions.get(sessionId);
+        if (null != info)
+        {
+            reflect(() -> sendOk.invoke(sessionOfInfo.get(info), correlationId, value));
+        }
     }
 
     /** Whether a replay runs that another control session began. */

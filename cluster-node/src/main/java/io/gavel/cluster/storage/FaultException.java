@@ -8,7 +8,7 @@ public final class FaultException extends StorageException
     /** What is wrong. */
     private final transient Fault fault;
 
-    FaultException(final Fault fault)
+    public FaultException(final Fault fault)
     {
         super(fault.sentence());
         this.fault = fault;

@@ -8,6 +8,7 @@ import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -21,6 +22,7 @@ public final class NodeFormat
 
     private final NodeFiles files;
     private final VersionFile mark;
+    private final VersionFile origin;
     private int markedBehaviour;
 
     /** For a build that executes rules up to a version. */
@@ -28,6 +30,7 @@ public final class NodeFormat
     {
         files = NodeFiles.ofLocked(dir);
         mark = new VersionFile(STORE, dir.resolve("format"), SchemaVersion.numberOf(behaviourVersionMax));
+        origin = new VersionFile("mark of a new venue", dir.resolve("new-venue"), 1);
     }
 
     /**
@@ -76,6 +79,25 @@ public final class NodeFormat
             throw new StorageException(mark.file() + " cannot be written: " + e, e);
         }
         markedBehaviour = behaviourVersion;
+    }
+
+    /** Whether a release with retention began the venue. False for an upgraded one, and where it is not known yet. */
+    public boolean isNewVenue()
+    {
+        return Files.exists(origin.file());
+    }
+
+    /** Notes that a release with retention began the venue. */
+    public void markNewVenue()
+    {
+        try
+        {
+            origin.mark();
+        }
+        catch (final IOException e)
+        {
+            throw new StorageException(origin.file() + " cannot be written: " + e, e);
+        }
     }
 
     private int versionOfRecordings()

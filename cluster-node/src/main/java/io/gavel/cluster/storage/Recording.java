@@ -34,13 +34,13 @@ public record Recording(
     }
 
     /** The file that holds a position. */
-    String segmentFile(final long position)
+    public String segmentFile(final long position)
     {
         return recordingId + "-" + segmentBase(position) + ".rec";
     }
 
     /** Where the file begins that holds a position. */
-    long segmentBase(final long position)
+    public long segmentBase(final long position)
     {
         return AeronArchive.segmentFileBasePosition(startPosition, position, termBufferLength, segmentFileLength);
     }

@@ -33,6 +33,7 @@ public final class SnapshotReader
     private final ArchiveCatalog catalog;
     private final RecordingLogFile recordingLog;
     private BusinessHash businessHash;
+    private long eventPositionRead;
     private long records;
     private long hash;
     private long bytes;
@@ -98,26 +99,47 @@ public final class SnapshotReader
         }
     }
 
+    /**
+     * Reads only where the event stream stood at a snapshot.
+     *
+     * @throws FaultException where the snapshot is damaged before that.
+     */
+    public long eventPosition(final RecordingLogFile.Snapshot snapshot)
+    {
+        try (MessageReader messages = open(snapshot.service()))
+        {
+            readHead(messages, snapshot.service(), NoConsumer.NONE);
+            return eventPositionRead;
+        }
+    }
+
+    private void readHead(
+        final MessageReader messages, final RecordingLogFile.Entry entry, final SnapshotConsumer consumer)
+    {
+        require(messages, next(messages) && isMarker(messages), "the begin of a snapshot");
+        checkMarker(messages, SERVICE_TYPE, entry, false);
+        while (true)
+        {
+            require(messages, next(messages), "the end of the sessions");
+            if (isMarker(messages))
+            {
+                checkMarker(messages, SERVICE_TYPE, entry, true);
+                break;
+            }
+            onSession(messages, consumer);
+        }
+        require(messages, messages.next() && isRecord(messages, eventPosition),
+            "the position of the event stream");
+        eventPosition.wrapAndApplyHeader(messages.buffer(), messages.offset(), ourHeader);
+        consumer.onEventPosition(eventPosition.eventSeq(), eventPosition.eventPosition());
+        eventPositionRead = eventPosition.eventPosition();
+    }
+
     private void readService(final RecordingLogFile.Entry entry, final SnapshotConsumer consumer)
     {
         try (MessageReader messages = open(entry))
         {
-            require(messages, next(messages) && isMarker(messages), "the begin of a snapshot");
-            checkMarker(messages, SERVICE_TYPE, entry, false);
-            while (true)
-            {
-                require(messages, next(messages), "the end of the sessions");
-                if (isMarker(messages))
-                {
-                    checkMarker(messages, SERVICE_TYPE, entry, true);
-                    break;
-                }
-                onSession(messages, consumer);
-            }
-            require(messages, messages.next() && isRecord(messages, eventPosition),
-                "the position of the event stream");
-            eventPosition.wrapAndApplyHeader(messages.buffer(), messages.offset(), ourHeader);
-            consumer.onEventPosition(eventPosition.eventSeq(), eventPosition.eventPosition());
+            readHead(messages, entry, consumer);
             boolean isEnded = false;
             hash = 0;
             businessHash = new BusinessHash();

@@ -5,14 +5,18 @@ import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
+import io.gavel.events.PurgedEventsException;
 import io.gavel.events.RestorePolicy;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import io.gavel.venue.NamedConsumer;
 import io.gavel.venue.PackedEvents;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 
@@ -22,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Follows the venue's event stream: replays the recording of one node, and once that is live, follows as many nodes at
@@ -65,6 +70,8 @@ public final class EventFeed implements Agent
         .on(new AdminReportDecoder(), report -> onOrigin(report.venueId(), report.epoch()))
         .on(new EpochBeganDecoder(), began -> onOrigin(began.venueId(), began.epoch()));
     private final RestorePolicy restorePolicy;
+    private final boolean stopsWhenPurged;
+    private final NamedConsumer consumer;
     private boolean stopsOnFailure;
     // Why it has stopped; else null.
     private RuntimeException failure;
@@ -100,6 +107,8 @@ public final class EventFeed implements Agent
         private Missing missing;
         private RestorePolicy restorePolicy = RestorePolicy.BEGIN_ANEW;
         private boolean stopsOnFailure;
+        private boolean stopsWhenPurged;
+        private Supplier<ConsumerPlace> stored;
 
         /**
          * The client to replay with, owned by the caller. Its driver's image liveness timeout is how long a dead
@@ -184,6 +193,28 @@ public final class EventFeed implements Agent
             return this;
         }
 
+        /** Has {@link EventFeed#doWork()} throw a {@link PurgedEventsException} where it would wait for ever. */
+        public Context stopWhenPurged()
+        {
+            this.stopsWhenPurged = true;
+            return this;
+        }
+
+        /**
+         * Has the nodes keep the events that this consumer has not stored, also while it is down.
+         *
+         * @param name   of this consumer alone, and the same at each start.
+         * @param stored the checkpoint that it would begin with after a crash. Another thread asks for it.
+         * @throws IllegalArgumentException where no consumer may have that name.
+         */
+        public Context consumer(final String name, final Supplier<Checkpoint> stored)
+        {
+            ConsumerPlace.checkName(name);
+            Objects.requireNonNull(stored, "stored");
+            this.stored = () -> new ConsumerPlace(name, stored.get().position(), ConsumerPlace.NO_LOG);
+            return this;
+        }
+
         /** What to do where the venue has lost events that were delivered; by default it begins anew. */
         public Context onRestore(final RestorePolicy policy)
         {
@@ -236,6 +267,9 @@ public final class EventFeed implements Agent
         this.missing = context.missing;
         this.restorePolicy = context.restorePolicy;
         this.stopsOnFailure = context.stopsOnFailure;
+        this.stopsWhenPurged = context.stopsWhenPurged;
+        this.consumer = null == context.stored ? null :
+            new NamedConsumer(context.aeron, members, context.credentials, context.stored);
         this.silentNs = SILENT_TIMEOUTS * context.messageTimeoutNs;
         begin(Objects.requireNonNull(context.from, "from"));
         this.selector = new SourceSelector(context, counters);
@@ -291,6 +325,10 @@ public final class EventFeed implements Agent
     {
         listener.onBegin(checkpoint());
         selector.start();
+        if (null != consumer)
+        {
+            consumer.start();
+        }
         wish(-1);
     }
 
@@ -332,6 +370,7 @@ public final class EventFeed implements Agent
         sources.forEach(selector::release);
         sources.clear();
         selector.close();
+        CloseHelper.close(consumer);
     }
 
     private int add(final ReplaySource source)
@@ -433,6 +472,7 @@ public final class EventFeed implements Agent
         if (sources.isEmpty())
         {
             goBackWhereLost();
+            tellPurged();
             state(selector.isExhausted() ? FeedState.DISCONNECTED : FeedState.CATCHING_UP);
         }
         else if (nowNs == currentNs)
@@ -454,6 +494,17 @@ public final class EventFeed implements Agent
     {
         selector.refuse(source.nodeId());
         leave(source, reason);
+    }
+
+    private void tellPurged()
+    {
+        final PurgedEventsException purged = selector.pollPurged();
+        if (null != purged && purged.place().eventSeq() == eventSeq)
+        {
+            LOGGER.log(Level.ERROR, "event feed: " + purged.getMessage());
+            failure = stopsWhenPurged ? purged : failure;
+            listener.onPurged(purged);
+        }
     }
 
     private void goBackWhereLost()

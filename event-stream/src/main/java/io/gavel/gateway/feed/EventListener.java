@@ -1,6 +1,7 @@
 package io.gavel.gateway.feed;
 
 import io.gavel.events.LostEvents;
+import io.gavel.events.PurgedEventsException;
 import org.agrona.DirectBuffer;
 
 /**
@@ -27,6 +28,11 @@ public interface EventListener
 
     /** Events that were delivered, also to an earlier process, have not happened. The feed's policy says what next. */
     default void onLost(final LostEvents lost)
+    {
+    }
+
+    /** A majority of the nodes has purged the next events, and no other one has them. The feed waits, or stops. */
+    default void onPurged(final PurgedEventsException purged)
     {
     }
 

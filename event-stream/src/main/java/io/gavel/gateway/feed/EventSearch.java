@@ -28,6 +28,8 @@ public final class EventSearch
     private final ReplayConnector connector;
     // The node that answered last: one that is dead costs a timeout.
     private int firstNode;
+    // Whether the node that was searched last begins too late. Another one may have kept more.
+    private boolean isPurged;
 
     /**
      * A search; used by one thread at a time.
@@ -70,9 +72,11 @@ public final class EventSearch
     private Checkpoint find(final Predicate<FirstEvent> isEarly)
     {
         final int size = members.nodes().size();
+        final int begin = firstNode;
+        Checkpoint earliest = null;
         for (int i = 0; i < size; i++)
         {
-            final Members.Node node = members.nodes().get((firstNode + i) % size);
+            final Members.Node node = members.nodes().get((begin + i) % size);
             try (AeronArchive archive = connector.connect(node))
             {
                 if (null == archive)
@@ -81,20 +85,25 @@ public final class EventSearch
                 }
                 final Checkpoint checkpoint = find(archive, node, isEarly);
                 firstNode = node.nodeId();
-                return checkpoint;
+                if (!isPurged)
+                {
+                    return checkpoint;
+                }
+                earliest = null == earliest || checkpoint.position() < earliest.position() ? checkpoint : earliest;
             }
             catch (final AeronException | SourceUnavailableException | IllegalStateException e)
             {
                 LOGGER.log(Level.DEBUG, "event search: node {0}: {1}", node.nodeId(), e.getMessage());
             }
         }
-        return null;
+        return earliest;
     }
 
     private Checkpoint find(final AeronArchive archive, final Members.Node node, final Predicate<FirstEvent> isEarly)
         throws SourceUnavailableException
     {
         final ReplayConnector.Recording recording = connector.find(archive, node.nodeId());
+        isPurged = false;
         if (recording.recordedPosition() == recording.startPosition())
         {
             if (0 != recording.startPosition())
@@ -104,6 +113,8 @@ public final class EventSearch
             return Checkpoint.BEGINNING;
         }
         final long position = connector.search(archive, node, recording, isEarly);
-        return new Checkpoint(connector.first(archive, node, recording, position).eventSeq() - 1, position);
+        final FirstEvent first = connector.first(archive, node, recording, position);
+        isPurged = position > 0 && !isEarly.test(first);
+        return new Checkpoint(first.eventSeq() - 1, position);
     }
 }

@@ -129,12 +129,15 @@ final class ReplayConnector
             });
         if (Aeron.NULL_VALUE == found[0])
         {
-            throw new SourceUnavailableException("node " + nodeId + " has no recording of the event stream yet", false);
+            throw SourceUnavailableException.lacking(
+                "node " + nodeId + " has no recording of the event stream yet", SourceUnavailableException.NOTHING);
         }
         final long active = archive.getRecordingPosition(found[0]);
         final boolean isActive = NULL_POSITION != active;
         final long recorded = isActive ? active : archive.getStopPosition(found[0]);
-        return new Recording(found[0], found[1], recorded, isActive);
+        // A node answers this with the start of its cold events, and replays those as if they were recorded.
+        final long start = 0 == found[1] ? 0 : archive.getStartPosition(found[0]);
+        return new Recording(found[0], start, recorded, isActive);
     }
 
     /**
@@ -157,11 +160,12 @@ final class ReplayConnector
      * @param isAlone     whether no other node is followed.
      * @param isFarBehind whether the node may end far before that.
      * @param missing     what to do where the node does not have the events of before, or too many; null for nothing.
+     * @param isLastResort whether that is also done for purged events, which another node might have.
      * @return a source whose image is there, or null where this connector was told to stop.
      * @throws LostEventsException where the node ends before the place because it was restored.
      */
     ReplaySource open(final Members.Node node, final Checkpoint from, final boolean isAlone, final boolean isFarBehind,
-        final EventFeed.Missing missing) throws SourceUnavailableException
+        final EventFeed.Missing missing, final boolean isLastResort) throws SourceUnavailableException
     {
         final AeronArchive archive = connect(node);
         if (null == archive)
@@ -181,7 +185,9 @@ final class ReplayConnector
             {
                 throw new LostEventsException(lost);
             }
-            final VenueSnapshot snapshot = null == missing ? null : snapshot(archive, node, recording, from, missing);
+            final boolean isHeldBack = from.position() < recording.startPosition() && !isLastResort;
+            final VenueSnapshot snapshot =
+                null == missing || isHeldBack ? null : snapshot(archive, node, recording, from, missing);
             final Checkpoint begin = null == snapshot ? from : snapshot.place();
             check(recording, begin, node, isFarBehind);
             final long position = Math.min(begin.position(), recording.recordedPosition());
@@ -223,15 +229,16 @@ final class ReplayConnector
         final String who = "node " + node.nodeId();
         if (from.position() < recording.startPosition())
         {
-            throw new SourceUnavailableException(who + " has events from position " + recording.startPosition() +
-                " on only, expected " + from.position(), false);
+            throw SourceUnavailableException.lacking(who + " has events from position " + recording.startPosition() +
+                " on only, expected " + from.position(), recording.startPosition());
         }
         final long behind = from.position() - recording.recordedPosition();
         if (behind > EventStream.TERM_LENGTH && !isFarBehind || behind >= 0 && !recording.isActive())
         {
-            throw new SourceUnavailableException(who + " has recorded up to position " +
+            throw SourceUnavailableException.lacking(who + " has recorded up to position " +
                 recording.recordedPosition() + (recording.isActive() ? "" : " and stopped") + ", expected about " +
-                from.position(), false);
+                from.position(),
+                SourceUnavailableException.NOTHING);
         }
     }
 

@@ -3,12 +3,15 @@ package io.gavel.gateway.feed;
 import io.aeron.exceptions.AeronException;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
+import io.gavel.events.PurgedEventsException;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -17,6 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds nodes to follow. Has a thread of its own, as talking to an archive blocks, and the feed's thread may not. */
 final class SourceSelector implements Runnable, AutoCloseable
@@ -47,6 +52,9 @@ final class SourceSelector implements Runnable, AutoCloseable
     // Those of them that were not yet asked whether a restore is the reason.
     private final AtomicLong unexplained = new AtomicLong();
     private final AtomicReference<LostEvents> lost = new AtomicReference<>();
+    private final AtomicReference<PurgedEventsException> purged = new AtomicReference<>();
+    private final long[] firstPositions;
+    private Checkpoint toldPurged;
     private volatile Wish wish;
 
     /**
@@ -63,7 +71,7 @@ final class SourceSelector implements Runnable, AutoCloseable
     /** What came of trying a node. */
     private enum Attempt
     {
-        FOLLOWED, ANSWERED, UNREACHABLE
+        FOLLOWED, ANSWERED, BEHIND, PURGED, UNREACHABLE
     }
 
     SourceSelector(final EventFeed.Context context, final FeedCounters counters)
@@ -75,6 +83,7 @@ final class SourceSelector implements Runnable, AutoCloseable
         final int size = members.nodes().size();
         this.firstNode = Math.floorMod(NEXT_FIRST_NODE.getAndIncrement(), size);
         this.lastComplaint = new String[size];
+        this.firstPositions = new long[size];
         this.avoidUntilNs = new long[size];
         Arrays.fill(avoidUntilNs, System.nanoTime());
         this.thread = new Thread(this, "event-feed-selector");
@@ -124,6 +133,12 @@ final class SourceSelector implements Runnable, AutoCloseable
     LostEvents pollLost()
     {
         return lost.getAndSet(null);
+    }
+
+    /** Feed thread: that the next events are purged, once; else null. */
+    PurgedEventsException pollPurged()
+    {
+        return purged.getAndSet(null);
     }
 
     /** True where a majority of the nodes has other events than those of before, and tells of no restore. */
@@ -217,25 +232,32 @@ final class SourceSelector implements Runnable, AutoCloseable
      */
     private boolean tryNodes(final Wish wanted)
     {
+        final Checkpoint place = counters.reached;
+        final Attempt[] attempts = new Attempt[members.nodes().size()];
+        // A blank follower that takes a snapshot loses nothing by it.
+        final boolean isBlank = 0 == place.eventSeq() && null != wanted.missing() && !wanted.missing().isSkipped();
         boolean isAnyAnswered = false;
-        final boolean[] isTried = new boolean[members.nodes().size()];
-        for (int pass = 0; pass < 2 && !isAnyAnswered; pass++)
+        for (int pass = 0; pass < 2 && (!isAnyAnswered || isPurged(attempts)); pass++)
         {
-            for (int i = 0; i < isTried.length && wish == wanted && running; i++)
+            for (int i = 0; i < attempts.length && wish == wanted && running; i++)
             {
-                final int nodeId = (firstNode + i) % isTried.length;
-                if (!isTried[nodeId] && 0 == ((wanted.followed() | others.get()) & 1L << nodeId) &&
+                final int nodeId = (firstNode + i) % attempts.length;
+                if (null == attempts[nodeId] && 0 == ((wanted.followed() | others.get()) & 1L << nodeId) &&
                     (1 == pass || System.nanoTime() - avoidUntilNs[nodeId] >= 0))
                 {
-                    isTried[nodeId] = true;
-                    final Attempt attempt = tryNode(wanted, nodeId);
-                    if (Attempt.FOLLOWED == attempt)
+                    attempts[nodeId] = tryNode(wanted, nodeId, isBlank);
+                    if (Attempt.FOLLOWED == attempts[nodeId])
                     {
                         return true;
                     }
-                    isAnyAnswered |= Attempt.UNREACHABLE != attempt;
+                    isAnyAnswered |= Attempt.UNREACHABLE != attempts[nodeId];
                 }
             }
+        }
+        if (wish == wanted && running && 0 == wanted.followed() && isPurged(attempts) &&
+            goOnAfterPurge(wanted, place, attempts))
+        {
+            return true;
         }
         if (wish == wanted)
         {
@@ -244,14 +266,40 @@ final class SourceSelector implements Runnable, AutoCloseable
         return false;
     }
 
-    private Attempt tryNode(final Wish wanted, final int nodeId)
+    /** Whether a node has purged the events, and none that answers may have them. */
+    private static boolean isPurged(final Attempt[] attempts)
+    {
+        final List<Attempt> all = Arrays.asList(attempts);
+        return all.contains(Attempt.PURGED) && !all.contains(Attempt.ANSWERED);
+    }
+
+    // Each node purges for itself, so the one that has the most is taken.
+    private boolean goOnAfterPurge(final Wish wanted, final Checkpoint place, final Attempt[] attempts)
+    {
+        final List<Integer> nodes = IntStream.range(0, attempts.length).filter(id -> Attempt.PURGED == attempts[id])
+            .boxed().sorted(Comparator.comparingLong(id -> firstPositions[id])).toList();
+        if (null != wanted.missing())
+        {
+            return nodes.stream().anyMatch(id -> Attempt.FOLLOWED == tryNode(wanted, id, true));
+        }
+        final long lacking = nodes.size() + Stream.of(attempts).filter(Attempt.BEHIND::equals).count();
+        if (lacking > attempts.length / 2 && !place.equals(toldPurged))
+        {
+            toldPurged = place;
+            purged.set(new PurgedEventsException(place, firstPositions[nodes.get(0)]));
+        }
+        return false;
+    }
+
+    private Attempt tryNode(final Wish wanted, final int nodeId, final boolean isLastResort)
     {
         try
         {
             final boolean isAnyWelcome =
                 0 == wanted.followed() && System.nanoTime() - wanted.sinceNs() > EXHAUSTED_NS;
             final ReplaySource source = connector.open(
-                members.nodes().get(nodeId), counters.reached, 0 == wanted.followed(), isAnyWelcome, wanted.missing());
+                members.nodes().get(nodeId), counters.reached, 0 == wanted.followed(), isAnyWelcome, wanted.missing(),
+                isLastResort);
             if (null == source)
             {
                 return Attempt.UNREACHABLE;
@@ -272,7 +320,9 @@ final class SourceSelector implements Runnable, AutoCloseable
             {
                 refuse(nodeId);
             }
-            return Attempt.ANSWERED;
+            firstPositions[nodeId] = e.firstPosition();
+            return e.firstPosition() < 0 ? Attempt.ANSWERED :
+                SourceUnavailableException.NOTHING == e.firstPosition() ? Attempt.BEHIND : Attempt.PURGED;
         }
         catch (final RuntimeException e)
         {

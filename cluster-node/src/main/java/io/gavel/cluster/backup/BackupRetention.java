@@ -1,0 +1,110 @@
+package io.gavel.cluster.backup;
+
+import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
+import io.gavel.cluster.retention.ArchivePurge;
+import io.gavel.cluster.storage.NodeFormat;
+import io.gavel.cluster.storage.StorageException;
+import io.gavel.venue.ConsumerPlace;
+import io.gavel.venue.NamedConsumer;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+
+/** Tells the nodes how far a backup is, and keeps its directory within its limits. */
+final class BackupRetention implements Agent
+{
+    // The archive may be amid a change of its catalog, or of the very recording.
+    private static final int FAILURES_TOLERATED = 4;
+
+    private final BackupContext context;
+    private final NodeFormat format;
+    private final Supplier<BackupStatus> status;
+    private final ArchivePurge purge;
+    private final NamedConsumer consumer;
+    private int failures;
+    private volatile long snapshotsFrom;
+    private volatile String problem = "";
+
+    BackupRetention(
+        final BackupContext context, final NodeFormat format, final Aeron aeron, final Supplier<BackupStatus> status)
+    {
+        this.context = context;
+        this.format = format;
+        this.status = status;
+        purge = new ArchivePurge(context.dir().toPath(), context.retention(), () -> aeron, context.out()::println);
+        consumer = null == context.consumer() ? null :
+            new NamedConsumer(aeron, context.members(), context.credentials(), this::place);
+    }
+
+    // A place of 0 holds all that the nodes have.
+    private ConsumerPlace place()
+    {
+        final BackupStatus now = status.get();
+        return new ConsumerPlace(context.consumer(), now.eventPosition(), now.logPosition());
+    }
+
+    @Override
+    public void onStart()
+    {
+        if (null != consumer)
+        {
+            consumer.start();
+        }
+    }
+
+    @Override
+    public int doWork()
+    {
+        try
+        {
+            if (null != consumer && consumer.isNewVenue() && !format.isNewVenue())
+            {
+                format.markNewVenue();
+            }
+            if (isOn())
+            {
+                final BackupStatus now = status.get();
+                snapshotsFrom = Math.max(snapshotsFrom, purge.run(now.logPosition(), now.eventPosition()));
+            }
+            failures = 0;
+            problem = "";
+        }
+        catch (final IOException | StorageException | AeronException e)
+        {
+            problem = ++failures > FAILURES_TOLERATED ? "nothing is deleted: " + e.getMessage() : "";
+        }
+        return 0;
+    }
+
+    boolean isOn()
+    {
+        return context.retention().isOn(format.isNewVenue());
+    }
+
+    /** Log position before which the snapshots are deleted. */
+    long snapshotsFrom()
+    {
+        return snapshotsFrom;
+    }
+
+    /** Why something that should go stays; empty where all is well. */
+    String problem()
+    {
+        return problem;
+    }
+
+    @Override
+    public String roleName()
+    {
+        return "backup-retention";
+    }
+
+    @Override
+    public void onClose()
+    {
+        CloseHelper.close(consumer);
+    }
+}

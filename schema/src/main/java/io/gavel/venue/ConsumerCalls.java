@@ -1,0 +1,126 @@
+package io.gavel.venue;
+
+import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
+import io.aeron.exceptions.AeronException;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Calls about named consumers, over a session with a node's archive. Aeron's protocol has no room for new requests. So
+ * a call is the search for recordings of a stream that does not exist, and its answer is an error with a code of its
+ * own. A node of an earlier release finds no such recording, and takes no harm.
+ */
+public final class ConsumerCalls
+{
+    /** The stream that a call searches. */
+    public static final int STREAM_ID = 399;
+
+    /** The code of the error that is an answer. */
+    public static final int ANSWER_CODE = 399;
+
+    /** Followed by a name, an event position and a log position. */
+    public static final String REPORT = "report";
+
+    /** Followed by a name. */
+    public static final String FORGET = "forget";
+
+    /** Asks for the node's table of consumers. */
+    public static final String LIST = "list";
+
+    /** The first line of an answer, where a release with retention began the venue. */
+    public static final String NEW_VENUE = "new";
+
+    private static final String BEFORE_ANSWER = ", error: ";
+
+    /**
+     * What a node has answered.
+     *
+     * @param isKnown    false where the node is of a release without consumers.
+     * @param isNewVenue whether the node knows that a release with retention began the venue.
+     */
+    public record Answer(boolean isKnown, boolean isNewVenue, List<String> lines)
+    {
+    }
+
+    private ConsumerCalls()
+    {
+    }
+
+    /** How to reach a node's archive from an address of this machine. */
+    public static AeronArchive.Context context(final Aeron aeron, final Members.Node node, final String host,
+        final ArchiveCredentials credentials, final long timeoutNs)
+    {
+        return new AeronArchive.Context()
+            .aeron(aeron)
+            .ownsAeronClient(false)
+            .messageTimeoutNs(timeoutNs)
+            .idleStrategy(new SleepingMillisIdleStrategy(1))
+            .credentialsSupplier(credentials)
+            .controlRequestChannel("aeron:udp?endpoint=" + node.archiveEndpoint())
+            .controlResponseChannel("aeron:udp?endpoint=" + host + ":0");
+    }
+
+    /** Connects; null where the caller has ended meanwhile. */
+    public static AeronArchive connect(final AeronArchive.Context context, final BooleanSupplier isRunning)
+    {
+        try (AeronArchive.AsyncConnect connect = AeronArchive.asyncConnect(context))
+        {
+            AeronArchive archive = null;
+            while (isRunning.getAsBoolean() && null == (archive = connect.poll()))
+            {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+            }
+            return archive;
+        }
+    }
+
+    /** Tells a node how far a consumer is. */
+    public static Answer report(final AeronArchive archive, final ConsumerPlace place)
+    {
+        return call(archive, REPORT + " " + place.name() + " " + place.eventPosition() + " " + place.logPosition());
+    }
+
+    /** Has a node forget a consumer. Only an operator may. */
+    public static Answer forget(final AeronArchive archive, final String name)
+    {
+        return call(archive, FORGET + " " + ConsumerPlace.checkName(name));
+    }
+
+    /** Asks a node for its table. */
+    public static Answer list(final AeronArchive archive)
+    {
+        return call(archive, LIST);
+    }
+
+    /** What a node has said, without Aeron's words around it. */
+    public static String said(final AeronException e)
+    {
+        final String message = String.valueOf(e.getMessage());
+        final int at = message.indexOf(BEFORE_ANSWER);
+        return at < 0 ? message : message.substring(at + BEFORE_ANSWER.length());
+    }
+
+    private static Answer call(final AeronArchive archive, final String call)
+    {
+        try
+        {
+            archive.listRecordingsForUri(0, 1, call, STREAM_ID, null);
+            return new Answer(false, false, List.of());
+        }
+        catch (final ArchiveException e)
+        {
+            if (ANSWER_CODE != e.errorCode())
+            {
+                throw e;
+            }
+            final List<String> lines = said(e).lines().toList();
+            return new Answer(true, NEW_VENUE.equals(lines.get(0)), lines.subList(1, lines.size()));
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.gavel.venue;
+
+import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
+import io.aeron.exceptions.AeronException;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Tells every node, on a thread of its own, how far a consumer has stored what it read. The nodes keep what follows,
+ * also after this is closed, until an operator forgets the name or the nodes' bounds are reached.
+ */
+public final class NamedConsumer implements AutoCloseable
+{
+    private static final System.Logger LOGGER = System.getLogger(NamedConsumer.class.getName());
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Aeron aeron;
+    private final Members members;
+    private final ArchiveCredentials credentials;
+    private final Supplier<ConsumerPlace> stored;
+    private final AeronArchive[] archives;
+    private final String[] refusals;
+    private final Thread thread = new Thread(this::run, "named-consumer");
+    private volatile boolean isRunning = true;
+    private volatile boolean isNewVenue;
+
+    /**
+     * A consumer that has told nothing yet.
+     *
+     * @param aeron  owned by the caller, and closed after this.
+     * @param stored what would survive the death of this process. It is asked on the consumer's thread, and gives null
+     *               while there is nothing to tell.
+     */
+    public NamedConsumer(final Aeron aeron, final Members members, final ArchiveCredentials credentials,
+        final Supplier<ConsumerPlace> stored)
+    {
+        this.aeron = aeron;
+        this.members = members;
+        this.credentials = credentials;
+        this.stored = stored;
+        archives = new AeronArchive[members.nodes().size()];
+        refusals = new String[archives.length];
+        thread.setDaemon(true);
+    }
+
+    /** Begins to tell. */
+    public NamedConsumer start()
+    {
+        thread.start();
+        return this;
+    }
+
+    /** Whether a node has said that a release with retention began the venue. */
+    public boolean isNewVenue()
+    {
+        return isNewVenue;
+    }
+
+    private void run()
+    {
+        while (isRunning && !aeron.isClosed())
+        {
+            members.nodes().forEach(this::tell);
+            if (isRunning)
+            {
+                LockSupport.parkNanos(INTERVAL_NS);
+            }
+        }
+        CloseHelper.quietCloseAll(archives);
+    }
+
+    private void tell(final Members.Node node)
+    {
+        final int id = node.nodeId();
+        try
+        {
+            final ConsumerPlace place = isRunning ? stored.get() : null;
+            if (null != place && null == archives[id])
+            {
+                archives[id] = ConsumerCalls.connect(ConsumerCalls.context(
+                    aeron, node, new Members(List.of(node)).localAddress(), credentials, TIMEOUT_NS), () -> isRunning);
+            }
+            if (null != place && null != archives[id])
+            {
+                isNewVenue |= ConsumerCalls.report(archives[id], place).isNewVenue();
+                refusals[id] = null;
+            }
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            CloseHelper.quietClose(archives[id]);
+            archives[id] = null;
+            complain(id, e);
+        }
+    }
+
+    // Whoever follows a node tells already that it can't be reached.
+    private void complain(final int nodeId, final Exception e)
+    {
+        final boolean isRefusal = e instanceof ArchiveException refused &&
+            ArchiveException.UNAUTHORISED_ACTION == refused.errorCode();
+        final boolean isAway = !isRefusal && (e instanceof AeronException || e instanceof IOException);
+        final String why = e instanceof AeronException aeronFailure ? ConsumerCalls.said(aeronFailure) : e.toString();
+        if (!why.equals(refusals[nodeId]))
+        {
+            refusals[nodeId] = why;
+            LOGGER.log(isAway ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+                "node " + nodeId + " does not learn how far this consumer is: " + why);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isRunning = false;
+        // An interrupt within a call of the Aeron client would end that client, which others use too.
+        LockSupport.unpark(thread);
+        try
+        {
+            thread.join(TimeUnit.SECONDS.toMillis(10));
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
