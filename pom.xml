@@ -51,6 +51,7 @@
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>5.12.2</junit.version>
@@ -300,6 +301,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli-shell-jline3</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -2,6 +2,8 @@ package io.gavel.ops;
 
 import io.gavel.client.GavelClient;
 import io.gavel.monitoring.LogFormat;
+import io.gavel.ops.apply.ApplyCommand;
+import io.gavel.ops.apply.ExportCommand;
 import io.gavel.ops.backup.BackupCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
@@ -17,6 +19,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Examples;
 import io.gavel.ops.cli.ModuleCommand;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Tasks;
 import io.gavel.ops.cli.TestCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.clientgateway.ClientGatewayCommand;
@@ -57,7 +60,9 @@ import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.upgrade.StrictCommand;
 import io.gavel.ops.venue.GatewayCommand;
+import io.gavel.ops.venue.InitCommand;
 import io.gavel.ops.venue.NodeCommand;
+import io.gavel.ops.venue.UpCommand;
 import io.gavel.ops.watch.BookCommand;
 import io.gavel.ops.watch.HashCommand;
 import io.gavel.ops.watch.SnapshotCommand;
@@ -91,9 +96,12 @@ import java.time.Instant;
     versionProvider = Gavel.Version.class,
     synopsisSubcommandLabel = "COMMAND",
     description = "A stock exchange that runs as a Raft-replicated service.",
-    commandListHeading = "%nCommands:%n",
     subcommands = {
         DemoCommand.class,
+        InitCommand.class,
+        UpCommand.class,
+        ApplyCommand.class,
+        ExportCommand.class,
         NodeCommand.class,
         GatewayCommand.class,
         DropCopyCommand.class,
@@ -214,6 +222,7 @@ public final class Gavel implements Runnable
     {
         final CommandLine commandLine = new CommandLine(new Gavel(), new Factory(connector, caller));
         ModuleCommand.addTo(commandLine);
+        Tasks.addTo(commandLine);
         return configure(commandLine, out, err, caller);
     }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
@@ -77,6 +78,7 @@ public final class Certificates
             if (!Files.exists(file))
             {
                 make(file, host);
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
             final KeyStore store = KeyStore.getInstance("PKCS12");
             try (InputStream in = Files.newInputStream(file))

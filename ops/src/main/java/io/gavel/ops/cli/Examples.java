@@ -12,6 +12,14 @@ public final class Examples
     private static final String CALLS = """
         demo
         demo --for 60s --symbols 3
+        init venue
+        init venue --hosts 10.0.0.1,10.0.0.2,10.0.0.3
+        up venue
+        up venue/10.0.0.1 --for 60s
+        apply venue/market.yaml --dry-run
+        apply listings.csv --why "new listings"
+        apply brokers.csv --list participants --secrets passwords
+        export --venue venue
         node --config node0.properties
         gateway --config gateway.properties
         drop-copy serve --port 8090

@@ -34,6 +34,9 @@ public final class ServerOptions
     @Option(names = "--tls-self-signed", description = "Serve https beside http, with a self-signed certificate.")
     private boolean isSelfSigned;
 
+    @Option(names = "--tls-dir", paramLabel = "DIR", description = "Keeps that certificate (default: --data).")
+    private Path tlsDirectory;
+
     @Option(names = "--requests", defaultValue = "100", paramLabel = "N",
         description = "Requests a second of one client; 0 for any number (default: ${DEFAULT-VALUE}).")
     private int requests;
@@ -64,6 +67,10 @@ public final class ServerOptions
         {
             throw output.wrongArgument("expected --tls-certificate together with --tls-key, or --tls-self-signed");
         }
+        if (tlsDirectory != null && !isSelfSigned)
+        {
+            throw output.wrongArgument("expected --tls-dir together with --tls-self-signed");
+        }
         settings.host = host;
         settings.port = port;
         settings.requestsPerSecond = requests;
@@ -74,7 +81,8 @@ public final class ServerOptions
             settings.trustedProxies = new Networks(trustedProxies);
             settings.plainNetworks = new Networks(plainNetworks);
             settings.tls = !isSelfSigned ? tls(certificate, key, output) :
-                Certificates.forJdk(Certificates.selfSigned(Files.createDirectories(directory), host));
+                Certificates.forJdk(Certificates.selfSigned(
+                    Files.createDirectories(tlsDirectory == null ? directory : tlsDirectory), host));
         }
         catch (final IllegalArgumentException | GatewayConfigurationException e)
         {

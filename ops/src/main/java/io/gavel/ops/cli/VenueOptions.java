@@ -44,7 +44,7 @@ public final class VenueOptions
     private static final ExecutionListener NO_LISTENER = report -> {};
 
     @Option(names = "--venue", paramLabel = "FILE",
-        description = "The venue's file (default: $GAVEL_VENUE, the context in use, or the demo that runs).")
+        description = "The venue's file or folder (default: $GAVEL_VENUE, the context in use, or the one that runs).")
     private Path venue;
 
     @Option(names = "--context", paramLabel = "NAME", description = "A venue that ./gavel context has kept.")
@@ -140,7 +140,7 @@ public final class VenueOptions
         passwords.put(name, new String(
             isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
         return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
-            participant == null ? known.defaultParticipant() : participant);
+            participant == null ? known.defaultParticipant() : participant, known.fixDirectory());
     }
 
     private boolean isPasswordGiven()
@@ -201,7 +201,7 @@ public final class VenueOptions
             return chosen;
         }
         final Path pointed = pointed(pointer, output).orElseThrow(() -> new CommandFailure(
-            "no venue: start one by ./gavel demo, or name one by --venue, --members or GAVEL_VENUE",
+            "no venue: start one by ./gavel demo or ./gavel up, or name one by --venue, --members or GAVEL_VENUE",
             Errors.WRONG_ARGUMENT, null));
         if (!Files.exists(pointed))
         {
@@ -224,8 +224,9 @@ public final class VenueOptions
         }
     }
 
-    private VenueFile read(final Path path, final String name, final Output output) throws IOException
+    private VenueFile read(final Path given, final String name, final Output output) throws IOException
     {
+        final Path path = Files.isDirectory(given) ? given.resolve(VenueFile.NAME) : given;
         if (!Files.isReadable(path))
         {
             throw output.wrongArgument(name + ": no such file, or no permission to read it");
@@ -248,7 +249,8 @@ public final class VenueOptions
             throw output.wrongArgument(name + ": " + e.getMessage());
         }
         return check(gateway == null ? read :
-            new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant()),
+            new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
+            read.fixDirectory()),
             name, output);
     }
 

@@ -14,10 +14,9 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.venue.VenueKeeper;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.ops.watch.VenueStatus;
-import io.gavel.trading.fix.SessionDefinition;
-import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.NewKey;
 import org.agrona.CloseHelper;
 
@@ -37,7 +36,7 @@ final class Demo implements AutoCloseable
 {
     private static final List<String> MAKERS = List.of("maker1", "maker2");
     private static final List<String> TAKERS = List.of("taker1", "taker2");
-    private static final String FIX_COMP_ID = "ALICE";
+    private static final int RESTARTS_MAX = 20;
     private static final int MAKER_SHARE_PERCENT = 70;
     private static final long WALK_MS = 200;
     // On a machine that is busy, the gateway takes long to make room for alerts.
@@ -116,19 +115,14 @@ final class Demo implements AutoCloseable
         try (GavelClient operator = venue.connectOperator())
         {
             final DemoAccounts accounts = accounts(operator);
-            accounts.listInstruments();
+            accounts.setUp(names);
             for (final String name : names)
             {
-                funded.add(accounts.addSimulated(name));
+                funded.add(accounts.funded(name));
             }
-            person = accounts.addPerson(DemoAccounts.PERSON);
+            person = accounts.funded(DemoAccounts.PERSON);
             apiKey = venue.clientGateway().addKey(operator, person.participantId());
-            accounts.setFees(funded);
         }
-        final SessionDefinition session = new SessionDefinition();
-        session.compId = FIX_COMP_ID;
-        session.participantId = person.participantId();
-        new SessionRegistry(venue.clientGateway().fixDirectory()).put(session);
         final DemoTrader.Setting setting = new DemoTrader.Setting(market, totals, progress);
         final long makerPaceNs = paceNs(rate * MAKER_SHARE_PERCENT, MAKERS.size());
         final long takerPaceNs = paceNs(rate * (100 - MAKER_SHARE_PERCENT), TAKERS.size());
@@ -146,7 +140,7 @@ final class Demo implements AutoCloseable
         walk.start();
         traders.forEach(DemoTrader::start);
         venue.clientGateway().awaitReady(START_TIMEOUT);
-        keeper = new VenueKeeper(venue, progress);
+        keeper = venue.keeper(progress);
     }
 
     private void startConsole() throws IOException
@@ -210,7 +204,7 @@ final class Demo implements AutoCloseable
     {
         final LocalClientGateway gateway = venue.clientGateway();
         return new DemoAccess(gateway.url(), apiKey.key().keyId(), apiKey.secret(),
-            URI.create(gateway.url()).getHost() + ":" + gateway.fixPort(), FIX_COMP_ID,
+            URI.create(gateway.url()).getHost() + ":" + gateway.fixPort(), DemoAccounts.FIX_COMP_ID,
             gateway.fixDirectory().toString());
     }
 
@@ -256,9 +250,9 @@ final class Demo implements AutoCloseable
     /** What keeps the demo from going on: one line, or null where all is well. */
     String failure()
     {
-        if (keeper.failure() != null)
+        if (keeper.restarts() > RESTARTS_MAX)
         {
-            return keeper.failure();
+            return "more than " + RESTARTS_MAX + " restarts: see the logs in " + venue.directory();
         }
         return traders.stream().map(DemoTrader::failure).filter(failure -> failure != null).findFirst().orElse(null);
     }

@@ -1,44 +1,43 @@
 package io.gavel.ops.demo;
 
-import static io.gavel.ops.cli.VenueOptions.done;
-
-import io.gavel.client.AdminReport;
-import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
-import io.gavel.client.GavelOperator;
+import io.gavel.ops.apply.MarketFile;
+import io.gavel.ops.apply.Plan;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.Shares;
-import io.gavel.schema.Role;
+
 import java.io.IOException;
-import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Locale;
 
-/** Makes what the demo needs, as an operator: instruments, participants, and accounts with money and shares. */
+/** Writes the demo's market file, and applies it: instruments, and participants with money and shares. */
 final class DemoAccounts
 {
     /** Who a person at the keyboard is, where a command names nobody. */
     static final String PERSON = "alice";
+    static final String FIX_COMP_ID = "ALICE";
 
-    private static final BigDecimal TRADER_CASH = new BigDecimal("1000000000");
-    private static final BigDecimal PERSON_CASH = new BigDecimal("1000000");
+    private static final long TRADER_CASH = 1_000_000_000;
+    private static final long PERSON_CASH = 1_000_000;
     private static final long TRADER_LOTS = 10_000_000;
     private static final long PERSON_LOTS = 1_000;
-    private static final int CURRENCY_DECIMALS = 4;
-    private static final int MAKER_MILLIONTHS = 1_000;
-    private static final int TAKER_MILLIONTHS = 2_000;
 
     private final LocalVenue venue;
     private final DemoMarket market;
-    private final GavelOperator operator;
+    private final GavelClient operator;
+    private final Path secrets;
+    private final StringBuilder yaml = new StringBuilder();
 
-    DemoAccounts(final LocalVenue venue, final DemoMarket market, final GavelClient client)
+    DemoAccounts(final LocalVenue venue, final DemoMarket market, final GavelClient operator)
     {
         this.venue = venue;
         this.market = market;
-        operator = client.operator().because("demo");
+        this.operator = operator;
+        secrets = venue.directory().resolve("secrets");
     }
 
     /** A participant with one account. */
@@ -46,58 +45,72 @@ final class DemoAccounts
     {
     }
 
-    /** Lists the instruments. */
-    void listInstruments() throws InterruptedException
+    /** Everybody pays fees but the simulated traders, who would run out of money in a long demo. */
+    void setUp(final List<String> simulated) throws IOException, InterruptedException
     {
-        Shares.addAsset(operator, DemoMarket.CURRENCY, CURRENCY_DECIMALS);
-        for (final DemoMarket.Listing listing : market.listings())
-        {
-            Shares.addAsset(operator, listing.base(), listing.decimals());
-            done(operator.addInstrument(listing.symbol(), listing.base(), DemoMarket.CURRENCY,
-                new BigDecimal(listing.tick()), new BigDecimal(listing.lot())));
-        }
+        line("assets:\n  - {symbol: %s, decimals: 4}", DemoMarket.CURRENCY);
+        market.listings().forEach(each -> line("  - {symbol: %s, decimals: %d}", each.base(), each.decimals()));
+        line("instruments:");
+        market.listings().forEach(each -> line("  - {symbol: %s, quote: %s, tick: %s, lot: %s}",
+            each.symbol(), DemoMarket.CURRENCY, each.tick(), each.lot()));
+        final List<String> names = new ArrayList<>(simulated);
+        names.addAll(List.of(PERSON, "house"));
+        people(names);
+        simulated.forEach(name -> balances(name, TRADER_CASH, TRADER_LOTS));
+        balances(PERSON, PERSON_CASH, PERSON_LOTS);
+        line("feeAccount: house\nfees:\n  - {class: 0, maker: 10, taker: 20, auction: 10}");
+        simulated.forEach(name -> line("  - {class: 0, participant: %s, maker: 0, taker: 0, auction: 0}", name));
+        line("fixSessions:\n  - {compId: %s, participant: %s, apiKeyOnly: true}", FIX_COMP_ID, PERSON);
+        apply("market.yaml");
     }
 
-    /** Has everybody pay fees but the simulated traders, who would run out of money in a long demo. */
-    void setFees(final List<Funded> simulated) throws InterruptedException
-    {
-        final int house = (int)done(operator.addParticipant("house", Secrets.random().toCharArray(), Role.TRADER));
-        done(operator.ledger().setFeeAccount(done(operator.addAccount(house))));
-        done(operator.ledger().setFees(
-            new FeeRates(GavelOperator.NO_PARTICIPANT, 0, MAKER_MILLIONTHS, TAKER_MILLIONTHS, MAKER_MILLIONTHS)));
-        for (final Funded trader : simulated)
-        {
-            done(operator.ledger().setFees(new FeeRates(trader.participantId(), 0, 0, 0, 0)));
-        }
-    }
-
-    Funded addSimulated(final String name) throws IOException, InterruptedException
-    {
-        return fund(name, TRADER_CASH, TRADER_LOTS);
-    }
-
+    /** Adds one more participant who has as much as the person. */
     Funded addPerson(final String name) throws IOException, InterruptedException
     {
-        return fund(name, PERSON_CASH, PERSON_LOTS);
+        people(List.of(name));
+        balances(name, PERSON_CASH, PERSON_LOTS);
+        apply(name + ".yaml");
+        return funded(name);
     }
 
-    private Funded fund(final String name, final BigDecimal cash, final long lots)
-        throws IOException, InterruptedException
+    /** A participant that was added here. From now on commands know its password. */
+    Funded funded(final String name) throws IOException, InterruptedException
     {
-        final char[] password = Secrets.random().toCharArray();
-        final int participantId = (int)done(operator.addParticipant(name, password, Role.TRADER));
-        final long accountId = done(operator.addAccount(participantId));
-        final List<CompletableFuture<AdminReport>> deposits = new ArrayList<>();
-        deposits.add(operator.deposit(accountId, DemoMarket.CURRENCY, cash));
-        for (final DemoMarket.Listing listing : market.listings())
-        {
-            deposits.add(operator.deposit(accountId, listing.base(), listing.quantity(lots)));
-        }
-        for (final CompletableFuture<AdminReport> deposit : deposits)
-        {
-            done(deposit);
-        }
+        final char[] password = Secrets.fromFile(secrets.resolve(name + ".password"));
         venue.putPassword(name, password, PERSON.equals(name));
-        return new Funded(name, password, participantId, accountId);
+        final int id = VenueOptions.await(operator.operator().participants()).stream()
+            .filter(each -> each.name().equals(name)).findFirst().orElseThrow().participantId();
+        return new Funded(name, password, id, VenueOptions.await(operator.accounts()).stream()
+            .filter(each -> each.participantId() == id).findFirst().orElseThrow().accountId());
+    }
+
+    private void people(final List<String> names)
+    {
+        for (final String list : List.of("participants:", "accounts:"))
+        {
+            line(list);
+            names.forEach(name -> line("  - {name: %s}", name));
+        }
+        line("openingBalances:");
+    }
+
+    private void balances(final String name, final long cash, final long lots)
+    {
+        final String entry = "  - {account: %s, asset: %s, amount: %s}";
+        line(entry, name, DemoMarket.CURRENCY, cash);
+        market.listings().forEach(each -> line(entry, name, each.base(), each.quantity(lots).toPlainString()));
+    }
+
+    private void line(final String format, final Object... values)
+    {
+        yaml.append(String.format(Locale.ROOT, format, values)).append('\n');
+    }
+
+    private void apply(final String fileName) throws IOException, InterruptedException
+    {
+        final Path file = Files.writeString(venue.directory().resolve(fileName), yaml);
+        yaml.setLength(0);
+        Plan.of(MarketFile.read(file), operator, secrets, venue.clientGateway().fixDirectory())
+            .run(operator.operator().because("demo"));
     }
 }

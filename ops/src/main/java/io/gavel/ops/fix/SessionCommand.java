@@ -5,20 +5,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
-import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.Role;
 import io.gavel.text.PemFile;
 import io.gavel.trading.fix.FixVersion;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -48,15 +48,17 @@ final class SessionCommand extends CommandGroup
     }
 
     /** A command on one gateway's sessions. */
-    abstract static class OnRegistry extends GavelCommand
+    abstract static class OnRegistry extends VenueCommand
     {
         @Option(names = "--fix-dir", paramLabel = "DIR",
-            description = "The gateway's --fix-dir, or the folder fix of its --data (default: the demo's).")
+            description = "The gateway's --fix-dir, or the folder fix of its --data (default: the venue's).")
         private Path directory;
 
         Path directory() throws IOException
         {
-            return directory != null ? directory :
+            final Path known =
+                directory != null ? directory : venue.knownVenue(output).map(VenueFile::fixDirectory).orElse(null);
+            return known != null ? known :
                 Path.of(DemoAccess.ofRunningDemo().orElseThrow(() -> output.wrongArgument(
                     "no demo runs: name the gateway's directory by --fix-dir")).fixDirectory());
         }
@@ -75,9 +77,6 @@ final class SessionCommand extends CommandGroup
     @Command(name = "add", description = "Add a session. Its password is shown this once.")
     static final class Add extends OnRegistry
     {
-        @Mixin
-        private VenueOptions venue;
-
         @Parameters(index = "0", paramLabel = "COMPID", description = "The broker's SenderCompID.")
         private String compId;
 

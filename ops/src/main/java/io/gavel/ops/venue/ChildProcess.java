@@ -3,9 +3,12 @@ package io.gavel.ops.venue;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -71,7 +74,7 @@ final class ChildProcess
         }
         command.add("-Xmx" + placement.heapOr(heap));
         command.add("-XX:+UseSerialGC");
-        if (VenueChild.NODE.equals(kind))
+        if (isNode())
         {
             // As the launcher gives them: what a node allocates lives long, and is not to be copied in one pause.
             command.addAll(List.of("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1"));
@@ -118,11 +121,47 @@ final class ChildProcess
             throw new IllegalStateException(name + " runs already, as process " + process.pid());
         }
         final ProcessBuilder builder = new ProcessBuilder(command())
-            .directory(log.toAbsolutePath().getParent().toFile())
+            .directory((placement.directory == null ? log.toAbsolutePath().getParent() : placement.directory).toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(log.toString())));
         builder.environment().putAll(placement.environment);
         process = builder.start();
+    }
+
+    String name()
+    {
+        return name;
+    }
+
+    boolean isNode()
+    {
+        return VenueChild.NODE.equals(kind);
+    }
+
+    /** Whether a signal has ended it. */
+    synchronized boolean wasKilled()
+    {
+        return process != null && !process.isAlive() && process.exitValue() > SIGNALED;
+    }
+
+    /** Moves a log that is longer than this to {@code NAME.log.1}. A line that is written just then may be lost. */
+    void cutLog(final long bytesMax) throws IOException
+    {
+        if (log.toFile().length() > bytesMax)
+        {
+            // The process has the file open, and appends.
+            try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE))
+            {
+                try
+                {
+                    Files.copy(log, Path.of(log + ".1"), StandardCopyOption.REPLACE_EXISTING);
+                }
+                finally
+                {
+                    channel.truncate(0);
+                }
+            }
+        }
     }
 
     /** Whether it runs: false before it started and after it ended. */

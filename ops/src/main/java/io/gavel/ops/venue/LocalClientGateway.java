@@ -71,7 +71,7 @@ public final class LocalClientGateway
             arguments.add("--sdk-port=" + sdkPort());
         }
         Secrets.write(file(".arguments"), String.join("\n", arguments));
-        children.addClientGateway(process);
+        children.addService(process);
         children.launch(process);
     }
 

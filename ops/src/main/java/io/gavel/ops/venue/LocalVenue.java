@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A whole venue on this machine: processes of nodes and gateways as children of this JVM, on free ports of the
@@ -59,7 +60,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
             URI.create("http://" + client.host + ":" + client.basePortOr(gatewayUri.getPort() + 1));
         clientGateway = clientUri == null ? null :
             new LocalClientGateway("client-gateway", context, children, directory.path(), clientUri);
-        configurations = new VenueConfigurations(context, directory, members, gatewayUri, clientUri);
+        configurations = new VenueConfigurations(context, directory, members, gatewayUri, clientGateway);
     }
 
     /**
@@ -358,6 +359,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public void restartGateway() throws IOException
     {
         children.launch(children.gateway());
+    }
+
+    /** Starts processes again that die, until the keeper is closed. */
+    public VenueKeeper keeper(final Consumer<String> progress)
+    {
+        return new VenueKeeper(children, progress);
     }
 
     /**

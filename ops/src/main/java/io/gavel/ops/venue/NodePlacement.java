@@ -26,6 +26,8 @@ public final class NodePlacement
     String mainClass = VenueChild.class.getName();
     private String heap;
     private Path dataDir;
+    // The working directory; null for that of the log.
+    Path directory;
 
     NodePlacement()
     {

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class VenueChildren
 {
     private final List<ChildProcess> nodes = new CopyOnWriteArrayList<>();
-    private final List<ChildProcess> clientGateways = new CopyOnWriteArrayList<>();
+    private final List<ChildProcess> services = new CopyOnWriteArrayList<>();
     private volatile ChildProcess gateway;
     private boolean isEnding;
 
@@ -33,9 +33,9 @@ final class VenueChildren
         gateway = process;
     }
 
-    void addClientGateway(final ChildProcess process)
+    void addService(final ChildProcess process)
     {
-        clientGateways.add(process);
+        services.add(process);
     }
 
     /** The nodes: by node id. */
@@ -100,14 +100,14 @@ final class VenueChildren
         }
     }
 
-    private List<ChildProcess> all()
+    List<ChildProcess> all()
     {
         final List<ChildProcess> children = new ArrayList<>(nodes);
         if (gateway != null)
         {
             children.add(gateway);
         }
-        children.addAll(clientGateways);
+        children.addAll(services);
         return children;
     }
 }

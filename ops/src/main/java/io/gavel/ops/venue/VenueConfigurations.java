@@ -19,7 +19,7 @@ final class VenueConfigurations
     private final ProcessDirectory directory;
     private final Members members;
     private final URI gateway;
-    private final URI clientGateway;
+    private final LocalClientGateway clientGateway;
     private final Map<String, String> passwords = new TreeMap<>();
     private final String operatorVerifier;
     private String defaultParticipant;
@@ -29,14 +29,14 @@ final class VenueConfigurations
      *
      * @param directory     where the files go.
      * @param gateway       where its gateway answers.
-     * @param clientGateway where its client gateway answers, or null.
+     * @param clientGateway null where it has none.
      */
     VenueConfigurations(
         final VenueContext context,
         final ProcessDirectory directory,
         final Members members,
         final URI gateway,
-        final URI clientGateway)
+        final LocalClientGateway clientGateway)
     {
         this.context = context;
         this.directory = directory;
@@ -122,8 +122,9 @@ final class VenueConfigurations
     /** Writes the file by which commands find the venue. */
     synchronized void writeVenueFile() throws IOException
     {
-        new VenueFile(members.toString(), context.withGateway ? gateway : null, clientGateway, passwords,
-            defaultParticipant).write(venueFile());
+        new VenueFile(members.toString(), context.withGateway ? gateway : null,
+            clientGateway == null ? null : URI.create(clientGateway.url()), passwords, defaultParticipant,
+            clientGateway != null && clientGateway.hasFix() ? clientGateway.fixDirectory() : null).write(venueFile());
     }
 
     /** The file by which commands find the venue: absolute path. */

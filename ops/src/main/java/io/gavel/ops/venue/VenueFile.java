@@ -21,9 +21,11 @@ import java.util.TreeMap;
  * @param clientGateway      address of the client gateway, or null where there is none.
  * @param passwords          by participant; the operator's is named {@link #OPERATOR}.
  * @param defaultParticipant who trades where a command names nobody, or null.
+ * @param fixDirectory       of the client gateway's FIX sessions, or null. A relative one starts beside the file.
  */
 public record VenueFile(
-    String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant)
+    String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
+    Path fixDirectory)
 {
     /** The name of the participant that is there from the start. */
     public static final String OPERATOR = "operator";
@@ -36,6 +38,7 @@ public record VenueFile(
     private static final String MEMBERS = "gavel.members";
     private static final String GATEWAY = "gavel.gateway.url";
     private static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
+    private static final String FIX_DIRECTORY = "gavel.fix.dir";
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";
     private static final String PARTICIPANT = "gavel.participant";
     private static final String PASSWORD = ".password";
@@ -49,6 +52,14 @@ public record VenueFile(
     public VenueFile
     {
         passwords = Map.copyOf(passwords);
+    }
+
+    /** Without a directory of FIX sessions. */
+    public VenueFile(
+        final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
+        final String defaultParticipant)
+    {
+        this(members, gateway, clientGateway, passwords, defaultParticipant, null);
     }
 
     /**
@@ -83,7 +94,8 @@ public record VenueFile(
         Optional.ofNullable(properties.getProperty(OPERATOR_PASSWORD))
             .ifPresent(password -> passwords.put(OPERATOR, password));
         return new VenueFile(members, uri(properties, GATEWAY), uri(properties, CLIENT_GATEWAY), passwords,
-            stripped(properties, PARTICIPANT));
+            stripped(properties, PARTICIPANT), !properties.containsKey(FIX_DIRECTORY) ? null :
+            file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)));
     }
 
     private static String stripped(final Properties properties, final String key)
@@ -121,6 +133,10 @@ public record VenueFile(
         if (clientGateway != null)
         {
             properties.setProperty(CLIENT_GATEWAY, clientGateway.toString());
+        }
+        if (fixDirectory != null)
+        {
+            properties.setProperty(FIX_DIRECTORY, fixDirectory.toString());
         }
         if (defaultParticipant != null)
         {

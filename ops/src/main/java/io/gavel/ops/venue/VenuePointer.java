@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The file {@code .gavel/venue.properties} of a project: it names the file of the demo that runs now, so that commands
- * find it by themselves.
+ * The file {@code .gavel/venue.properties} of a project: it names the file of the venue that {@code demo} or
+ * {@code up} runs now, so that commands find it by themselves.
  */
 public final class VenuePointer
 {
@@ -35,7 +35,7 @@ public final class VenuePointer
         Files.createDirectories(pointer.getParent());
         final Properties properties = new Properties();
         properties.setProperty(VENUE, venueFile.toAbsolutePath().toString());
-        VenueFile.store(properties, pointer, "Names the venue of the demo that runs.");
+        VenueFile.store(properties, pointer, "Names the venue that runs.");
     }
 
     /** Removes the pointer, unless it names another venue by now. */

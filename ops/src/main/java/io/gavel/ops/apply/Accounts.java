@@ -1,0 +1,203 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.Account;
+import io.gavel.client.AccountSummary;
+import io.gavel.client.GavelClient;
+import io.gavel.engine.Limits;
+import io.gavel.engine.account.Ledger;
+import io.gavel.ops.apply.Step.Id;
+import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.yaml.Entry;
+import io.gavel.schema.AccountStatus;
+import io.gavel.venue.Asset;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Accounts, and what is paid into new ones. An account is named after its owner, as ids differ between venues:
+ * {@code bob} is bob's first, and {@code bob/2} his second.
+ */
+final class Accounts implements Part
+{
+    private static final Set<AccountStatus> STATUSES = EnumSet.complementOf(EnumSet.of(AccountStatus.NULL_VAL));
+
+    private final GavelClient client;
+    private final People people;
+    private final Assets assets;
+    // As the venue has them.
+    private final Map<Long, String> names = new TreeMap<>();
+    // As the plan will leave them.
+    private final Map<String, Id> ids = new HashMap<>();
+    private final Map<String, Entry> closing = new HashMap<>();
+    private final Map<Asset, Long> paidMinor = new HashMap<>();
+
+    Accounts(final GavelClient client, final People people, final Assets assets) throws InterruptedException
+    {
+        this.client = client;
+        this.people = people;
+        this.assets = assets;
+        final Map<Integer, Integer> counts = new HashMap<>();
+        for (final AccountSummary account : VenueOptions.await(client.accounts()))
+        {
+            final String name =
+                name(people.name(account.participantId()), counts.merge(account.participantId(), 1, Integer::sum));
+            names.put(account.accountId(), name);
+            ids.put(name, Id.of(account.accountId()));
+        }
+    }
+
+    private static String name(final String owner, final int number)
+    {
+        return number == 1 ? owner : owner + "/" + number;
+    }
+
+    /** The names of those that the venue has, by id. */
+    Map<Long, String> names()
+    {
+        return names;
+    }
+
+    /** The account's name that a key of an entry has, in its shortest form. */
+    static String name(final Entry entry, final String key)
+    {
+        return entry.matching(key, "[A-Za-z0-9._-]{1,32}(/[1-9]\\d{0,6})?",
+            "the owner's name, and for its further accounts NAME/2, NAME/3").replaceFirst("/1$", "");
+    }
+
+    /** The account that a key of an entry means. */
+    Id named(final Entry entry, final String key)
+    {
+        if (!ids.containsKey(name(entry, key)))
+        {
+            throw entry.mistake(key, "there is no account " + entry.text(key) + ": add it to accounts");
+        }
+        return ids.get(name(entry, key));
+    }
+
+    /** The entries of the accounts that the plan closes, by name. */
+    Map<String, Entry> closing()
+    {
+        return closing;
+    }
+
+    @Override
+    public void plan(final Plan plan) throws InterruptedException
+    {
+        final List<Entry> known = new ArrayList<>();
+        plan.checkEach(Section.ACCOUNTS, entry ->
+        {
+            final String name = name(entry, "name");
+            plan.once(entry, "account " + name);
+            if (!ids.containsKey(name))
+            {
+                add(plan, entry, name);
+            }
+            else if (entry.text("status") != null)
+            {
+                known.add(entry);
+            }
+        });
+        final List<Account> accounts = Part.askEach(known, entry -> client.account(named(entry, "name").known()));
+        for (int i = 0; i < known.size(); i++)
+        {
+            final Account account = accounts.get(i);
+            plan.check(known.get(i), entry -> planStatus(plan, entry, account.status(), account.balances().isEmpty()));
+        }
+        final Set<String> unpaid = new LinkedHashSet<>();
+        plan.checkEach(Section.OPENING_BALANCES, entry -> planBalance(plan, entry, unpaid));
+        plan.note("accounts that are open already get no opening balance", List.copyOf(unpaid));
+    }
+
+    private void add(final Plan plan, final Entry entry, final String name)
+    {
+        final String[] parts = name.split("/");
+        final Id owner = people.named(entry, "name", parts[0]);
+        final String before = parts.length == 1 ? null : name(parts[0], Integer.parseInt(parts[1]) - 1);
+        if (before != null && !ids.containsKey(before))
+        {
+            throw entry.mistake("name", "there is no account " + before + ": put it before " + name);
+        }
+        if (ids.size() >= Limits.ACCOUNTS_MAX)
+        {
+            throw entry.mistake(null, "a venue holds at most " + Limits.ACCOUNTS_MAX + " accounts");
+        }
+        final AccountStatus first = entry.choice("status", STATUSES, AccountStatus.VERIFIED) == AccountStatus.VERIFIED ?
+            AccountStatus.VERIFIED : AccountStatus.PENDING;
+        ids.put(name, Id.of(plan.add(Stage.ACCOUNTS, entry, "open account " + name + " as " + first,
+            operator -> operator.addAccount((int)owner.get(), first))));
+        planStatus(plan, entry, first, true);
+    }
+
+    private void planStatus(final Plan plan, final Entry entry, final AccountStatus now, final boolean isEmpty)
+    {
+        final String name = name(entry, "name");
+        final AccountStatus status = entry.choice("status", STATUSES, now);
+        if (status == now)
+        {
+            return;
+        }
+        if (now == AccountStatus.CLOSED || status == AccountStatus.CLOSED && !isEmpty)
+        {
+            throw entry.mistake("status",
+                "account " + name + (isEmpty ? " is closed for good" : " is not empty, and so can't be closed"));
+        }
+        if (status == AccountStatus.CLOSED)
+        {
+            closing.put(name, entry);
+        }
+        final Id id = ids.get(name);
+        plan.add(Stage.STATUSES, entry, "make account " + name + " " + status +
+            (now == AccountStatus.VERIFIED ? ", which cancels its orders" : ""),
+            operator -> operator.risk().setAccountStatus(id.get(), status));
+    }
+
+    // The venue forgets that an account once had an asset. So only the plan that opens an account pays into it.
+    private void planBalance(final Plan plan, final Entry entry, final Set<String> unpaid)
+    {
+        final String name = name(entry, "account");
+        final Id id = named(entry, "account");
+        final Asset asset = assets.named(entry, "asset", entry.text("asset"));
+        plan.once(entry, "the " + asset.symbol() + " of account " + name);
+        final BigDecimal amount = entry.decimal("amount", null);
+        final long minor = asset.toMinor(amount, "amount");
+        if (minor < 0 || minor > Ledger.TOTAL_MAX - paidMinor.getOrDefault(asset, 0L))
+        {
+            throw entry.expected("amount", "0 or more, and for all accounts together at most " +
+                asset.toDecimal(Ledger.TOTAL_MAX).toPlainString());
+        }
+        if (!id.isNew())
+        {
+            unpaid.add(name);
+        }
+        else if (minor > 0)
+        {
+            if (closing.containsKey(name))
+            {
+                throw entry.mistake("account", "account " + name + " is closed, and takes no balance");
+            }
+            paidMinor.merge(asset, minor, Long::sum);
+            plan.add(Stage.BALANCES, entry,
+                "pay " + amount.toPlainString() + " " + asset.symbol() + " into account " + name,
+                operator -> operator.deposit(id.get(), asset.symbol(), amount));
+        }
+    }
+
+    @Override
+    public void export(final Export export) throws InterruptedException
+    {
+        for (final Map.Entry<Long, AccountStatus> account : Part.askEach(List.copyOf(names.keySet()),
+            id -> client.account(id).thenApply(each -> Map.entry(id, each.status()))))
+        {
+            export.add(Section.ACCOUNTS, names.get(account.getKey()), account.getValue());
+        }
+    }
+}

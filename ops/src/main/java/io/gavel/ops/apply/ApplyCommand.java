@@ -1,0 +1,131 @@
+package io.gavel.ops.apply;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Reason;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.Role;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Makes a venue match a file. */
+@Command(
+    name = "apply",
+    description = "Make the venue's reference data match a YAML file, or one list in CSV.",
+    footer = {
+        "",
+        "It checks the whole file and shows its plan before it changes anything. What the file does not say stays as",
+        "it is. docs/operating/market-file.md has the keys."
+    })
+public final class ApplyCommand extends VenueCommand
+{
+    private static final int SHOWN_MAX = 20;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "YAML, or a list whose name ends in .csv or .tsv.")
+    private Path file;
+
+    @Option(names = "--list", paramLabel = "NAME",
+        description = "Read FILE as CSV of this list, such as participants (default for CSV: instruments).")
+    private String list;
+
+    @Option(names = "--dry-run", description = "Show every line of the plan, and change nothing.")
+    private boolean isDryRun;
+
+    @Option(names = "--secrets", paramLabel = "DIR",
+        description = "Has the passwords of new participants and FIX sessions; missing ones are made there " +
+        "(default: secrets beside FILE).")
+    private Path secrets;
+
+    @Option(names = "--fix-dir", paramLabel = "DIR",
+        description = "The client gateway's directory of FIX sessions (default: that of the venue's file).")
+    private Path fixDirectory;
+
+    @Mixin
+    private Reason.Optional reason;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException
+    {
+        final MarketFile market = read();
+        try (GavelClient client = venue.connectOperator(output))
+        {
+            final Role role = VenueOptions.await(client.self()).role();
+            if (role != Role.OPERATOR && !isDryRun)
+            {
+                throw new CommandFailure(venue.operatorName(output) + " is " + role + ": only an OPERATOR may apply");
+            }
+            final Plan plan = Plan.of(market, client, secrets == null ? file.resolveSibling("secrets") : secrets,
+                fixDirectory == null ? venue.venue(output).fixDirectory() : fixDirectory);
+            if (plan.mistakes().size() > 1)
+            {
+                plan.mistakes().stream().limit(isDryRun ? Long.MAX_VALUE : SHOWN_MAX).forEach(output::progress);
+            }
+            plan.refuseMistakes();
+            show(plan);
+            if (!isDryRun && plan.size() > 0)
+            {
+                reason.announce(output, venue, "The plan's " + plan.summary() + " will be made.");
+                plan.run(reason.of(client.operator()));
+            }
+            output.print(document(plan), plan.size() == 0 ? "nothing to do" :
+                isDryRun ? plan.summary() + " planned, and none made" : plan.summary() + " made");
+            return 0;
+        }
+    }
+
+    private MarketFile read() throws IOException
+    {
+        if (!Files.isReadable(file) || Files.isDirectory(file))
+        {
+            throw output.wrongArgument(file + ": no such file, or no permission to read it");
+        }
+        if (list == null && !file.toString().toLowerCase(Locale.ROOT).matches(".*\\.[ct]sv"))
+        {
+            return MarketFile.read(file);
+        }
+        return MarketFile.read(file, list == null ? Section.INSTRUMENTS : Stream.of(Section.values())
+            .filter(section -> section.key.equalsIgnoreCase(list)).findFirst().orElseThrow(() -> output.wrongArgument(
+                "--list " + list + ": expected one of " + Stream.of(Section.values()).map(each -> each.key).toList())));
+    }
+
+    private void show(final Plan plan)
+    {
+        final List<String> lines = new ArrayList<>();
+        plan.steps().forEach((stage, steps) ->
+        {
+            final int shown = isDryRun ? steps.size() : Math.min(SHOWN_MAX, steps.size());
+            steps.subList(0, shown).forEach(step -> lines.add("  " + step.sentence));
+            if (shown < steps.size())
+            {
+                lines.add("  ... and " + (steps.size() - shown) + " more " + stage.noun + ", which --dry-run shows");
+            }
+        });
+        plan.notes().forEach(note -> lines.add("note: " + note));
+        lines.forEach((output.json() ? output.err() : output.out())::println);
+        output.out().flush();
+        output.err().flush();
+    }
+
+    private ObjectNode document(final Plan plan)
+    {
+        final ObjectNode document = Output.object().put("dryRun", isDryRun);
+        final ArrayNode changes = document.putArray("changes");
+        plan.steps().values().forEach(steps -> steps.forEach(step -> changes.add(step.sentence)));
+        plan.notes().forEach(document.putArray("notes")::add);
+        return document;
+    }
+}

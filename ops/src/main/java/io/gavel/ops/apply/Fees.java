@@ -1,0 +1,151 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.FeeRates;
+import io.gavel.client.FeeTable;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.ops.apply.Step.Id;
+import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.yaml.Entry;
+import io.gavel.schema.AccountStatus;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** What trades cost, in basis points, and which account gets it. */
+final class Fees implements Part
+{
+    // The venue counts millionths.
+    private static final int BPS_DECIMALS = 2;
+    private static final FeeRates FREE = new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 0, 0, 0);
+
+    private final GavelClient client;
+    private final People people;
+    private final Accounts accounts;
+    private final Map<String, FeeRates> rates = new LinkedHashMap<>();
+    // The name of the account that gets them; null for none.
+    private String account;
+
+    Fees(final GavelClient client, final People people, final Accounts accounts)
+    {
+        this.client = client;
+        this.people = people;
+        this.accounts = accounts;
+    }
+
+    private void ask() throws InterruptedException
+    {
+        final FeeTable table = VenueOptions.await(client.operator().ledger().fees());
+        account = accounts.names().get(table.feeAccountId());
+        table.rates().forEach(each -> rates.put(title(each.feeClass(), payer(each)), each));
+    }
+
+    private String payer(final FeeRates each)
+    {
+        return each.participantId() == GavelOperator.NO_PARTICIPANT ? null : people.name(each.participantId());
+    }
+
+    private static String title(final int feeClass, final String payer)
+    {
+        return feeClass + (payer == null ? "" : " for " + payer);
+    }
+
+    @Override
+    public void plan(final Plan plan) throws InterruptedException
+    {
+        plan.check(plan.file().root(), root ->
+        {
+            // A venue of older rules can't list its fees, and still takes a file that has none.
+            if (root.text(MarketFile.FEE_ACCOUNT) != null || !plan.file().entries(Section.FEES).isEmpty() ||
+                !accounts.closing().isEmpty())
+            {
+                ask();
+                planAccount(plan, root);
+            }
+        });
+        plan.checkEach(Section.FEES, entry -> planRates(plan, entry));
+        plan.noteOthers(Section.FEES, "fee class", rates.keySet());
+    }
+
+    private void planAccount(final Plan plan, final Entry root) throws InterruptedException
+    {
+        final String key = MarketFile.FEE_ACCOUNT;
+        if (root.text(key) != null && !Accounts.name(root, key).equals(account))
+        {
+            account = Accounts.name(root, key);
+            final Id id = accounts.named(root, key);
+            if (!id.isNew() && VenueOptions.await(client.account(id.known())).status() == AccountStatus.CLOSED)
+            {
+                throw root.mistake(key, "account " + account + " is closed");
+            }
+            plan.add(Stage.FEES, root, "pay fees into account " + account,
+                operator -> operator.ledger().setFeeAccount(id.get()));
+        }
+        if (accounts.closing().containsKey(account))
+        {
+            throw accounts.closing().get(account).mistake("status",
+                "account " + account + " gets the fees, and so can't be closed");
+        }
+    }
+
+    private void planRates(final Plan plan, final Entry entry)
+    {
+        final int feeClass = entry.whole("class", 0, Instruments.FEE_CLASS_MAX, 0);
+        final String payer = entry.text("participant");
+        final Id id = payer == null ? null : people.named(entry, "participant", payer);
+        final String title = title(feeClass, payer);
+        plan.once(entry, "fee class " + title);
+        // Who has no rates of its own pays the common ones.
+        final FeeRates now = rates.getOrDefault(title, FREE);
+        final boolean isNew = payer != null && !rates.containsKey(title);
+        final int maker = millionths(entry, "maker", now.makerRate(), isNew);
+        final int taker = millionths(entry, "taker", now.takerRate(), isNew);
+        final int auction = millionths(entry, "auction", now.auctionRate(), isNew);
+        if (!isNew && maker == now.makerRate() && taker == now.takerRate() && auction == now.auctionRate())
+        {
+            return;
+        }
+        if (account == null)
+        {
+            throw entry.mistake(null, "fees need an account to go to: name it by " + MarketFile.FEE_ACCOUNT);
+        }
+        plan.add(Stage.FEES, entry, "set fee class " + title + ": maker " + bps(maker).toPlainString() + ", taker " +
+            bps(taker).toPlainString() + ", auction " + bps(auction).toPlainString() + " bps",
+            operator -> operator.ledger().setFees(new FeeRates(People.idOrNone(id), feeClass, maker, taker, auction)));
+    }
+
+    private static int millionths(final Entry entry, final String key, final int otherwise, final boolean isRequired)
+    {
+        if (isRequired)
+        {
+            entry.required(key);
+        }
+        final BigDecimal rate = entry.decimal(key, bps(otherwise)).movePointRight(BPS_DECIMALS);
+        if (rate.signum() < 0 || rate.stripTrailingZeros().scale() > 0 ||
+            rate.compareTo(BigDecimal.valueOf(FeeSchedule.RATE_MAX)) > 0)
+        {
+            throw entry.expected(key, "0 to 1000 basis points, with at most two decimals");
+        }
+        return rate.intValueExact();
+    }
+
+    private static BigDecimal bps(final int millionths)
+    {
+        return BigDecimal.valueOf(millionths, BPS_DECIMALS);
+    }
+
+    @Override
+    public void export(final Export export) throws InterruptedException
+    {
+        ask();
+        if (account != null)
+        {
+            export.put(MarketFile.FEE_ACCOUNT, account);
+        }
+        rates.values().forEach(each -> export.add(Section.FEES, each.feeClass(), payer(each), bps(each.makerRate()),
+            bps(each.takerRate()), bps(each.auctionRate())));
+    }
+}

@@ -1,0 +1,230 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.Collar;
+import io.gavel.client.GavelClient;
+import io.gavel.client.ListingStatus;
+import io.gavel.client.TradingState;
+import io.gavel.engine.Limits;
+import io.gavel.engine.account.Ledger;
+import io.gavel.ops.action.MarketChanges;
+import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.DurationConverter;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.yaml.Entry;
+import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What is traded, with its group, its class of fees and its collars. */
+final class Instruments implements Part
+{
+    static final int FEE_CLASS_MAX = 63;
+
+    private static final int BAND_MAX = 9_999;
+    private static final BigDecimal CENT = new BigDecimal("0.01");
+    private static final Asset PRICE = new Asset(0, "a price", Listing.TICK_SIZE_DECIMALS);
+
+    private final Assets assets;
+    // As the venue has them.
+    private final Map<String, TradingState> states = new LinkedHashMap<>();
+    // The newest listing of each symbol, delisted or not, as the plan will leave it.
+    private final Map<String, Listing> newest = new HashMap<>();
+    private final Set<String> listed = new HashSet<>();
+    private final Set<String> renewed = new HashSet<>();
+    private final List<String> leftDelisted = new ArrayList<>();
+    private int ids;
+
+    Instruments(final GavelClient client, final Assets assets) throws InterruptedException
+    {
+        this.assets = assets;
+        for (final ListingStatus status : VenueOptions.await(client.listings()))
+        {
+            newest.put(status.listing().symbol(), status.listing());
+            ids++;
+        }
+        VenueOptions.await(client.tradingStates()).instruments()
+            .forEach(state -> states.put(state.instrument().symbol(), state));
+        listed.addAll(states.keySet());
+    }
+
+    /** The listed instrument of a symbol, as the plan will leave it; null where there is none. */
+    Listing listing(final String symbol)
+    {
+        return listed.contains(symbol) ? newest.get(symbol) : null;
+    }
+
+    /** Whether the plan lists it, or changes its tick or lot. */
+    boolean isRenewed(final String symbol)
+    {
+        return renewed.contains(symbol);
+    }
+
+    @Override
+    public void plan(final Plan plan) throws InterruptedException
+    {
+        plan.checkEach(Section.INSTRUMENTS, entry -> plan(plan, entry));
+        plan.noteOthers(Section.INSTRUMENTS, "instrument", states.keySet());
+        plan.note("not listed, unless the file says delisted: false", leftDelisted);
+    }
+
+    private void plan(final Plan plan, final Entry entry)
+    {
+        final String symbol = Assets.symbol(entry, "symbol");
+        plan.once(entry, "instrument " + symbol);
+        final TradingState now = states.get(symbol);
+        if (entry.flag("delisted", now == null && newest.containsKey(symbol)))
+        {
+            if (listed.remove(symbol))
+            {
+                plan.add(Stage.DELISTINGS, entry, "delist " + symbol + ", which cancels its open orders",
+                    operator -> operator.instruments().delist(symbol));
+            }
+            else
+            {
+                leftDelisted.add(symbol);
+            }
+            return;
+        }
+        final Listing listing = listing(plan, entry, symbol, now != null);
+        if (now == null || !listing.equals(now.instrument()))
+        {
+            renew(plan, entry, listing, now);
+        }
+        planTerms(plan, entry, listing, now != null ? now :
+            new TradingState(listing, 0, 0, TradingPhase.NULL_VAL, 0, false, 0, 0, 0, 0, 0));
+    }
+
+    private Listing listing(final Plan plan, final Entry entry, final String symbol, final boolean isListed)
+    {
+        final Listing old = newest.get(symbol);
+        final String[] pair = symbol.split("/", 2);
+        final String baseSymbol = entry.text("base", old != null ? old.base().symbol() : pair[0]);
+        final String quoteSymbol =
+            entry.text("quote", old != null ? old.quote().symbol() : pair.length == 2 ? pair[1] : "USD");
+        if (isListed && (!baseSymbol.equals(old.base().symbol()) || !quoteSymbol.equals(old.quote().symbol())))
+        {
+            throw entry.mistake(null, symbol + " trades " + old.base().symbol() + " for " + old.quote().symbol() +
+                ", which can't be changed: delist it first");
+        }
+        if (baseSymbol.equals(quoteSymbol))
+        {
+            throw entry.mistake("quote", symbol + " would be paid in itself: expected two assets");
+        }
+        final BigDecimal tick = positive(entry, "tick", old == null ? CENT : old.tick());
+        final BigDecimal lot = positive(entry, "lot", old == null ? BigDecimal.ONE : old.lot());
+        // A share is an asset of its own symbol. Nobody wants to write a long list twice.
+        if (baseSymbol.equals(symbol) && !assets.has(symbol) && lot.stripTrailingZeros().scale() <= 0)
+        {
+            assets.add(plan, entry, symbol, 0);
+        }
+        final Asset base = assets.named(entry, "base", baseSymbol);
+        final Asset quote = assets.named(entry, "quote", quoteSymbol);
+        final Listing listing = new Listing(old == null ? 0 : old.instrumentId(), symbol, base, quote,
+            PRICE.toMinor(tick, "tick"), base.toMinor(lot, "lot"));
+        if (listing.lotSize() > Ledger.TOTAL_MAX)
+        {
+            throw entry.expected("lot", "at most " + base.toDecimal(Ledger.TOTAL_MAX).toPlainString());
+        }
+        quote.toMinor(tick.multiply(lot).stripTrailingZeros(), "a tick of one lot, worth");
+        return listing;
+    }
+
+    private static BigDecimal positive(final Entry entry, final String key, final BigDecimal otherwise)
+    {
+        final BigDecimal number = entry.decimal(key, otherwise);
+        if (number != null && number.signum() <= 0)
+        {
+            throw entry.expected(key, "more than zero");
+        }
+        return number;
+    }
+
+    private void renew(final Plan plan, final Entry entry, final Listing listing, final TradingState now)
+    {
+        final String symbol = listing.symbol();
+        if (++ids > Limits.INSTRUMENTS_MAX)
+        {
+            throw entry.mistake(null, "a venue holds at most " + Limits.INSTRUMENTS_MAX + " listings");
+        }
+        newest.put(symbol, listing);
+        listed.add(symbol);
+        renewed.add(symbol);
+        if (now == null)
+        {
+            plan.add(Stage.LISTINGS, entry, "list " + symbol + ": " + units(listing), operator ->
+                operator.addInstrument(
+                    symbol, listing.base().symbol(), listing.quote().symbol(), listing.tick(), listing.lot()));
+        }
+        else
+        {
+            plan.add(Stage.LISTINGS, entry, "change " + symbol + " from " + units(now.instrument()) + " to " +
+                units(listing) + ", which cancels its open orders",
+                operator -> operator.instruments().setTickAndLot(symbol, listing.tick(), listing.lot()));
+        }
+    }
+
+    private static String units(final Listing listing)
+    {
+        return "tick " + listing.tick().toPlainString() + " " + listing.quote().symbol() + ", lot " +
+            listing.lot().toPlainString() + " " + listing.base().symbol();
+    }
+
+    private static void planTerms(final Plan plan, final Entry entry, final Listing listing, final TradingState now)
+    {
+        final String symbol = listing.symbol();
+        final int group = entry.whole("group", 0, MarketChanges.GROUP_MAX, now.groupId());
+        final int feeClass = entry.whole("feeClass", 0, FEE_CLASS_MAX, now.feeClass());
+        if (group != now.groupId() || feeClass != now.feeClass())
+        {
+            plan.add(Stage.TERMS, entry, "put " + symbol + " into group " + group + " and fee class " + feeClass,
+                operator -> operator.instruments().setInstrument(symbol, group, feeClass));
+        }
+        // Each auction moves the reference price, so the file only gives the first one.
+        final BigDecimal given = positive(entry, "referencePrice", null);
+        final BigDecimal reference = now.referencePriceTicks() == 0 ? given : null;
+        if (reference != null && listing.toTicks(reference) > Limits.PRICE_TICKS_MAX)
+        {
+            throw entry.expected("referencePrice", "at most " + listing.price(Limits.PRICE_TICKS_MAX).toPlainString());
+        }
+        final Collar collar = new Collar(reference, entry.whole("staticBand", 0, BAND_MAX, now.staticBandBps()),
+            entry.whole("dynamicBand", 0, BAND_MAX, now.dynamicBandBps()),
+            entry.parse("pause", new DurationConverter()::convert, "a duration such as 2m", now.pause()));
+        if (!collar.equals(new Collar(null, now.staticBandBps(), now.dynamicBandBps(), now.pause())))
+        {
+            plan.add(Stage.TERMS, entry, "set the collars of " + symbol + ": static " +
+                MarketChanges.band(collar.staticBandBps()) + ", dynamic " +
+                MarketChanges.band(collar.dynamicBandBps()) +
+                (collar.pause().isZero() ? "" : ", pause " + text(collar.pause())) +
+                (reference == null ? "" : ", reference " + reference.toPlainString()),
+                operator -> operator.instruments().setCollar(symbol, collar));
+        }
+    }
+
+    private static String text(final Duration pause)
+    {
+        return pause.toMillisPart() == 0 ? pause.toSeconds() + "s" : pause.toMillis() + "ms";
+    }
+
+    @Override
+    public void export(final Export export)
+    {
+        for (final TradingState state : states.values())
+        {
+            final Listing listing = state.instrument();
+            export.add(Section.INSTRUMENTS, listing.symbol(), listing.base().symbol(), listing.quote().symbol(),
+                listing.tick(), listing.lot(), state.groupId(), state.feeClass(),
+                state.referencePriceTicks() == 0 ? null : state.referencePrice(), state.staticBandBps(),
+                state.dynamicBandBps(), state.pause().isZero() ? null : text(state.pause()), null);
+        }
+    }
+}

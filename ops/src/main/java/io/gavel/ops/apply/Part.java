@@ -1,0 +1,46 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.VenueOptions;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** One part of a venue's reference data. An object serves for one plan, or for one export. */
+interface Part
+{
+    /** Adds what makes the venue match the file. Later parts then see this one as the plan will leave it. */
+    void plan(Plan plan) throws InterruptedException;
+
+    void export(Export export) throws InterruptedException;
+
+    /** Each part may name things of those before it. */
+    static List<Part> allOf(final GavelClient client, final Path fixDirectory) throws InterruptedException
+    {
+        final Assets assets = new Assets(client);
+        final Instruments instruments = new Instruments(client, assets);
+        final People people = new People(client);
+        final Accounts accounts = new Accounts(client, people, assets);
+        return List.of(assets, new Days(client), instruments, people, accounts, new Fees(client, people, accounts),
+            new RiskLimits(client, instruments, people, accounts), new FixSessions(fixDirectory, people));
+    }
+
+    /** The venue's answer about each thing, with many questions under way at a time. */
+    static <K, V> List<V> askEach(final List<K> things, final Function<K, CompletableFuture<V>> question)
+        throws InterruptedException
+    {
+        final List<V> answers = new ArrayList<>();
+        for (int first = 0; first < things.size(); first += Plan.WINDOW)
+        {
+            for (final CompletableFuture<V> answer :
+                things.subList(first, Math.min(things.size(), first + Plan.WINDOW)).stream().map(question).toList())
+            {
+                answers.add(VenueOptions.await(answer));
+            }
+        }
+        return answers;
+    }
+}

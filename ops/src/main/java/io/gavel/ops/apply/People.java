@@ -1,0 +1,170 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.Participant;
+import io.gavel.engine.Limits;
+import io.gavel.ops.apply.Step.Id;
+import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.yaml.Entry;
+import io.gavel.schema.Role;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Participants: who may log on, and as what. */
+final class People implements Part
+{
+    private static final Set<Role> ROLES = EnumSet.complementOf(EnumSet.of(Role.NULL_VAL));
+
+    private final int ownId;
+    // As the venue has them, by id.
+    private final List<Participant> participants;
+    // As the plan will leave them.
+    private final Map<String, Person> people = new LinkedHashMap<>();
+    private final Map<String, String> namesByLowerCase = new HashMap<>();
+
+    /** {@code of} is whose orders a drop copy reader reads, and null for any other role. */
+    private record Person(Id id, Role role, String of, boolean isDisabled)
+    {
+    }
+
+    People(final GavelClient client) throws InterruptedException
+    {
+        ownId = client.participantId();
+        participants = VenueOptions.await(client.operator().participants());
+        for (final Participant each : participants)
+        {
+            people.put(each.name(), new Person(Id.of(each.participantId()), each.role(),
+                each.ofParticipantId() < 0 ? null : name(each.ofParticipantId()), each.isDisabled()));
+            namesByLowerCase.put(each.name().toLowerCase(Locale.ROOT), each.name());
+        }
+    }
+
+    /** Those that the venue has. */
+    List<Participant> all()
+    {
+        return participants;
+    }
+
+    String name(final int participantId)
+    {
+        if (participantId >= participants.size())
+        {
+            throw new IllegalStateException("participant " + participantId + " is not known: it is new, and you may " +
+                "try again, or a FIX session of another venue names it");
+        }
+        return participants.get(participantId).name();
+    }
+
+    /** The participant that a key of an entry means. */
+    Id named(final Entry entry, final String key, final String name)
+    {
+        if (!people.containsKey(name))
+        {
+            throw entry.mistake(key, "there is no participant " + name + ": add it to participants");
+        }
+        return people.get(name).id;
+    }
+
+    Role role(final String name)
+    {
+        return people.get(name).role;
+    }
+
+    @Override
+    public void plan(final Plan plan) throws InterruptedException
+    {
+        // A drop copy reader may stand before the participant whose orders it reads.
+        final List<Entry> entries = new ArrayList<>();
+        plan.checkEach(Section.PARTICIPANTS, entry ->
+        {
+            final String name =
+                entry.matching("name", "[A-Za-z0-9._-]{1,32}", "1 to 32 of A-Z, a-z, 0-9, '.', '_' and '-'");
+            plan.once(entry, "participant " + name);
+            if (!people.containsKey(name))
+            {
+                add(plan, entry, name);
+            }
+            entries.add(entry);
+        });
+        for (final Entry entry : entries)
+        {
+            plan.check(entry, each -> change(plan, each, each.text("name")));
+        }
+    }
+
+    private void add(final Plan plan, final Entry entry, final String name)
+    {
+        final String alike = namesByLowerCase.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
+        if (alike != null)
+        {
+            throw entry.mistake("name", name + " differs from the participant " + alike + " only by case");
+        }
+        if (people.size() >= Limits.PARTICIPANTS_MAX)
+        {
+            throw entry.mistake(null, "a venue holds at most " + Limits.PARTICIPANTS_MAX + " participants");
+        }
+        final Role wanted = entry.choice("role", ROLES, Role.TRADER);
+        final Person of = wanted == Role.DROP_COPY_READER ? people.get(entry.required("of")) : null;
+        final Role role = wanted == Role.DROP_COPY_READER && of == null ? Role.MARKET_DATA_READER : wanted;
+        final Id ofId = of == null ? null : of.id;
+        final String password = plan.passwords().of(name + ".password");
+        final Step step = plan.add(Stage.PARTICIPANTS, entry,
+            "add participant " + name + " as " + role + ", with " + plan.passwords().origin(name + ".password"),
+            operator -> operator.addParticipant(name, password.toCharArray(), role, idOrNone(ofId)));
+        people.put(name, new Person(Id.of(step), role, of == null ? null : entry.text("of"), false));
+    }
+
+    private void change(final Plan plan, final Entry entry, final String name)
+    {
+        final Person now = people.get(name);
+        final Role role = entry.choice("role", ROLES, now.role);
+        final boolean isReader = role == Role.DROP_COPY_READER;
+        final String of = entry.text("of", isReader ? now.of : null);
+        if (isReader == (of == null))
+        {
+            throw entry.mistake("of", "a DROP_COPY_READER, and no other role, names by of whose orders it reads");
+        }
+        final Id ofId = isReader ? named(entry, "of", of) : null;
+        final Person next = new Person(now.id, role, of, entry.flag("disabled", now.isDisabled));
+        // So the venue keeps an operator, and the plan its sender.
+        if (now.id.known() == ownId && !next.equals(now))
+        {
+            throw entry.mistake(null, name + " applies this file, and can't change itself: let another operator do it");
+        }
+        people.put(name, next);
+        if (role != now.role || !Objects.equals(of, now.of))
+        {
+            plan.add(Stage.ROLES, entry, "make " + name + " " + role + (isReader ? " of " + of : "") +
+                (now.id.isNew() ? "" : ", which ends its sessions and revokes its API keys"),
+                operator -> operator.setRole((int)now.id.get(), role, idOrNone(ofId)));
+        }
+        if (next.isDisabled != now.isDisabled)
+        {
+            plan.add(Stage.ROLES, entry, next.isDisabled ?
+                "disable " + name + ", which cancels its orders and revokes its API keys" : "enable " + name,
+                operator -> next.isDisabled ?
+                    operator.disableParticipant((int)now.id.get()) : operator.enableParticipant((int)now.id.get()));
+        }
+    }
+
+    static int idOrNone(final Id participant) throws InterruptedException
+    {
+        return participant == null ? GavelOperator.NO_PARTICIPANT : (int)participant.get();
+    }
+
+    @Override
+    public void export(final Export export)
+    {
+        people.forEach((name, each) -> export.add(Section.PARTICIPANTS, name, each.role, each.of, each.isDisabled));
+    }
+}

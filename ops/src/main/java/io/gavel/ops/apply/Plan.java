@@ -1,0 +1,226 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
+import io.gavel.client.GavelOperator;
+import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.yaml.Entry;
+import io.gavel.ops.yaml.Mistake;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+
+/** What makes a venue match a {@link MarketFile}. Making a plan checks the whole file, and changes nothing. */
+public final class Plan
+{
+    /** Commands or queries that are under way at a time: half of what the SDK queues. */
+    static final int WINDOW = 512;
+
+    private final MarketFile file;
+    private final Passwords passwords;
+    private final Map<Stage, List<Step>> steps = new EnumMap<>(Stage.class);
+    private final List<String> mistakes = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final Map<String, Entry> seen = new HashMap<>();
+    private final Path fixDirectory;
+    private int done;
+
+    /** Checks an entry, and adds its steps. An {@link IllegalArgumentException} says what is wrong. */
+    interface Check
+    {
+        void of(Entry entry) throws InterruptedException;
+    }
+
+    private Plan(final MarketFile file, final Path secrets, final Path fixDirectory)
+    {
+        this.file = file;
+        this.fixDirectory = fixDirectory;
+        passwords = new Passwords(secrets);
+    }
+
+    /**
+     * Compares a file with a venue.
+     *
+     * @param secrets      the directory of new passwords.
+     * @param fixDirectory of the client gateway; null where it is not known.
+     */
+    public static Plan of(final MarketFile file, final GavelClient client, final Path secrets, final Path fixDirectory)
+        throws InterruptedException
+    {
+        final Plan plan = new Plan(file, secrets, fixDirectory);
+        for (final Part part : Part.allOf(client, fixDirectory))
+        {
+            part.plan(plan);
+        }
+        return plan;
+    }
+
+    MarketFile file()
+    {
+        return file;
+    }
+
+    Passwords passwords()
+    {
+        return passwords;
+    }
+
+    void checkEach(final Section section, final Check check) throws InterruptedException
+    {
+        for (final Entry entry : file.entries(section))
+        {
+            check(entry, each ->
+            {
+                section.required.forEach(each::required);
+                check.of(each);
+            });
+        }
+    }
+
+    void check(final Entry entry, final Check check) throws InterruptedException
+    {
+        try
+        {
+            check.of(entry);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            mistakes.add((e instanceof Mistake ? e : entry.mistake(null, e.getMessage())).getMessage());
+        }
+    }
+
+    /** Refuses a second entry about one thing. */
+    void once(final Entry entry, final String thing)
+    {
+        final Entry first = seen.putIfAbsent(thing, entry);
+        if (first != null)
+        {
+            throw entry.mistake(null, thing + " is in " + first.where(null) + " too");
+        }
+    }
+
+    Step add(final Stage stage, final Entry entry, final String sentence, final Step.Action action)
+    {
+        final Step step = new Step(entry.where(null), sentence, action);
+        steps.computeIfAbsent(stage, first -> new ArrayList<>()).add(step);
+        return step;
+    }
+
+    /** Tells of something that stays as it is, although a reader of the file might expect otherwise. */
+    void note(final String what, final List<String> names)
+    {
+        if (!names.isEmpty())
+        {
+            notes.add(what + ": " + String.join(", ", names.subList(0, Math.min(5, names.size()))) +
+                (names.size() > 5 ? " and " + (names.size() - 5) + " more" : ""));
+        }
+    }
+
+    /** Notes what the venue has and a list of the file leaves out. Each name is as {@link #once} got it. */
+    void noteOthers(final Section section, final String kind, final Iterable<String> names)
+    {
+        final List<String> others = new ArrayList<>();
+        names.forEach(others::add);
+        others.removeIf(name -> file.entries(section).isEmpty() || seen.containsKey(kind + " " + name));
+        note(section.key + " that the file leaves out stay", others);
+    }
+
+    List<String> mistakes()
+    {
+        return mistakes;
+    }
+
+    List<String> notes()
+    {
+        return notes;
+    }
+
+    Map<Stage, List<Step>> steps()
+    {
+        return steps;
+    }
+
+    int size()
+    {
+        return steps.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Such as {@code 3 changes}. */
+    public String summary()
+    {
+        return size() + (size() == 1 ? " change" : " changes");
+    }
+
+    /** @throws Mistake the first that the file has, if it has one. */
+    void refuseMistakes()
+    {
+        if (!mistakes.isEmpty())
+        {
+            throw new Mistake(mistakes.get(0) + "; nothing was changed" +
+                (mistakes.size() == 1 ? "" : ", as there are " + mistakes.size() + " mistakes"));
+        }
+    }
+
+    /**
+     * Makes the changes, with many commands under way at a time.
+     *
+     * @throws Mistake        where the file has one, before anything is changed.
+     * @throws CommandFailure where the venue refuses a change. Those that were sent by then stay.
+     */
+    public void run(final GavelOperator operator) throws IOException, InterruptedException
+    {
+        refuseMistakes();
+        if (steps.containsKey(Stage.FIX_SESSIONS) && !Files.isWritable(Files.createDirectories(fixDirectory)))
+        {
+            throw new CommandFailure("no permission to write to " + fixDirectory + "; nothing was changed");
+        }
+        passwords.write();
+        for (final List<Step> stage : steps.values())
+        {
+            run(new ArrayDeque<>(stage), operator);
+        }
+    }
+
+    private void run(final Queue<Step> waiting, final GavelOperator operator) throws InterruptedException
+    {
+        final Deque<Step> sent = new ArrayDeque<>();
+        while (!waiting.isEmpty() || !sent.isEmpty())
+        {
+            final boolean sends = !waiting.isEmpty() && sent.size() < WINDOW;
+            final Step step = sends ? waiting.remove() : sent.remove();
+            try
+            {
+                if (sends)
+                {
+                    step.begin(operator);
+                    sent.add(step);
+                }
+                else
+                {
+                    step.finish();
+                    done++;
+                }
+            }
+            catch (final IOException | UncheckedIOException | CommandFailure | GavelException |
+                IllegalArgumentException e)
+            {
+                throw new CommandFailure(step.where + ": could not " + step.sentence + ": " + Errors.describe(e) +
+                    ". Of " + summary() + " " + done + " are made" +
+                    (sent.isEmpty() ? "" : ", and up to " + sent.size() + " more") +
+                    ": apply the file again for the rest", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.RiskLimit;
+import io.gavel.ops.action.RiskChanges;
+import io.gavel.ops.apply.Step.Id;
+import io.gavel.ops.apply.Step.Stage;
+import io.gavel.ops.yaml.Entry;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.Scope;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The limits of participants and accounts. */
+final class RiskLimits implements Part
+{
+    private static final String NONE = "none";
+    private static final int RATE_MAX = 1_000_000;
+    private static final Set<LimitType> TYPES = EnumSet.complementOf(EnumSet.of(LimitType.NULL_VAL));
+
+    private final GavelClient client;
+    private final Instruments instruments;
+    private final People people;
+    private final Accounts accounts;
+
+    private record Owner(Scope scope, String name, Id id)
+    {
+        String title(final LimitType type, final String symbol)
+        {
+            return type + (scope == Scope.ACCOUNT ? " of account " : " of participant ") + name +
+                (symbol == null ? "" : " for " + symbol);
+        }
+    }
+
+    RiskLimits(final GavelClient client, final Instruments instruments, final People people, final Accounts accounts)
+    {
+        this.client = client;
+        this.instruments = instruments;
+        this.people = people;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public void plan(final Plan plan) throws InterruptedException
+    {
+        final Map<Entry, Owner> owners = new LinkedHashMap<>();
+        plan.checkEach(Section.LIMITS, entry -> owners.put(entry, owner(entry)));
+        final Map<String, RiskLimit> limits =
+            ask(owners.values().stream().filter(owner -> !owner.id.isNew()).distinct().toList());
+        for (final Map.Entry<Entry, Owner> each : owners.entrySet())
+        {
+            plan.check(each.getKey(), entry -> plan(plan, entry, each.getValue(), limits));
+        }
+        plan.noteOthers(Section.LIMITS, "limit", limits.keySet());
+    }
+
+    private Owner owner(final Entry entry)
+    {
+        final String participant = entry.text("participant");
+        if (participant == null == (entry.text("account") == null))
+        {
+            throw entry.mistake(null, "expected either participant or account");
+        }
+        return participant == null ?
+            new Owner(Scope.ACCOUNT, Accounts.name(entry, "account"), accounts.named(entry, "account")) :
+            new Owner(Scope.PARTICIPANT, participant, people.named(entry, "participant", participant));
+    }
+
+    /** The limits of these owners by their titles, without those of delisted instruments. */
+    private Map<String, RiskLimit> ask(final List<Owner> owners) throws InterruptedException
+    {
+        final List<List<RiskLimit>> answers =
+            Part.askEach(owners, owner -> client.limits(owner.scope, owner.id.known()));
+        final Map<String, RiskLimit> limits = new LinkedHashMap<>();
+        for (int i = 0; i < owners.size(); i++)
+        {
+            for (final RiskLimit limit : answers.get(i))
+            {
+                if (limit.symbol() == null || instruments.listing(limit.symbol()) != null)
+                {
+                    limits.put(owners.get(i).title(limit.type(), limit.symbol()), limit);
+                }
+            }
+        }
+        return limits;
+    }
+
+    private void plan(final Plan plan, final Entry entry, final Owner owner, final Map<String, RiskLimit> limits)
+    {
+        final LimitType type = entry.choice("type", TYPES, null);
+        final String symbol = entry.text("symbol");
+        if (symbol != null && (type == LimitType.MAX_OPEN_ORDERS || type == LimitType.ORDER_RATE))
+        {
+            throw entry.mistake("symbol", type + " is for all instruments together, and takes no symbol");
+        }
+        if (symbol != null && instruments.listing(symbol) == null)
+        {
+            throw entry.mistake("symbol", symbol + " is not listed: add it to instruments, or remove this limit");
+        }
+        final String title = owner.title(type, symbol);
+        plan.once(entry, "limit " + title);
+        final RiskLimit now = limits.get(title);
+        final long value = value(entry, type, symbol == null ? null : instruments.listing(symbol));
+        final boolean hasBurst = type == LimitType.ORDER_RATE && value != RiskLimit.NONE;
+        if (hasBurst && now == null)
+        {
+            entry.required("burst");
+        }
+        if (type != LimitType.ORDER_RATE && entry.text("burst") != null)
+        {
+            throw entry.mistake("burst", "only ORDER_RATE has a burst");
+        }
+        final int burst = hasBurst ? entry.whole("burst", 1, RATE_MAX, now == null ? 0 : now.burst()) : 0;
+        // A change of lot converts the limit, and the file's value is in the new lots.
+        if (now == null ? value != RiskLimit.NONE :
+            value != now.value() || burst != now.burst() || symbol != null && instruments.isRenewed(symbol))
+        {
+            final String sentence = value == RiskLimit.NONE ? "take " + title + " away" : "set " + title + " to " +
+                entry.decimal("value", BigDecimal.ONE).toPlainString() + (hasBurst ? ", " + burst + " at once" : "");
+            plan.add(Stage.LIMITS, entry, sentence, operator ->
+                operator.risk().setLimit(new RiskLimit(owner.scope, owner.id.get(), type, symbol, value, burst)));
+        }
+    }
+
+    private static long value(final Entry entry, final LimitType type, final Listing listing)
+    {
+        if (NONE.equalsIgnoreCase(type == LimitType.RESTRICTED ? entry.text("value") : entry.required("value")))
+        {
+            return RiskLimit.NONE;
+        }
+        if (type == LimitType.RESTRICTED)
+        {
+            return entry.whole("value", 1, 1, 1);
+        }
+        if (type == LimitType.ORDER_RATE)
+        {
+            return entry.whole("value", 0, RATE_MAX, 0);
+        }
+        final BigDecimal value = entry.decimal("value", null);
+        final boolean isMoney = RiskChanges.isNotional(type) && listing != null;
+        if (value.signum() < 0 ||
+            !isMoney && (value.stripTrailingZeros().scale() > 0 || value.toBigInteger().bitLength() >= Long.SIZE))
+        {
+            throw entry.expected("value", (isMoney ? "an amount" : "a whole number") + " from 0 on, or " + NONE);
+        }
+        return isMoney ? listing.quote().toMinor(value, "value") : value.longValueExact();
+    }
+
+    @Override
+    public void export(final Export export) throws InterruptedException
+    {
+        final List<Owner> owners = new ArrayList<>();
+        people.all().forEach(each ->
+            owners.add(new Owner(Scope.PARTICIPANT, each.name(), Id.of(each.participantId()))));
+        accounts.names().forEach((id, name) -> owners.add(new Owner(Scope.ACCOUNT, name, Id.of(id))));
+        for (final RiskLimit limit : new TreeMap<>(ask(owners)).values())
+        {
+            final boolean isOfAccount = limit.scope() == Scope.ACCOUNT;
+            export.add(Section.LIMITS, limit.type(), isOfAccount ? null : people.name((int)limit.ownerId()),
+                isOfAccount ? accounts.names().get(limit.ownerId()) : null, limit.symbol(),
+                new BigDecimal(RiskChanges.valueOf(limit, client)), limit.burst() == 0 ? null : limit.burst());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.gavel.ops.apply;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The lists of a market file, with the keys of their entries. */
+enum Section
+{
+    ASSETS("assets", "symbol decimals", ""),
+    CALENDARS("calendars", "group",
+        "zone preOpen openingAuction continuous closingAuction postClose closed weekdays holidays halfDays"),
+    INSTRUMENTS("instruments", "symbol",
+        "base quote tick lot group feeClass referencePrice staticBand dynamicBand pause delisted"),
+    PARTICIPANTS("participants", "name", "role of disabled"),
+    ACCOUNTS("accounts", "name", "status"),
+    OPENING_BALANCES("openingBalances", "account asset amount", ""),
+    FEES("fees", "class", "participant maker taker auction"),
+    LIMITS("limits", "type", "participant account symbol value burst"),
+    FIX_SESSIONS("fixSessions", "compId", "participant venueCompId dropCopy versions heartbeat resetTime " +
+        "resetOnDisconnect cancelOnDisconnect addresses certificateSha256 apiKeyOnly removed");
+
+    final String key;
+    final List<String> required;
+    final List<String> optional;
+    final List<String> keys;
+
+    Section(final String key, final String required, final String optional)
+    {
+        this.key = key;
+        this.required = List.of(required.split(" "));
+        this.optional = optional.isEmpty() ? List.of() : List.of(optional.split(" "));
+        keys = Stream.concat(this.required.stream(), this.optional.stream()).toList();
+    }
+}

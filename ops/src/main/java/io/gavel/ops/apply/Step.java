@@ -1,0 +1,94 @@
+package io.gavel.ops.apply;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.GavelOperator;
+import io.gavel.ops.cli.AdminReports;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/** One change of a {@link Plan}. */
+final class Step
+{
+    /** In this order a plan is carried out. A stage begins when the venue has answered all of the one before. */
+    enum Stage
+    {
+        ASSETS("assets"),
+        DAYS("calendars"),
+        LISTINGS("listings"),
+        TERMS("terms of instruments"),
+        PARTICIPANTS("participants"),
+        ROLES("roles and lock-outs"),
+        ACCOUNTS("accounts"),
+        BALANCES("opening balances"),
+        FEES("fees"),
+        LIMITS("limits"),
+        STATUSES("statuses of accounts"),
+        DELISTINGS("delistings"),
+        FIX_SESSIONS("FIX sessions");
+
+        final String noun;
+
+        Stage(final String noun)
+        {
+            this.noun = noun;
+        }
+    }
+
+    /** Sends the command. A change of a file gives null. */
+    interface Action
+    {
+        CompletableFuture<AdminReport> begin(GavelOperator operator) throws IOException, InterruptedException;
+    }
+
+    /** The id of a participant or an account: known already, or the result of the step that adds it. */
+    record Id(long known, Step adding)
+    {
+        static Id of(final long known)
+        {
+            return new Id(known, null);
+        }
+
+        static Id of(final Step adding)
+        {
+            return new Id(Long.MIN_VALUE, adding);
+        }
+
+        boolean isNew()
+        {
+            return adding != null;
+        }
+
+        /** For a later step of the plan. */
+        long get() throws InterruptedException
+        {
+            return isNew() ? AdminReports.resultOf(adding.answer) : known;
+        }
+    }
+
+    final String where;
+    final String sentence;
+    private final Action action;
+    private CompletableFuture<AdminReport> answer;
+
+    Step(final String where, final String sentence, final Action action)
+    {
+        this.where = where;
+        this.sentence = sentence;
+        this.action = action;
+    }
+
+    void begin(final GavelOperator operator) throws IOException, InterruptedException
+    {
+        answer = action.begin(operator);
+    }
+
+    /** Waits for the venue's answer, and throws where it refused. */
+    void finish() throws InterruptedException
+    {
+        if (answer != null)
+        {
+            AdminReports.accepted(answer);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.gavel.ops.venue;
+
+import io.gavel.ops.yaml.Mistake;
+import io.gavel.ops.yaml.YamlFile;
+import io.gavel.ops.yaml.YamlValue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A process that {@code up} runs, as the file {@link VenueFolder#PROCESSES} has it.
+ *
+ * @param heap    as {@code -Xmx} takes it.
+ * @param command the arguments of {@code ./gavel}, whose paths start at the folder.
+ */
+record FolderProcess(String name, String heap, List<String> command, List<String> javaOptions)
+{
+    static final String NODE = "node";
+    static final String GATEWAY = "gateway";
+    static final String CLIENT_GATEWAY = "client-gateway";
+    static final String CONSOLE = "console";
+
+    static List<FolderProcess> read(final Path file) throws IOException
+    {
+        final List<FolderProcess> processes = new ArrayList<>();
+        for (final YamlValue item : YamlFile.read(file).mapping(List.of("processes")).items("processes"))
+        {
+            item.mapping(List.of("name", "heap", "command", "javaOptions"));
+            final FolderProcess process = new FolderProcess(
+                item.matching("name", "\\w[\\w.-]{0,63}", "up to 64 letters, digits, '.', '_' and '-'"),
+                item.matching("heap", "[1-9]\\d{0,6}[mMgG]", "a size such as 512m or 4g"),
+                item.words("command"), item.words("javaOptions"));
+            if (processes.stream().anyMatch(other -> other.name.equalsIgnoreCase(process.name)))
+            {
+                throw item.mistake("name", process.name + " is there twice");
+            }
+            if (process.command.isEmpty())
+            {
+                throw item.mistake("command", "command is missing");
+            }
+            if (process.is(NODE) && (process.option("--config") == null ||
+                process.command.size() != (process.command.contains("--config") ? 3 : 2)))
+            {
+                throw item.mistake("command", "expected node --config FILE, with the node's settings in that file");
+            }
+            processes.add(process);
+        }
+        if (processes.isEmpty())
+        {
+            throw new Mistake(file + ": expected at least one process");
+        }
+        return processes;
+    }
+
+    /** Whether it runs this command of {@code ./gavel}. */
+    boolean is(final String commandName)
+    {
+        return commandName.equals(command.get(0));
+    }
+
+    /** The value of an option; null where the command has none. */
+    String option(final String option)
+    {
+        for (int i = 0; i < command.size(); i++)
+        {
+            if (command.get(i).startsWith(option + "="))
+            {
+                return command.get(i).substring(option.length() + 1);
+            }
+            if (command.get(i).equals(option) && i + 1 < command.size())
+            {
+                return command.get(i + 1);
+            }
+        }
+        return null;
+    }
+
+    /** {@code host:port} of the port that an option names; null where the command has none. */
+    String address(final String portOption)
+    {
+        final String host = option("--host");
+        return option(portOption) == null ? null : (host == null ? "127.0.0.1" : host) + ":" + option(portOption);
+    }
+
+    /** Where a browser reaches it; null where it has no {@code --port}. */
+    URI url()
+    {
+        final String address = address("--port");
+        if (address == null)
+        {
+            return null;
+        }
+        // With a self-signed certificate a client gateway serves both, and a browser warns of the certificate.
+        final boolean isPlainEnough = is(CLIENT_GATEWAY) && address.startsWith("127.");
+        final boolean hasTls =
+            option("--tls-certificate") != null || command.contains("--tls-self-signed") && !isPlainEnough;
+        return URI.create((hasTls ? "https://" : "http://") + address + "/");
+    }
+}

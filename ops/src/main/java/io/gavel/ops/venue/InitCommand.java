@@ -1,0 +1,138 @@
+package io.gavel.ops.venue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.GavelCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.venue.Members;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a new venue into a folder. */
+@Command(name = "init", description = "Write a new venue into a folder, with its secrets and certificates.")
+public final class InitCommand extends GavelCommand
+{
+    private static final List<Integer> NODE_COUNTS = List.of(1, 3, 5, 7);
+
+    @Parameters(index = "0", paramLabel = "DIR", description = "A folder that is empty, or not there yet.")
+    private Path directory;
+
+    @Option(names = "--hosts", split = ",", paramLabel = "HOST",
+        description = "Names or IPv4 addresses of 1, 3, 5 or 7 machines. Each gets a folder in DIR, with one node " +
+        "(default: all on this machine's loopback address).")
+    private List<String> hosts = List.of();
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Without --hosts: 1, 3, 5 or 7 (default: 3).")
+    private Integer nodes;
+
+    @Option(names = "--port", paramLabel = "PORT",
+        description = "The first of the ports that it takes: ten, and ten for each node of a machine (default: " +
+        "the usual ones, or on this machine free ones where those are taken).")
+    private Integer port;
+
+    @Override
+    public Integer call() throws IOException
+    {
+        check();
+        final NewVenue venue = new NewVenue(settings(), ports(), hosts);
+        final boolean wasThere = Files.exists(directory);
+        Files.createDirectories(directory);
+        try
+        {
+            print(hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : venue.writeMachines(directory));
+            return 0;
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            for (final Path written : wasThere ? contents() : List.of(directory))
+            {
+                IoUtil.delete(written.toFile(), true);
+            }
+            throw e;
+        }
+    }
+
+    /** The heap and the further settings of each process. */
+    private NewVenue.Settings settings()
+    {
+        return new NewVenue.Settings();
+    }
+
+    private void check() throws IOException
+    {
+        if (nodes != null && !hosts.isEmpty())
+        {
+            throw output.wrongArgument("--hosts gives each machine one node: leave out --nodes");
+        }
+        final int count = hosts.isEmpty() ? nodesHere() : hosts.size();
+        if (!NODE_COUNTS.contains(count))
+        {
+            throw output.wrongArgument(count + " nodes: expected 1, 3, 5 or 7, as a majority of them has to agree");
+        }
+        for (final String host : hosts)
+        {
+            if (!host.matches("\\p{Alnum}[\\p{Alnum}.-]{0,252}") || URI.create("http://" + host).getHost() == null)
+            {
+                throw output.wrongArgument(
+                    "--hosts '" + host + "': expected a machine's name or IPv4 address, without a port");
+            }
+        }
+        if (hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).distinct().count() < hosts.size())
+        {
+            throw output.wrongArgument("--hosts names a machine twice: for several nodes on one, give --nodes");
+        }
+        if (Files.exists(directory) && (!Files.isDirectory(directory) || !contents().isEmpty()))
+        {
+            throw output.wrongArgument(new VenueFolder(directory).exists() ?
+                directory + " is a venue already: run it by ./gavel up " + directory :
+                directory + " is not an empty folder: name a new one");
+        }
+    }
+
+    private List<Path> contents() throws IOException
+    {
+        try (Stream<Path> files = Files.list(directory))
+        {
+            return files.toList();
+        }
+    }
+
+    private int nodesHere()
+    {
+        return !hosts.isEmpty() ? 1 : nodes == null ? 3 : nodes;
+    }
+
+    private NewVenue.Ports ports()
+    {
+        if (port != null)
+        {
+            output.checkRange("--port", port, 1_024, 65_536 - (nodesHere() + 1) * Members.PORTS_PER_NODE);
+            return NewVenue.Ports.from(port);
+        }
+        return !hosts.isEmpty() || NewVenue.Ports.USUAL.areFree(nodesHere()) ?
+            NewVenue.Ports.USUAL : NewVenue.Ports.from(FreePorts.blocks(nodesHere() + 1));
+    }
+
+    private void print(final List<Path> folders)
+    {
+        final ObjectNode document = Output.object().put("directory", directory.toString());
+        folders.stream().map(Path::toString).forEach(document.putArray("folders")::add);
+        final String market = "The first start applies " + folders.get(0).resolve(VenueFolder.MARKET) +
+            ", which has two instruments and two traders.\n";
+        output.print(document, hosts.isEmpty() ?
+            "Wrote a venue into " + directory + ".\n" + market + "Start it:\n  ./gavel up " + directory :
+            "Wrote a folder for each machine. They hold the venue's secrets.\n" + market +
+            "Copy each folder to its machine, and start it there:\n" +
+            folders.stream().map(folder -> "  ./gavel up " + folder).collect(Collectors.joining("\n")));
+    }
+}

@@ -1,0 +1,189 @@
+package io.gavel.ops.venue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Contexts;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.GavelCommand;
+import io.gavel.ops.cli.Output;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the venue of a folder, until Ctrl-C or for a time. */
+@Command(
+    name = "up",
+    description = "Run the venue in a folder that init wrote, and keep its data.",
+    footer = {
+        "",
+        "A process that dies is started again. The first start applies the folder's market.yaml.",
+        "With --for, the exit status is 0 only where every process serves at the end."
+    })
+public final class UpCommand extends GavelCommand
+{
+    private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(5);
+
+    @Parameters(index = "0", paramLabel = "DIR", description = "The venue's folder, or this machine's.")
+    private Path directory;
+
+    @Option(names = "--for", paramLabel = "DURATION",
+        description = "End this long after the venue has opened (default: run until Ctrl-C).")
+    private Duration duration;
+
+    private final Path pointer = VenuePointer.ofProject();
+    private VenueFolder folder;
+    private volatile boolean isEnding;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException
+    {
+        folder = new VenueFolder(directory.toAbsolutePath().normalize());
+        if (!folder.exists())
+        {
+            throw output.wrongArgument(directory + " has no " + VenueFolder.PROCESSES + ": write a venue by " +
+                "./gavel init, and after --hosts name one machine's folder");
+        }
+        try (FileChannel lock = folder.lock())
+        {
+            if (lock == null)
+            {
+                throw new CommandFailure(directory + " is up already: see ./gavel status --venue " + directory);
+            }
+            final FirstStart first = new FirstStart(folder);
+            first.check();
+            final FolderVenue venue = new FolderVenue(folder, this::progress);
+            final Thread hook = new Thread(() -> end(venue), "up-signal");
+            Runtime.getRuntime().addShutdownHook(hook);
+            try
+            {
+                return run(venue, first);
+            }
+            finally
+            {
+                if (isEnding)
+                {
+                    // The JVM ends with the hook. What the signal broke here is no failure to tell of.
+                    Thread.currentThread().join();
+                }
+                Runtime.getRuntime().removeShutdownHook(hook);
+                end(venue);
+            }
+        }
+    }
+
+    private int run(final FolderVenue venue, final FirstStart first) throws IOException, InterruptedException
+    {
+        venue.startNodes(duration == null ? null : LEADER_TIMEOUT);
+        first.run(venue, this::progress);
+        venue.startServices();
+        final List<String> atStart = venue.problems();
+        if (!isEnding)
+        {
+            introduce(venue, takePointer(), atStart);
+        }
+        Thread.sleep(duration == null ? Long.MAX_VALUE : duration.toMillis());
+        final List<String> problems = venue.problems();
+        if (!problems.isEmpty())
+        {
+            throw new CommandFailure(String.join("; ", problems) + "; the logs are in " + folder.logs());
+        }
+        return 0;
+    }
+
+    /** Makes this the venue of commands that name none, unless they mean another. */
+    private boolean takePointer() throws IOException
+    {
+        if (output.caller().variable("GAVEL_VENUE").isPresent() || new Contexts(output.caller()).current().isPresent())
+        {
+            return false;
+        }
+        try
+        {
+            final Optional<VenueFolder> other = VenuePointer.read(pointer).filter(Files::exists)
+                .filter(file -> !file.equals(folder.venueFile())).map(file -> new VenueFolder(file.getParent()));
+            if (other.isPresent() && (!other.get().exists() || other.get().isUp()))
+            {
+                return false;
+            }
+            VenuePointer.write(pointer, folder.venueFile());
+            return true;
+        }
+        catch (final IOException e)
+        {
+            progress("commands have to name this venue: " + Errors.describe(e));
+            return false;
+        }
+    }
+
+    private void introduce(final FolderVenue venue, final boolean isDefault, final List<String> problems)
+    {
+        final ObjectNode document = Output.object().put("directory", folder.path().toString());
+        final StringBuilder text = new StringBuilder(problems.isEmpty() ? "The venue is open.\n" : "The nodes run.\n");
+        problems.forEach(document.putArray("problems")::add);
+        problems.forEach(problem -> text.append("PROBLEM: ").append(problem).append('\n'));
+        final Addresses addresses = (key, label, value) ->
+        {
+            if (value != null)
+            {
+                document.put(key, value.toString());
+                text.append("  %-16s %s%n".formatted(label, value));
+            }
+        };
+        for (final FolderProcess service : venue.services())
+        {
+            if (service.is(FolderProcess.CLIENT_GATEWAY))
+            {
+                final String sdk = service.address("--sdk-port");
+                addresses.add("url", "page and REST", service.url());
+                addresses.add("fixAddress", "FIX", service.address("--fix-port"));
+                addresses.add("sdkAddress", "SDK", sdk == null ? null : "tls://" + sdk);
+            }
+            addresses.add("consoleUrl", "console", service.is(FolderProcess.CONSOLE) ? service.url() : null);
+        }
+        addresses.add("members", "nodes", venue.file().members());
+        addresses.add("venueFile", "passwords", folder.venueFile());
+        addresses.add("certificates", "certificates", folder.path().resolve(VenueFolder.CERTIFICATES));
+        addresses.add("logs", "logs", folder.logs());
+        final String aim = isDefault ? "" : " --venue " + directory;
+        output.print(document, text + "Try, in another terminal:\n  ./gavel status" + aim +
+            "\n  ./gavel instrument list" + aim + "\n" +
+            (duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s."));
+    }
+
+    /** Takes an address for both forms of the output, unless it is null. */
+    private interface Addresses
+    {
+        void add(String key, String label, Object value);
+    }
+
+    private void progress(final String line)
+    {
+        if (!isEnding)
+        {
+            output.progress(line);
+        }
+    }
+
+    private void end(final FolderVenue venue)
+    {
+        isEnding = true;
+        venue.close();
+        try
+        {
+            VenuePointer.remove(pointer, folder.venueFile());
+        }
+        catch (final IOException e)
+        {
+            output.progress("gavel up: " + Errors.describe(e));
+        }
+        output.progress("stopped; the data stays in " + folder.data());
+    }
+}

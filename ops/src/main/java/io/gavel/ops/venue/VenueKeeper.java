@@ -1,0 +1,128 @@
+package io.gavel.ops.venue;
+
+import io.gavel.ops.cli.Errors;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Starts the processes of a venue again that died, and keeps their logs short. One that keeps failing is tried less and
+ * less often, and at last once a minute.
+ */
+public final class VenueKeeper implements AutoCloseable
+{
+    private static final long POLL_MS = 200;
+    // A Ctrl-C ends every process of the terminal: by then this one is ending too, and nothing should be restarted.
+    private static final long MOMENT_MS = 1_000;
+    private static final long DELAY_MAX_MS = 60_000;
+    private static final long LOG_BYTES_MAX = 32L << 20;
+
+    private final VenueChildren children;
+    private final Consumer<String> progress;
+    private final Map<ChildProcess, Watch> watches = new HashMap<>();
+    private final AtomicInteger restarts = new AtomicInteger();
+    private final Thread thread = new Thread(this::run, "venue-keeper");
+    private volatile boolean isRunning = true;
+    private volatile boolean keepsNodes = true;
+
+    /** When a process was last seen alive or tried, and how long after that it is started. */
+    private static final class Watch
+    {
+        private long seenMs = nowMs();
+        private long startedMs = seenMs;
+        private long delayMs = MOMENT_MS;
+    }
+
+    VenueKeeper(final VenueChildren children, final Consumer<String> progress)
+    {
+        this.children = children;
+        this.progress = progress;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** From now on only gateways are started again. */
+    public void leaveDeadNodes()
+    {
+        keepsNodes = false;
+    }
+
+    /** How often something was started again. */
+    public int restarts()
+    {
+        return restarts.get();
+    }
+
+    private void run()
+    {
+        try
+        {
+            while (isRunning)
+            {
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+                children.all().forEach(child -> tend(child, watches.computeIfAbsent(child, first -> new Watch())));
+            }
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void tend(final ChildProcess child, final Watch watch)
+    {
+        try
+        {
+            if (child.isAlive() || child.pid() < 0 || child.isNode() && !keepsNodes)
+            {
+                watch.seenMs = nowMs();
+                watch.delayMs = watch.seenMs - watch.startedMs > DELAY_MAX_MS ? MOMENT_MS : watch.delayMs;
+                child.cutLog(LOG_BYTES_MAX);
+            }
+            else if (nowMs() - watch.seenMs >= watch.delayMs)
+            {
+                watch.seenMs = nowMs();
+                watch.startedMs = watch.seenMs;
+                watch.delayMs = child.wasKilled() ? MOMENT_MS : Math.min(DELAY_MAX_MS, watch.delayMs * 2);
+                restart(child);
+            }
+        }
+        catch (final IOException | IllegalStateException e)
+        {
+            if (isRunning)
+            {
+                progress.accept("cannot look after " + child.name() + ": " + Errors.describe(e));
+            }
+        }
+    }
+
+    private void restart(final ChildProcess child) throws IOException
+    {
+        // The console starts nodes too.
+        synchronized (children)
+        {
+            if (isRunning && !child.isAlive())
+            {
+                progress.accept(child.obituary() + "; starting it again");
+                restarts.incrementAndGet();
+                children.launch(child);
+            }
+        }
+    }
+
+    private static long nowMs()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    @Override
+    public void close()
+    {
+        isRunning = false;
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,83 @@
+package io.gavel.ops.venue;
+
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.Gavel;
+import io.gavel.ops.Run;
+import io.gavel.ops.cli.Secrets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class InitCommandTest
+{
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldWriteAFolderForEachMachine() throws IOException
+    {
+        final List<String> hosts = List.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
+        final Run run = Run.of("init", folder.toString(), "--hosts", String.join(",", hosts));
+        assertEquals(0, run.status(), run.err());
+
+        for (int id = 0; id < hosts.size(); id++)
+        {
+            final Path machine = folder.resolve(hosts.get(id));
+            assertEquals(hosts.get(id),
+                NodeContext.load(machine.resolve("node" + id + ".properties")).concludeSettings().node().host());
+            GatewayContext.load(machine.resolve("gateway.properties"));
+            for (final FolderProcess process : FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)))
+            {
+                Gavel.commandLine(Run.nowhere(), Run.nowhere()).parseArgs(process.command().toArray(String[]::new));
+            }
+            assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
+            assertEquals(-1, Files.mismatch(
+                machine.resolve("secrets/master.key"), folder.resolve(hosts.get(0)).resolve("secrets/master.key")));
+            assertEquals(3, Files.readAllLines(machine.resolve(VenueFolder.CERTIFICATES)).stream()
+                .filter(line -> line.contains("BEGIN CERTIFICATE")).count());
+        }
+        try (Stream<Path> files = Files.walk(folder))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).toList())
+            {
+                assertTrue(Secrets.isPrivate(file) ||
+                    file.getFileName().toString().matches(".*\\.(yaml|pem)|gateway.properties"), file.toString());
+            }
+        }
+        assertTrue(Run.of("up", folder.toString()).err().contains("name one machine's folder"));
+        assertTrue(Run.of("init", folder.resolve(hosts.get(0)).toString()).err().contains("is a venue already"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "--hosts a,b; expected 1, 3, 5 or 7", "--hosts a,b,A; twice", "--hosts a:9000; without a port",
+        "--hosts ../a; name or IPv4 address", "--hosts a --nodes 3; leave out --nodes", "--nodes 0; expected 1, 3",
+        "--port 65530; expected 1024 to 65496" })
+    void shouldWriteNothingWhereAnOptionIsWrong(final String options, final String cause)
+    {
+        final Run run = Run.of(Run.words("init \"" + folder.resolve("venue") + "\" " + options));
+        assertEquals(2, run.status());
+        assertTrue(run.err().contains(cause), run.err());
+        assertFalse(Files.exists(folder.resolve("venue")));
+    }
+
+    @Test
+    void shouldLeaveAFolderAloneThatHasFiles() throws IOException
+    {
+        final Path file = Files.writeString(folder.resolve("notes"), "mine");
+        assertEquals(2, Run.of("init", folder.toString()).status());
+        assertEquals("mine", Files.readString(file));
+    }
+}

@@ -1,0 +1,104 @@
+package io.gavel.ops.venue;
+
+import io.gavel.ops.Gavel;
+import io.gavel.ops.Run;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Tag("slow")
+class UpCommandTest
+{
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    @TempDir
+    private Path home;
+    private Process up;
+
+    @AfterEach
+    void end() throws InterruptedException
+    {
+        System.clearProperty("gavel.home");
+        if (up != null)
+        {
+            up.destroy();
+            up.waitFor(1, TimeUnit.MINUTES);
+        }
+    }
+
+    @Test
+    void shouldKeepATradeOverAnEndAndAStart() throws Exception
+    {
+        System.setProperty("gavel.home", home.toString());
+        final Path folder = home.resolve("my venue");
+        ok("init \"" + folder + "\" --nodes 1 --port " + FreePorts.blocks(2));
+        up(folder);
+        assertTrue(log().contains("The venue is open."), log());
+        ok("order new AAPL sell 10 320.00 --participant bob");
+        ok("order new AAPL buy 10 320.00");
+        ok("fees set --maker 7 --taker 7 --auction 7 --why changed");
+        assertTrue(ok("fix session list").contains("ALICE"));
+        assertTrue(Run.of("up", folder.toString()).err().contains("is up already"));
+        final List<ProcessHandle> children = up.children().toList();
+        assertEquals(4, children.size());
+
+        up.destroy();
+        assertTrue(up.waitFor(1, TimeUnit.MINUTES));
+        assertTrue(children.stream().noneMatch(ProcessHandle::isAlive));
+        assertTrue(log().endsWith("stopped; the data stays in " + folder.resolve("data") + "\n"), log());
+        assertFalse(Files.exists(VenuePointer.ofProject()));
+
+        // Only the node is needed from here on. It starts as if this machine had lost the record of its first start.
+        final Path processes = folder.resolve(VenueFolder.PROCESSES);
+        Files.writeString(processes, Files.readString(processes).replaceFirst("(?s)  - name: gateway.*", "")
+            .replaceFirst("heap: \\w+", "heap: 999m"));
+        Files.delete(folder.resolve("data/first-start.done"));
+        up(folder);
+        assertTrue(ok("account show").matches("(?s).*AAPL +10 .*"));
+        assertTrue(ok("export").contains("maker: 7.00"));
+        final ProcessHandle node = up.children().findFirst().orElseThrow();
+        assertTrue(node.info().commandLine().orElseThrow().contains(" -Xmx999m "));
+
+        node.destroyForcibly();
+        await().atMost(PATIENCE).until(() -> log().contains("node0 was killed by signal 9; starting it again"));
+        await().atMost(PATIENCE).until(() -> Run.of("account", "show").status() == 0);
+    }
+
+    private void up(final Path folder) throws IOException
+    {
+        final List<String> command = Jvm.command(Gavel.class, "-XX:TieredStopAtLevel=1", "-Dgavel.home=" + home);
+        command.addAll(List.of("up", folder.toString(), "--for", "10m"));
+        final ProcessBuilder builder =
+            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(home.resolve("up.log").toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));
+        builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        up = builder.start();
+        await().atMost(PATIENCE).until(() -> !up.isAlive() || log().contains("It ends by itself"));
+        assertTrue(up.isAlive(), log());
+    }
+
+    private String log() throws IOException
+    {
+        return Files.readString(home.resolve("up.log"));
+    }
+
+    private static String ok(final String line)
+    {
+        final Run run = Run.of(Run.words(line));
+        assertEquals(0, run.status(), run.err());
+        return run.out();
+    }
+}
