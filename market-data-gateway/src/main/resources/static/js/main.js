@@ -297,10 +297,18 @@ class MarketPage
         }
         this.openDesk();
         const before = this.markets.size;
+        // One that is delisted is in the list no more.
+        this.markets.forEach(market => market.instrument.phase = 'CLOSED');
         for (const instrument of instruments)
         {
             const market = this.markets.get(instrument.symbol);
+            const old = market?.instrument;
             market?.update(instrument);
+            if (market === this.market() &&
+                (old.tickSize !== instrument.tickSize || old.lotSize !== instrument.lotSize))
+            {
+                this.desk?.show(market);
+            }
             this.markets.set(instrument.symbol, market ?? new Market(instrument));
         }
         if (!this.instrumentsKnown || this.markets.size > before)

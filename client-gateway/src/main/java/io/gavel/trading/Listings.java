@@ -11,8 +11,8 @@ import io.gavel.venue.Listing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,12 +26,14 @@ final class Listings
 
     private final GavelClient client;
     private final Duration patience;
-    private final Map<String, Listing> bySymbol = new ConcurrentHashMap<>();
     private final Map<Integer, Recent<Optional<TradingHours>>> hours = new ConcurrentHashMap<>();
     private final Recent<TradingStates> states = new Recent<>(this::askStates);
     private final Recent<List<InstrumentGroup>> groups;
-    // Both by their ids, which are contiguous from 1.
-    private volatile List<Listing> instruments = List.of();
+    // Those that are not delisted; null from a restore until the venue has answered.
+    private volatile List<Listing> instruments;
+    // How many instruments the client knew when the venue last answered.
+    private volatile int knownCount;
+    // By their ids, which are contiguous from 1.
     private volatile List<Asset> assets = List.of();
 
     /** An answer that is kept for a second. */
@@ -56,6 +58,11 @@ final class Listings
             answer = null;
         }
 
+        synchronized void forgetIfDone()
+        {
+            answer = answer != null && answer.isDone() ? null : answer;
+        }
+
         synchronized CompletableFuture<T> get()
         {
             if (isStale())
@@ -73,13 +80,13 @@ final class Listings
         this.client = client;
         this.patience = patience;
         groups = new Recent<>(client::groups);
-        list(client.instruments());
+        instruments = client.instruments();
     }
 
     /** A restore may have lost some, and their ids may be given out again. */
     void forget()
     {
-        instruments = List.of();
+        instruments = null;
         assets = List.of();
         hours.clear();
         states.forget();
@@ -91,23 +98,21 @@ final class Listings
     {
         return client.tradingStates().thenApply(answer ->
         {
-            list(answer.instruments().stream().map(TradingState::instrument).toList());
+            instruments = answer.instruments().stream().map(TradingState::instrument).toList();
+            knownCount = client.knownInstruments().size();
             return answer;
         });
     }
 
-    private void list(final List<Listing> listed)
-    {
-        if (listed.size() > instruments.size())
-        {
-            listed.forEach(instrument -> bySymbol.put(instrument.symbol(), instrument));
-            bySymbol.values().retainAll(Set.copyOf(listed));
-            instruments = listed;
-        }
-    }
-
     CompletableFuture<TradingStates> tradingStates()
     {
+        final int count = client.knownInstruments().size();
+        if (count != knownCount)
+        {
+            // A symbol may have another instrument than in the answer that is kept.
+            knownCount = count;
+            states.forgetIfDone();
+        }
         return states.get();
     }
 
@@ -121,28 +126,22 @@ final class Listings
         return hours.computeIfAbsent(groupId, id -> new Recent<>(() -> client.tradingHours(id))).get();
     }
 
-    /** Those that are known. One that is new is among them a moment after somebody has looked. */
+    /** Those that are known and not delisted. One that is new is among them a moment after somebody has looked. */
     List<Listing> instruments()
     {
-        states.get();
-        return instruments;
-    }
-
-    /** Null where it is not known yet. */
-    Listing instrument(final String symbol)
-    {
-        return bySymbol.get(symbol);
+        tradingStates();
+        return Objects.requireNonNullElse(instruments, List.of());
     }
 
     /** One that an event names; null where there is none. It waits for the venue where the id is new. */
     Listing instrument(final int id)
     {
-        if (id > instruments.size() && id <= ID_MAX)
+        if (id > 0 && id <= ID_MAX && (instruments == null || client.knownInstrument(id) == null))
         {
             // A rejected order may name any id: a trader must not cause a question for each of his rows.
             states.get().join();
         }
-        return byId(instruments, id);
+        return client.knownInstrument(id);
     }
 
     /** As {@link #instrument(int)}. */
@@ -152,11 +151,7 @@ final class Listings
         {
             assets = patiently(client.assets()).join();
         }
-        return byId(assets, id);
-    }
-
-    private static <T> T byId(final List<T> all, final int id)
-    {
+        final List<Asset> all = assets;
         return id < 1 || id > all.size() ? null : all.get(id - 1);
     }
 

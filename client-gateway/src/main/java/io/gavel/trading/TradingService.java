@@ -15,6 +15,7 @@ import io.gavel.client.QueryRejectedException;
 import io.gavel.client.Recovery;
 import io.gavel.client.Report;
 import io.gavel.client.TradingHours;
+import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VenueRestore;
@@ -27,6 +28,7 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
+import io.gavel.schema.TradingPhase;
 import io.gavel.trading.keys.Keys;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
@@ -54,6 +56,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -228,20 +231,43 @@ public final class TradingService implements AutoCloseable
         return keys;
     }
 
-    /** The instruments that are known here, by ascending id. {@link #tradingStates} also has those that are new. */
+    /** Every instrument that is known here, by ascending id: delisted ones too, and a symbol may have several. */
+    public List<Listing> everListed()
+    {
+        return client.knownInstruments();
+    }
+
+    /** The ids of all instruments that have had a symbol. */
+    public int[] idsOf(final Listing instrument)
+    {
+        return everListed().stream().filter(each -> each.symbol().equals(instrument.symbol()))
+            .mapToInt(Listing::instrumentId).toArray();
+    }
+
+    /** The newest instrument of each symbol that is missing in an answer, as closed. */
+    public List<TradingState> delisted(final TradingStates listed)
+    {
+        final Map<String, Listing> gone = new TreeMap<>();
+        everListed().forEach(each -> gone.put(each.symbol(), each));
+        listed.instruments().forEach(each -> gone.remove(each.instrument().symbol()));
+        return gone.values().stream()
+            .map(each -> new TradingState(each, 0, 0, TradingPhase.CLOSED, 0, false, 0, 0, 0, 0, 0)).toList();
+    }
+
+    /** Those that are known here and not delisted, by ascending id. {@link #tradingStates} also has new ones. */
     public List<Listing> instruments()
     {
         return listings.instruments();
     }
 
     /**
-     * One of {@link #instruments}.
+     * The newest of {@link #everListed} that has a symbol.
      *
      * @throws UnknownSymbolException where it is not among them.
      */
     public Listing instrument(final String symbol)
     {
-        final Listing instrument = listings.instrument(symbol);
+        final Listing instrument = client.knownInstrument(symbol);
         if (instrument == null)
         {
             listings.tradingStates();
@@ -398,7 +424,7 @@ public final class TradingService implements AutoCloseable
         request.toNewOrder();
         final Instant deadline = deadline(request.deadline);
         final CompletableFuture<?> listed =
-            listings.instrument(request.symbol) != null ? completedFuture(null) : listings.tradingStates();
+            client.knownInstrument(request.symbol) != null ? completedFuture(null) : listings.tradingStates();
         final CompletableFuture<Placing> placing = listed.thenApply(states -> instrument(request.symbol))
             .thenCompose(instrument -> accountId(participantId, request.accountId).thenApply(id -> new Placing(
                 this, participantId, id, request, request.toNewOrder(instrument, knowsConditions()), deadline)));

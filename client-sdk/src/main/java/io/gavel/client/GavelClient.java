@@ -382,6 +382,27 @@ public final class GavelClient implements AutoCloseable
         return core.instrument(symbol);
     }
 
+    /**
+     * The instruments that this client has learned of, delisted ones too, by ascending id. It never waits. The venue
+     * tells a client at once where a symbol gets another tick or lot, but a new symbol is known only once it is asked.
+     */
+    public List<Listing> knownInstruments()
+    {
+        return core.cache().known();
+    }
+
+    /** The newest of {@link #knownInstruments()} that has a symbol; null for none. */
+    public Listing knownInstrument(final String symbol)
+    {
+        return core.cache().get(symbol);
+    }
+
+    /** The one of {@link #knownInstruments()} that has an id; null for none. */
+    public Listing knownInstrument(final int instrumentId)
+    {
+        return core.cache().get(instrumentId);
+    }
+
     /** Every instrument that the venue has ever listed, by ascending id from 1. */
     public CompletableFuture<List<ListingStatus>> listings()
     {

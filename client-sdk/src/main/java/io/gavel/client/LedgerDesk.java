@@ -7,8 +7,6 @@ import static io.gavel.client.transport.Message.message;
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -141,22 +139,16 @@ public final class LedgerDesk
     {
         AdminChecks.matchId(matchId);
         AdminChecks.check(price != null, "the price is missing");
-        final List<Listing> listings = operator.core().cache().everUnder(operator.instrument(symbol));
-        final Listing instrument = listings.stream().reduce(LedgerDesk::finest).orElseThrow();
-        final boolean hasChanged = operator.core().cache().hasPredecessor(operator.instrument(symbol));
+        // Only the venue knows which of the symbol's instruments the trade was of.
+        final Listing newest = operator.instrument(symbol);
+        final Listing instrument =
+            operator.core().cache().everUnder(newest).stream().reduce(Listing::finestWith).orElseThrow();
+        final boolean hasChanged = operator.core().cache().hasPredecessor(newest);
         final long priceTicks = OrderChecks.ticks(price, instrument);
         final long quantityLots = OrderChecks.lots(quantity, instrument);
         return operator.submit(message(new CorrectTradeEncoder())
             .matchId(matchId).priceTicks(priceTicks).quantityLots(quantityLots).why(operator.why())
             .tickSize(hasChanged ? instrument.tickSize() : 0).lotSize(hasChanged ? instrument.lotSize() : 0));
-    }
-
-    // Units in which a trade of either can be counted: only the venue knows which it was of.
-    private static Listing finest(final Listing one, final Listing other)
-    {
-        return new Listing(one.instrumentId(), one.symbol(), one.base(), one.quote(),
-            BigInteger.valueOf(one.tickSize()).gcd(BigInteger.valueOf(other.tickSize())).longValue(),
-            BigInteger.valueOf(one.lotSize()).gcd(BigInteger.valueOf(other.lotSize())).longValue());
     }
 
     /** All rates that were set, and the account that fees go to. For risk officers too. Needs behaviour 5. */

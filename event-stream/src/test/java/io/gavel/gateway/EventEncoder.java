@@ -9,6 +9,7 @@ import io.gavel.schema.CollarSetEncoder;
 import io.gavel.schema.DayStatisticsEncoder;
 import io.gavel.schema.EpochBeganEncoder;
 import io.gavel.schema.InstrumentAddedEncoder;
+import io.gavel.schema.InstrumentDelistedEncoder;
 import io.gavel.schema.InstrumentSetEncoder;
 import io.gavel.schema.KillSwitchSetEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
@@ -147,6 +148,14 @@ public final class EventEncoder
             asset(USD.assetId(), USD.symbol(), USD.decimals()).asset(SHARE.assetId(), SHARE.symbol(), SHARE.decimals());
         }
         return instrument(instrumentId, symbol, SHARE.assetId(), USD.assetId(), CENT, lot);
+    }
+
+    /** InstrumentDelisted, without a successor. */
+    public EventEncoder delisted(final int instrumentId)
+    {
+        next();
+        return end(new InstrumentDelistedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+            .timeNs(timeNs).instrumentId(instrumentId).successorId(0).tickSize(0).lotSize(0).encodedLength());
     }
 
     /** OrderAdded. */

@@ -8,7 +8,7 @@ const WORDS = {
     GTC: 'GTC', GTD: 'GTD', IOC: 'IOC', FOK: 'FOK', TRADE_CANCEL: 'Busted', TRADE_CORRECT: 'Corrected',
     IOC_REMAINDER: 'No more at this price', FOK_UNFILLABLE: 'Not enough to fill it whole',
     MARKET_REMAINDER: 'No more in the book', MIN_QTY_UNFILLABLE: 'Not enough for its minimum',
-    GTD_ENDED: 'Its time ended', DEAD_MAN: 'Dead man’s timer'
+    GTD_ENDED: 'Its time ended', DEAD_MAN: 'Dead man’s timer', TICK_OR_LOT_CHANGED: 'Tick or lot changed'
 };
 
 const ADVICE = {

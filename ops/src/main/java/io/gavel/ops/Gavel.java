@@ -32,8 +32,10 @@ import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
+import io.gavel.ops.market.CloseDayCommand;
 import io.gavel.ops.market.CollarCommand;
 import io.gavel.ops.market.CorrectCommand;
+import io.gavel.ops.market.DayRollCommand;
 import io.gavel.ops.market.FeesCommand;
 import io.gavel.ops.market.HaltCommand;
 import io.gavel.ops.market.PhaseCommand;
@@ -138,6 +140,8 @@ import java.time.Instant;
         InstrumentCommand.class,
         PhaseCommand.class,
         CalendarCommand.class,
+        DayRollCommand.class,
+        CloseDayCommand.class,
         HaltCommand.class,
         ResumeCommand.class,
         CollarCommand.class,

@@ -138,6 +138,18 @@ class LauncherTest
     }
 
     @Test
+    void shouldHaveArgumentsReadAsUtf8UnderThePosixLocale() throws Exception
+    {
+        script(jdk.resolve("bin/java"), "#!/bin/bash\necho \"$LC_ALL\"\n");
+        final Path caller = temporary.resolve("caller");
+        script(caller, "LC_ALL=$1 exec \"$2\" halt --why \"$(printf \"$3\")\"\n");
+        final String gavel = root.resolve("gavel").toString();
+
+        assertEquals(List.of("C.UTF-8"), run(caller, path(), "POSIX", gavel, "M\\303\\274ller").out);
+        assertEquals(List.of("POSIX"), run(caller, path(), "POSIX", gavel, "Mueller").out);
+    }
+
+    @Test
     void shouldBuildAModuleOnlyWhereACommandOfItIsCalled() throws Exception
     {
         script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\" >>\"$MVN_LOG\"\n" +

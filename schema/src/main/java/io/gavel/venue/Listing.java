@@ -1,6 +1,7 @@
 package io.gavel.venue;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 
 /**
@@ -65,6 +66,14 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
     public long toLots(final BigDecimal quantity)
     {
         return steps(quantity, lot(), "quantity", "in lots of ");
+    }
+
+    /** A later instrument of the same symbol and assets, with the largest tick and lot that divide those of both. */
+    public Listing finestWith(final Listing later)
+    {
+        return new Listing(later.instrumentId, symbol, base, quote,
+            BigInteger.valueOf(tickSize).gcd(BigInteger.valueOf(later.tickSize)).longValue(),
+            BigInteger.valueOf(lotSize).gcd(BigInteger.valueOf(later.lotSize)).longValue());
     }
 
     private long steps(final BigDecimal value, final BigDecimal step, final String what, final String how)

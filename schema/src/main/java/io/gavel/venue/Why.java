@@ -29,19 +29,19 @@ public final class Why
     {
         if (null == why || why.isBlank())
         {
-            throw new IllegalArgumentException("why is empty: expected a reason of 1 to " + BYTES_MAX + " bytes");
+            throw new IllegalArgumentException("give a reason of 1 to " + BYTES_MAX + " bytes");
         }
         final int refused = why.codePoints().filter((each) -> !isShown(each)).findFirst().orElse(-1);
         if (refused >= 0)
         {
             throw new IllegalArgumentException(REPLACEMENT == refused ?
-                "why has bytes that are no text in this locale: expected UTF-8" :
-                String.format("why has the control character U+%04X: expected one line of text", refused));
+                "the reason has bytes that are no text in this locale: expected UTF-8" :
+                String.format("the reason has the control character U+%04X: expected one line of text", refused));
         }
         final int bytes = why.getBytes(UTF_8).length;
         if (bytes > BYTES_MAX)
         {
-            throw new IllegalArgumentException("why '" + why + "' is too long: expected at most " + BYTES_MAX +
+            throw new IllegalArgumentException("the reason is too long: expected at most " + BYTES_MAX +
                 " bytes, actual " + bytes + (isAscii(why) ? "" : ", as a letter outside ASCII takes 2 to 4"));
         }
         return why;

@@ -187,6 +187,8 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="successorId" id="4" type="int32" description="the instrument that the same command adds with another tick or lot; else 0"/>
+        <field name="tickSize" id="5" type="int64" description="of the successor; else 0"/>
+        <field name="lotSize" id="6" type="int64" description="of the successor; else 0"/>
     </sbe:message>
 
     <sbe:message name="ExecutionReport" id="50" description="Private to the order&apos;s owner; sent to the connection that entered the order; its execId is the eventSeq">

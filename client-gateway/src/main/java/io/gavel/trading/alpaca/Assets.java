@@ -3,6 +3,7 @@ package io.gavel.trading.alpaca;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.TradingState;
+import io.gavel.client.TradingStates;
 import io.gavel.trading.TradingService;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.venue.Listing;
@@ -10,6 +11,8 @@ import io.gavel.venue.Listing;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.alpaca.AlpacaJson.decimal;
 import static io.gavel.trading.alpaca.AlpacaJson.notFound;
@@ -24,7 +27,7 @@ final class Assets
 
     static CompletableFuture<List<ObjectNode>> list(final Caller caller, final Parameters url)
     {
-        return caller.service().tradingStates().thenApply(states -> states.instruments().stream().map(Assets::json)
+        return caller.service().tradingStates().thenApply(states -> all(caller.service(), states, any -> true)
             .filter(asset -> !url.has("attributes") && fits(url.text("status"), asset.get("status")) &&
                 fits(url.text("asset_class"), asset.get("class")) && fits(url.text("exchange"), asset.get("exchange")))
             .toList());
@@ -33,17 +36,29 @@ final class Assets
     static CompletableFuture<ObjectNode> get(final Caller caller, final Parameters url)
     {
         return caller.service().tradingStates().thenApply(states -> find(caller.service(), url.text("symbol"))
-            .flatMap(wanted -> states.instruments().stream().filter(each -> wanted.equals(each.instrument())).findAny())
-            .map(Assets::json).orElseThrow(() -> notFound("asset not found: GET /v2/assets lists them")));
+            .flatMap(wanted -> all(caller.service(), states, wanted.symbol()::equals).findAny())
+            .orElseThrow(() -> notFound("asset not found: GET /v2/assets lists them")));
     }
 
-    /** By its symbol, by its id, or by a pair's symbol without the slash. */
+    private static Stream<ObjectNode> all(
+        final TradingService service, final TradingStates states, final Predicate<String> isWanted)
+    {
+        final Predicate<TradingState> fits = each -> isWanted.test(each.instrument().symbol());
+        return Stream.concat(states.instruments().stream().filter(fits).map(Assets::json),
+            service.delisted(states).stream().filter(fits)
+                .map(each -> json(each).put("status", "inactive").put("tradable", false)));
+    }
+
+    /** The newest instrument of a symbol: by that, by the id of any of them, or by a pair's without the slash. */
     static Optional<Listing> find(final TradingService service, final String name)
     {
-        final List<Listing> all = service.instruments();
+        // It has the venue asked for new ones.
+        service.instruments();
+        final List<Listing> all = service.everListed();
         final AlpacaId id = AlpacaId.parse(name).orElse(null);
         return all.stream().filter(each -> name.equals(each.symbol())).findAny().or(() -> all.stream()
-            .filter(each -> name.equals(each.symbol().replace("/", "")) || idOf(each).equals(id)).findFirst());
+            .filter(each -> name.equals(each.symbol().replace("/", "")) || idOf(each).equals(id)).findFirst())
+            .map(each -> service.instrument(each.symbol()));
     }
 
     /** The asset that counts as cash: USD, or the first instrument's quote asset where nothing trades for USD. */

@@ -31,7 +31,7 @@ final class OrderList
     private final boolean isAscending;
     private final boolean isForwards;
     private final int limit;
-    private final int instrumentId;
+    private final int[] instrumentIds;
     private final Comparator<AlpacaOrder> direction;
     private final Predicate<AlpacaOrder> fits;
     private final long afterNs;
@@ -47,13 +47,14 @@ final class OrderList
         final List<String> classes = url.list("asset_class");
         final List<Listing> instruments = url.list("symbols").stream().distinct()
             .flatMap(symbol -> Assets.find(caller.service(), symbol).stream()).toList();
+        final List<String> symbols = instruments.stream().map(Listing::symbol).toList();
         fits = order ->
             ("all".equals(status) || "open".equals(status) == order.isOpen()) &&
             ("all".equals(side) || side.equals(order.side())) &&
-            (!url.has("symbols") || instruments.contains(order.record.last().instrument())) &&
+            (!url.has("symbols") || symbols.contains(order.record.last().symbol())) &&
             (classes.isEmpty() || classes.contains("all") ||
                 classes.contains(Assets.classOf(order.record.last().instrument())));
-        instrumentId = 1 == instruments.size() ? instruments.get(0).instrumentId() : 0;
+        instrumentIds = 1 == instruments.size() ? caller.service().idsOf(instruments.get(0)) : new int[0];
         isOpenOnly = "open".equals(status);
         isNested = url.flag("nested");
         limit = url.count("limit", 50, 500);
@@ -122,7 +123,7 @@ final class OrderList
 
     private RecordsQuery query()
     {
-        return history.query(isForwards).instrument(instrumentId);
+        return history.query(isForwards).instruments(instrumentIds);
     }
 
     private boolean isWanted(final AlpacaOrder order)

@@ -53,7 +53,7 @@ public final class BinanceDialect implements Dialect
         this.service = service;
         this.requests = requests;
         this.alpacaStream = alpacaStream;
-        final Symbols symbols = new Symbols(service::instruments);
+        final Symbols symbols = new Symbols(service);
         final MarketQueries market = new MarketQueries(marketData, symbols, service.clock());
         endpoints = new Endpoints(service, requests, symbols, market);
         streams = new MarketStreams(market, symbols, marketData);

@@ -1,5 +1,6 @@
 package io.gavel.trading.binance;
 
+import io.gavel.client.TradingState;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.TradingService;
@@ -20,6 +21,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.binance.Wire.object;
 import static io.javalin.http.HandlerType.DELETE;
@@ -204,10 +207,16 @@ final class Endpoints
             request.has("symbolStatus") ? request.choice("symbolStatus", -1122, "TRADING", "HALT", "BREAK") : null;
         return service.tradingStates().thenApply(states ->
         {
-            final Set<Listing> wanted = Set.copyOf(symbols.selected(request));
+            final boolean isAll = !request.has("symbol") && !request.has("symbols");
+            final Set<String> wanted =
+                symbols.selected(request).stream().map(Listing::symbol).collect(Collectors.toSet());
+            // Binance keeps a delisted symbol, with the status BREAK.
+            final Stream<TradingState> all =
+                Stream.concat(states.instruments().stream(), service.delisted(states).stream());
             return object("timezone", "UTC", "serverTime", service.clock().millis(), "rateLimits", weights.json(),
-                "exchangeFilters", List.of(), "symbols", states.instruments().stream()
-                .filter(state -> isSpot && wanted.contains(state.instrument())).map(TradingAnswers::symbol)
+                "exchangeFilters", List.of(), "symbols", all.filter(state -> isSpot &&
+                (isAll ? symbols.hasName(state.instrument()) : wanted.contains(state.instrument().symbol())))
+                .map(TradingAnswers::symbol)
                 .filter(symbol -> null == status || status.equals(symbol.get("status")))
                 .map(symbol -> showsSets ? symbol : Wire.with(symbol, "permissionSets", List.of())).toList());
         });

@@ -83,8 +83,7 @@ final class OrderQueries
 
     private CompletableFuture<List<OrderRecord>> open(final Key key, final Parameters request)
     {
-        final int instrumentId = request.has("symbol") ? symbols.of(request).instrumentId() : 0;
-        return read(key, instrumentId, (records, query) ->
+        return read(key, request.has("symbol") ? symbols.of(request) : null, (records, query) ->
             rows(query.open(true).oldestFirst(), RecordsQuery.LIMIT_MAX, records::orders).toList());
     }
 
@@ -94,8 +93,9 @@ final class OrderQueries
         final long fromId = request.has("orderId") ? request.number("orderId", 0, Long.MAX_VALUE) : 0;
         final boolean isForward = request.has("orderId") || request.has("startTime");
         final int limit = request.limit(500);
-        final int instrumentId = symbols.of(request).instrumentId();
-        return read(key, instrumentId, (records, query) ->
+        final Listing instrument = symbols.of(request);
+        final int instrumentId = instrument.instrumentId();
+        return read(key, instrument, (records, query) ->
         {
             if (fromId > 1)
             {
@@ -136,7 +136,7 @@ final class OrderQueries
         final long fromId = request.has("fromId") ? request.number("fromId", 0, Long.MAX_VALUE) : 0;
         final boolean isForward = request.has("fromId") || request.has("startTime");
         final int limit = request.limit(500);
-        return read(key, symbols.of(request).instrumentId(), (records, query) -> page(request, isForward,
+        return read(key, symbols.of(request), (records, query) -> page(request, isForward,
             trade -> trade.getKey().timeNs(),
             rows(during(request, query, isForward).order(orderId).fromMatchId(fromId), limit, records::trades)
                 .map(Execution::report).filter(made -> ExecType.TRADE == made.execType())
@@ -151,11 +151,12 @@ final class OrderQueries
     }
 
     private <T> CompletableFuture<T> read(
-        final Key key, final int instrumentId, final BiFunction<RecordsReader, RecordsQuery, T> question)
+        final Key key, final Listing instrument, final BiFunction<RecordsReader, RecordsQuery, T> question)
     {
         final int participantId = key.participantId();
         return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
-            question.apply(records, new RecordsQuery(participantId, accountId).instrument(instrumentId))));
+            question.apply(records, new RecordsQuery(participantId, accountId)
+            .instruments(null == instrument ? new int[0] : service.idsOf(instrument)))));
     }
 
     /** All rows of a query. Behind the first so many, a page is read when the stream gets to it. */
@@ -188,7 +189,7 @@ final class OrderQueries
             (0 == ids.orderId() ?
             records.order(participantId, ids.clOrdId()) : records.order(participantId, ids.orderId()))
             .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&
-            (null == instrument || instrument.equals(order.last().instrument())))
+            (null == instrument || instrument.symbol().equals(order.last().symbol())))
             .map(ids::check)));
     }
 

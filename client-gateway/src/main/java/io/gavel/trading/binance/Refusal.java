@@ -69,7 +69,8 @@ record Refusal(int status, int code, String message, Object data)
             case "INSUFFICIENT_BALANCE" ->
                 new Refusal(400, -2010, "Account has insufficient balance for requested action.");
             case "POST_ONLY_WOULD_TRADE" -> new Refusal(400, -2010, "Order would immediately match and take.");
-            case "MARKET_CLOSED", "INSTRUMENT_HALTED", "MARKET_KILLED" -> new Refusal(400, -1013, "Market is closed.");
+            case "MARKET_CLOSED", "INSTRUMENT_HALTED", "MARKET_KILLED", "INSTRUMENT_DELISTED" ->
+                new Refusal(400, -1013, "Market is closed.");
             case "PRICE_OUTSIDE_COLLAR" -> new Refusal(400, -1013, "Filter failure: PERCENT_PRICE");
             case "RATE_EXCEEDED" -> new Refusal(429, -1015, detail);
             default -> switch (error.httpStatus())

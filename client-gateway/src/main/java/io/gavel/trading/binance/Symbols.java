@@ -1,5 +1,7 @@
 package io.gavel.trading.binance;
 
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.TradingService;
 import io.gavel.venue.Listing;
 
 import java.util.Comparator;
@@ -7,20 +9,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
 
 import static io.gavel.trading.binance.Wire.rows;
 
 /** Binance's names of the instruments: BTC/USD is BTCUSD, and AAPL, quoted in USD, is AAPLUSD. */
 final class Symbols
 {
-    private final Supplier<List<Listing>> instruments;
-    private final Map<String, Listing> byName = new ConcurrentSkipListMap<>();
+    private final TradingService service;
+    // The venue's symbols, delisted ones too: their orders and trades can still be asked for.
+    private final Map<String, String> byName = new ConcurrentHashMap<>();
+    private volatile List<Listing> named;
 
-    Symbols(final Supplier<List<Listing>> instruments)
+    Symbols(final TradingService service)
     {
-        this.instruments = instruments;
+        this.service = service;
     }
 
     static String name(final Listing instrument)
@@ -36,7 +39,12 @@ final class Symbols
         {
             refresh();
         }
-        return Optional.ofNullable(byName.get(name)).orElseThrow(() -> Refusal.error(-1121, "Invalid symbol."));
+        return Optional.ofNullable(byName.get(name)).map(service::instrument).orElseThrow(Symbols::invalid);
+    }
+
+    static ApiException invalid()
+    {
+        return Refusal.error(-1121, "Invalid symbol.");
     }
 
     /** The instrument that a request must name. */
@@ -45,7 +53,7 @@ final class Symbols
         return get(request.text("symbol"));
     }
 
-    /** Those that a request names by {@code symbol} or {@code symbols}, else all. */
+    /** Those that a request names by {@code symbol} or {@code symbols}, else all that are not delisted. */
     List<Listing> selected(final Parameters request)
     {
         if (request.has("symbol"))
@@ -57,17 +65,26 @@ final class Symbols
             return rows(Wire.parse(request.text("symbols"))).map(name -> get(name.asText())).distinct().toList();
         }
         refresh();
-        return List.copyOf(byName.values());
+        return service.instruments().stream().filter(this::hasName).sorted(Comparator.comparing(Symbols::name))
+            .toList();
     }
 
-    /** Of two instruments with the same name the older one keeps it. */
+    /** Whether its name means it, and no other symbol. */
+    boolean hasName(final Listing instrument)
+    {
+        return instrument.symbol().equals(byName.get(name(instrument)));
+    }
+
+    /** Of two symbols with the same name the older one keeps it. */
     private void refresh()
     {
-        final List<Listing> all = instruments.get();
-        if (all.size() != byName.size())
+        // It has the venue asked for new ones.
+        service.instruments();
+        final List<Listing> all = service.everListed();
+        if (all != named)
         {
-            all.stream().sorted(Comparator.comparingInt(Listing::instrumentId))
-                .forEach(instrument -> byName.putIfAbsent(name(instrument), instrument));
+            all.forEach(instrument -> byName.putIfAbsent(name(instrument), instrument.symbol()));
+            named = all;
         }
     }
 }

@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
@@ -61,14 +62,14 @@ final class Wallet
     CompletableFuture<?> commission(final Key key, final Parameters request)
     {
         final Listing instrument = symbols.of(request);
-        return rates(key).thenApply(all -> all.get(instrument)).thenApply(rates -> object(
+        return rates(key, instrument).thenApply(rates -> object(
             "symbol", Symbols.name(instrument), "standardCommission", bySide(rates.makerRate(), rates.takerRate()),
             "specialCommission", bySide(0, 0), "taxCommission", bySide(0, 0), "discount", NO_DISCOUNT));
     }
 
     CompletableFuture<?> commissionOfOrder(final Key key, final Listing instrument)
     {
-        return rates(key).thenApply(all -> all.get(instrument)).thenApply(rates -> object(
+        return rates(key, instrument).thenApply(rates -> object(
             "standardCommissionForOrder", byRole(rates.makerRate(), rates.takerRate()),
             "specialCommissionForOrder", byRole(0, 0), "taxCommissionForOrder", byRole(0, 0), "discount", NO_DISCOUNT));
     }
@@ -113,6 +114,11 @@ final class Wallet
         return service.tradingStates().thenApply(states -> !states.isMarketHalted() && !states.isMarketKilled())
             .completeOnTimeout(false, STATUS_PATIENCE_SECONDS, TimeUnit.SECONDS)
             .thenApply(isUp -> object("status", isUp ? 0 : 1, "msg", isUp ? "normal" : "system_maintenance"));
+    }
+
+    private CompletableFuture<FeeRates> rates(final Key key, final Listing instrument)
+    {
+        return rates(key).thenApply(all -> Optional.ofNullable(all.get(instrument)).orElseThrow(Symbols::invalid));
     }
 
     private CompletableFuture<Map<Listing, FeeRates>> rates(final Key key)

@@ -1,6 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.venue.Asset;
@@ -9,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -132,9 +134,32 @@ final class Holdings
     /** A snapshot tells what an account holds, and not what that has cost. */
     void onHeldAtUnknownPrice(final long accountId, final int instrumentId, final long lots)
     {
+        put(accountId, instrumentId, new Bought(lots, BigDecimal.ZERO));
+    }
+
+    private void put(final long accountId, final int instrumentId, final Bought position)
+    {
         final Key key = new Key(accountId, instrumentId);
-        positions.put(key, new Bought(lots, BigDecimal.ZERO));
+        positions.put(key, position);
         changedPositions.add(key);
+    }
+
+    /** Positions go on in the ticks and lots of a successor. What is less than one of its lots counts no more. */
+    void onSuccessor(final InstrumentDelistedDecoder event, final Catalog catalog)
+    {
+        flush();
+        final List<Map.Entry<Long, Bought>> held = sql.list(
+            row -> Map.entry(row.getLong(1), new Bought(row.getLong(2), new BigDecimal(row.getString(3)))),
+            "SELECT account_id, lots, average_ticks FROM positions WHERE instrument_id = ? AND lots > 0",
+            event.instrumentId());
+        for (final Map.Entry<Long, Bought> each : held)
+        {
+            final Listing old = catalog.instrument(event.instrumentId());
+            put(each.getKey(), old.instrumentId(), new Bought(0, BigDecimal.ZERO));
+            put(each.getKey(), event.successorId(), new Bought(each.getValue().lots() * old.lotSize() / event.lotSize(),
+                each.getValue().averageTicks().multiply(BigDecimal.valueOf(old.tickSize()))
+                    .divide(BigDecimal.valueOf(event.tickSize()), MathContext.DECIMAL64)));
+        }
     }
 
     /** Settles one side of a trade. */

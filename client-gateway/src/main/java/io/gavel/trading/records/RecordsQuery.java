@@ -10,7 +10,7 @@ public final class RecordsQuery
 
     final int participantId;
     final long accountId;
-    int instrumentId;
+    int[] instrumentIds = {};
     long orderId;
     long fromMatchId;
     Side side;
@@ -73,7 +73,13 @@ public final class RecordsQuery
     /** Of one instrument only. */
     public RecordsQuery instrument(final int id)
     {
-        instrumentId = id;
+        return 0 == id ? instruments() : instruments(id);
+    }
+
+    /** Of these instruments only; of all where none is given. */
+    public RecordsQuery instruments(final int... ids)
+    {
+        instrumentIds = ids.clone();
         return this;
     }
 

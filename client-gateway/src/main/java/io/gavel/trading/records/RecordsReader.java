@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -258,7 +260,11 @@ public final class RecordsReader
         };
         whereSet.accept("account_id = ?", wanted.accountId);
         whereSet.accept("order_id = ?", wanted.orderId);
-        whereSet.accept("instrument_id = ?", wanted.instrumentId);
+        if (wanted.instrumentIds.length > 0)
+        {
+            query.append(IntStream.of(wanted.instrumentIds).mapToObj(Integer::toString)
+                .collect(Collectors.joining(", ", " AND instrument_id IN (", ")")));
+        }
         whereSet.accept("match_id >= ?", wanted.fromMatchId);
         whereSet.accept(wanted.isOldestFirst ? "+id > ?" : "+id < ?", null == wanted.after ? 0 : wanted.after.id());
         if (null != wanted.side)

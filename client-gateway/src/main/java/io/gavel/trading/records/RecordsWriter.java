@@ -19,6 +19,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
@@ -258,10 +259,20 @@ final class RecordsWriter implements ProjectionWriter
             .on(new ApiKeyResealedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new ParticipantDisabledDecoder(), change -> onKeyChange(change.participantId()))
             .on(new RoleSetDecoder(), change -> onKeyChange(change.participantId()))
+            .on(new InstrumentDelistedDecoder(), this::onDelisted)
             // The rows don't tell enough to take these back.
             .on(new FeeAccountSetDecoder(), set -> settle())
             .on(new TradeReversedDecoder(), reversed -> settle())
             .on(new InstrumentAddedDecoder(), added -> settle());
+    }
+
+    private void onDelisted(final InstrumentDelistedDecoder event)
+    {
+        if (0 != event.successorId())
+        {
+            holdings.onSuccessor(event, catalog);
+            settle();
+        }
     }
 
     private void settle()

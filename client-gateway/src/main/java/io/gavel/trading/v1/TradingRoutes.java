@@ -239,7 +239,8 @@ public final class TradingRoutes implements Dialect
     private RecordsQuery query(final Call call)
     {
         return new RecordsQuery(call.participantId(), call.number("accountId", 0))
-            .instrument(call.text("symbol") == null ? 0 : service.instrument(call.text("symbol")).instrumentId())
+            .instruments(
+                call.text("symbol") == null ? new int[0] : service.idsOf(service.instrument(call.text("symbol"))))
             .order(call.number("orderId", 0))
             .between(call.timeNs("startTime", 0), call.timeNs("endTime", Long.MAX_VALUE))
             .limit((int)Math.min(call.number("limit", 100), Integer.MAX_VALUE))

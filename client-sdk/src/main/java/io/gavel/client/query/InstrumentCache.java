@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ public final class InstrumentCache
 
     /** By instrumentId, which is contiguous from 1; a new array for each change. */
     private volatile Listing[] byId = new Listing[1];
+    private volatile List<Listing> known = List.of();
 
     /** The asset; null where it is not known. */
     public Asset asset(final String symbol)
@@ -58,6 +60,18 @@ public final class InstrumentCache
         return instrument;
     }
 
+    /** All of them, by ascending id. */
+    public List<Listing> known()
+    {
+        return known;
+    }
+
+    private void publish(final Listing[] instruments)
+    {
+        byId = instruments;
+        known = Arrays.stream(instruments).filter(Objects::nonNull).toList();
+    }
+
     /** Whether an instrument took its symbol over from another. */
     public boolean hasPredecessor(final Listing instrument)
     {
@@ -67,7 +81,7 @@ public final class InstrumentCache
     /** The instruments that have had the symbol of one, in the same assets, itself included. */
     public List<Listing> everUnder(final Listing instrument)
     {
-        return Arrays.stream(byId).filter((each) -> each != null && each.symbol().equals(instrument.symbol()) &&
+        return known.stream().filter((each) -> each.symbol().equals(instrument.symbol()) &&
             each.base().equals(instrument.base()) && each.quote().equals(instrument.quote())).toList();
     }
 
@@ -85,7 +99,7 @@ public final class InstrumentCache
         bySymbol.putAll(newest);
         bySymbol.keySet().retainAll(newest.keySet());
         successorIds.retainAll(listed.stream().map(ListingStatus::successorId).collect(Collectors.toSet()));
-        byId = Arrays.copyOf(byId, listed.size() + 1);
+        publish(Arrays.copyOf(byId, listed.size() + 1));
     }
 
     /** An instrument has taken a symbol over. */
@@ -109,7 +123,7 @@ public final class InstrumentCache
         }
         final Listing[] instruments = Arrays.copyOf(byId, idMax + 1);
         listed.forEach((each) -> instruments[each.listing().instrumentId()] = each.listing());
-        byId = instruments;
+        publish(instruments);
         for (final ListingStatus each : listed)
         {
             final Listing instrument = each.listing();

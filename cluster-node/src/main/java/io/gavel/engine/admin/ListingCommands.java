@@ -73,7 +73,9 @@ final class ListingCommands
         final Instrument instrument = instruments.get(command.instrumentId());
         if (admin.answer(0, instruments.checkListed(instrument)))
         {
-            delist(instrument, 0, CancelReason.DELISTED);
+            events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId()).successorId(0)
+                .tickSize(0).lotSize(0);
+            close(instrument, CancelReason.DELISTED);
             handOverLimits(instrument, null);
         }
     }
@@ -89,7 +91,9 @@ final class ListingCommands
         {
             return;
         }
-        delist(old, instruments.count() + 1, CancelReason.TICK_OR_LOT_CHANGED);
+        events.begin(new InstrumentDelistedEncoder()).instrumentId(old.instrumentId())
+            .successorId(instruments.count() + 1).tickSize(tick).lotSize(lot);
+        close(old, CancelReason.TICK_OR_LOT_CHANGED);
         final UnsafeBuffer symbol = new UnsafeBuffer(new byte[SymbolTable.SYMBOL_LENGTH]);
         instruments.symbols().encode(old.instrumentId(), symbol, 0);
         final Instrument next = instruments.add(symbol, 0, old.baseAssetId(), old.quoteAssetId(), tick, lot);
@@ -134,9 +138,8 @@ final class ListingCommands
             .divide(BigDecimal.valueOf(toSize), 0, rounding).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact();
     }
 
-    private void delist(final Instrument instrument, final int successorId, final CancelReason reason)
+    private void close(final Instrument instrument, final CancelReason reason)
     {
-        events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId()).successorId(successorId);
         phases.delist(instrument);
         // A mass cancel looks at every order of the venue.
         if (hasOrders(instrument, Side.BUY) || hasOrders(instrument, Side.SELL))

@@ -1,8 +1,14 @@
 package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.alerts.Condition.Kind;
+import io.gavel.venue.Listing;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 import org.agrona.collections.LongArrayList;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongFunction;
 
 /**
  * The conditions that are waited for, sorted by their levels for each instrument, so that a trade touches only those
@@ -13,6 +19,9 @@ final class AlertBook
     private static final int WINDOWS = Condition.WINDOWS_MINUTES.size();
 
     private final Int2ObjectHashMap<SortedPairs[]> instruments = new Int2ObjectHashMap<>();
+    // By symbol: the newest instrument that has traded, and the ids under which conditions wait.
+    private final Map<String, Listing> traded = new HashMap<>();
+    private final Map<String, IntHashSet> waitingIds = new HashMap<>();
     private final TradeWindows windows = new TradeWindows();
     private final long[] averagesBefore = new long[WINDOWS];
 
@@ -27,13 +36,15 @@ final class AlertBook
     }
 
     /** Waits for a condition; does nothing where it does so already. */
-    void add(final Condition condition, final long id)
+    void add(final Condition stored, final long id)
     {
+        final Condition condition = current(stored);
         SortedPairs[] levels = instruments.get(condition.instrumentId());
         if (null == levels)
         {
             levels = new SortedPairs[Kind.MOVES.ordinal() + 2 * WINDOWS];
             instruments.put(condition.instrumentId(), levels);
+            waitingIds.computeIfAbsent(condition.symbol(), symbol -> new IntHashSet()).add(condition.instrumentId());
         }
         final int index = index(condition.kind(), condition.minutes());
         if (null == levels[index])
@@ -44,14 +55,43 @@ final class AlertBook
     }
 
     /** Waits no more; does nothing where it did not. */
-    void remove(final Condition condition, final long id)
+    void remove(final Condition stored, final long id)
     {
+        final Condition condition = current(stored);
         final SortedPairs[] levels = instruments.get(condition.instrumentId());
         final int index = index(condition.kind(), condition.minutes());
         if (null != levels && null != levels[index])
         {
             levels[index].remove(condition.level(), id);
         }
+    }
+
+    // A stored condition never changes: it keeps the ticks of the instrument that it was made for.
+    private Condition current(final Condition stored)
+    {
+        final Listing newest = traded.get(stored.symbol());
+        return null != newest && newest.instrumentId() > stored.instrumentId() ? stored.in(newest) : stored;
+    }
+
+    /** An instrument trades: it takes over the conditions of those that had its symbol before. */
+    void follow(final Listing instrument, final LongFunction<Condition> storedConditions)
+    {
+        final Listing known = traded.get(instrument.symbol());
+        if (null != known && known.instrumentId() >= instrument.instrumentId())
+        {
+            return;
+        }
+        traded.put(instrument.symbol(), instrument);
+        final LongArrayList moved = new LongArrayList();
+        for (final int id : waitingIds.getOrDefault(instrument.symbol(), new IntHashSet()))
+        {
+            final SortedPairs[] levels = id < instrument.instrumentId() ? instruments.remove(id) : null;
+            for (int i = 0; null != levels && i < levels.length; i++)
+            {
+                take(levels, i, Long.MIN_VALUE, Long.MAX_VALUE, moved);
+            }
+        }
+        moved.forEachOrderedLong(id -> add(storedConditions.apply(id), id));
     }
 
     /** Takes a trade in that conditions don't look at: it counts for the windows of those that look at later ones. */

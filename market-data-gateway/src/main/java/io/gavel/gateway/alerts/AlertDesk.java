@@ -267,6 +267,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private void lookAt(final PublicTrade next)
     {
         final int instrumentId = next.instrument().instrumentId();
+        book.follow(next.instrument(), id -> store.alert(id).condition());
         final Trade trade = next.trade();
         if (next.eventSeq() > 0 && next.eventSeq() <= store.eventSeq() && trade.timeNs() > store.timeNs())
         {

@@ -1,5 +1,9 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 
 /**
@@ -20,6 +24,17 @@ public record Condition(int instrumentId, String symbol, Kind kind, int minutes,
 
     /** A move has four decimals. */
     public static final int PARTS_OF_PERCENT = 10_000;
+
+    /** The same condition in the ticks of a later instrument of its symbol, in which its price may be no whole one. */
+    Condition in(final Listing successor)
+    {
+        final BigDecimal parts = BigDecimal.valueOf(Kind.AVERAGE_CROSSES == kind ? PARTS_OF_TICK : 1);
+        final RoundingMode rounding = Kind.AT_OR_ABOVE == kind ? RoundingMode.UP :
+            Kind.AT_OR_BELOW == kind ? RoundingMode.DOWN : RoundingMode.HALF_UP;
+        return new Condition(successor.instrumentId(), symbol, kind, minutes, text, Kind.MOVES == kind ? level :
+            new BigDecimal(text).multiply(parts).divide(successor.tick(), 0, rounding)
+                .min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact());
+    }
 
     /** Kinds of conditions; their order is stored. */
     public enum Kind

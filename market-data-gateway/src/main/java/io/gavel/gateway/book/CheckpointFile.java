@@ -199,13 +199,13 @@ public final class CheckpointFile
 
     private boolean begin(final Checkpoint at)
     {
-        if (at.eventSeq() == savedSeq || markets.all().isEmpty())
+        if (at.eventSeq() == savedSeq || markets.ever().isEmpty())
         {
             nextNs = System.nanoTime() + intervalNs;
             return false;
         }
         savedSeq = at.eventSeq();
-        due.addAll(markets.all());
+        due.addAll(markets.ever());
         final BlockingQueue<ByteBuf> queue = new LinkedBlockingQueue<>();
         parts = queue;
         final ByteBuf head = newPart();

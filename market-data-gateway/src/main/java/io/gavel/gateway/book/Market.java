@@ -4,6 +4,9 @@ import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
 import io.netty.buffer.ByteBuf;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * All that the public may know of one instrument: book, trades, quote, state, auctions and the figures of its
  * day. For one thread.
@@ -19,6 +22,10 @@ public final class Market
     private long eventSeq;
     private long timeNs;
     private boolean isConsistent = true;
+    private boolean isDelisted;
+
+    /** The market that had its symbol before, or null. */
+    Market predecessor;
 
     /**
      * A market where nothing happened yet.
@@ -43,6 +50,11 @@ public final class Market
         auctions.write(to);
         trades.write(to);
         book.write(to);
+        if (isDelisted)
+        {
+            // It comes last, so that the files of other markets stay as they were.
+            to.writeBoolean(true);
+        }
     }
 
     /** Reads what {@link #write(ByteBuf)} wrote, where nothing happened yet. */
@@ -54,6 +66,7 @@ public final class Market
         auctions.read(from);
         trades.read(from);
         book.read(from);
+        isDelisted = from.isReadable() && from.readBoolean();
     }
 
     /** An event that concerns this instrument begins. */
@@ -95,6 +108,31 @@ public final class Market
     DayStats day()
     {
         return day;
+    }
+
+    void delist()
+    {
+        isDelisted = true;
+    }
+
+    /** Whether it takes no more orders, for good. */
+    public boolean isDelisted()
+    {
+        return isDelisted;
+    }
+
+    /** This instrument, and those that had its symbol before: a copy. */
+    public Succession succession()
+    {
+        final List<Listing> listings = new ArrayList<>();
+        for (Market each = this; null != each; each = each.predecessor)
+        {
+            if (each.instrument.base().equals(instrument.base()) && each.instrument.quote().equals(instrument.quote()))
+            {
+                listings.add(0, each.instrument);
+            }
+        }
+        return Succession.of(listings);
     }
 
     void markInconsistent()
@@ -143,7 +181,7 @@ public final class Market
     }
 
     /**
-     * Best bid, best ask and last trade.
+     * Best bid, best ask and last trade, which may be of a predecessor.
      *
      * @return a copy.
      */
@@ -151,14 +189,19 @@ public final class Market
     {
         final PriceLevel bid = book.best(Side.BUY);
         final PriceLevel ask = book.best(Side.SELL);
-        final Trade last = lastTrade();
+        Market traded = this;
+        while (null == traded.lastTrade() && null != traded.predecessor)
+        {
+            traded = traded.predecessor;
+        }
+        final Trade last = traded.lastTrade();
         return new Quote(
             null == bid ? null : instrument.price(bid.priceTicks),
             instrument.quantity(null == bid ? 0 : bid.lots),
             null == ask ? null : instrument.price(ask.priceTicks),
             instrument.quantity(null == ask ? 0 : ask.lots),
-            null == last ? null : instrument.price(last.priceTicks()),
-            instrument.quantity(null == last ? 0 : last.lots()),
+            null == last ? null : traded.instrument.price(last.priceTicks()),
+            null == last ? instrument.quantity(0) : traded.instrument.quantity(last.lots()),
             eventSeq,
             timeNs);
     }

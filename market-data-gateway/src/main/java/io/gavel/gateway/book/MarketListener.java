@@ -16,4 +16,9 @@ public interface MarketListener
 
     /** An auction is over, before {@link #onMarketChange(Market)} is called for it. Its trades came before. */
     void onAuction(Market market, Uncrossing auction);
+
+    /** A new market has taken the symbol of a delisted one, before {@link #onMarketChange(Market)} is called for it. */
+    default void onSuccessor(final Market delisted, final Market successor)
+    {
+    }
 }

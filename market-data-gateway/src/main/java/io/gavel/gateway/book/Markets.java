@@ -2,16 +2,19 @@ package io.gavel.gateway.book;
 
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.schema.*;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -99,6 +102,8 @@ public final class Markets
                 onTradeCorrected(tradeCorrected.wrap(buffer, body, length, version));
             case DayStatisticsDecoder.TEMPLATE_ID ->
                 onDayStatistics(dayStatistics.wrap(buffer, body, length, version));
+            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+                onDelisted(new InstrumentDelistedDecoder().wrap(buffer, body, length, version));
             case CollarSetDecoder.TEMPLATE_ID -> onCollarSet(collarSet.wrap(buffer, body, length, version));
             case InstrumentSetDecoder.TEMPLATE_ID ->
                 onInstrumentSet(instrumentSet.wrap(buffer, body, length, version));
@@ -132,18 +137,41 @@ public final class Markets
     {
         final Listing instrument = new Listing(event.instrumentId(), event.symbol(), asset(event.baseAssetId()),
             asset(event.quoteAssetId()), event.tickSize(), event.lotSize());
-        if (byId.containsKey(instrument.instrumentId()) || bySymbol.containsKey(instrument.symbol()))
+        final Market predecessor = bySymbol.get(instrument.symbol());
+        if (byId.containsKey(instrument.instrumentId()) || null != predecessor && !predecessor.isDelisted())
         {
             throw new InconsistentBookException("instrument " + instrument + " is added twice");
         }
-        listener.onMarketChange(add(new Market(instrument, event.eventSeq(), event.timeNs())));
+        final Market market = add(new Market(instrument, event.eventSeq(), event.timeNs()));
+        if (null != predecessor)
+        {
+            listener.onSuccessor(predecessor, market);
+        }
+        listener.onMarketChange(market);
+    }
+
+    private void onDelisted(final InstrumentDelistedDecoder event)
+    {
+        market(event.instrumentId(), event.eventSeq(), event.timeNs()).delist();
     }
 
     Market add(final Market market)
     {
         byId.put(market.instrument().instrumentId(), market);
-        bySymbol.put(market.instrument().symbol(), market);
+        bySymbol.merge(market.instrument().symbol(), market, Markets::newest);
         return market;
+    }
+
+    // Puts a market among those of its symbol, which may be null. A checkpoint has them in any order.
+    private static Market newest(final Market known, final Market added)
+    {
+        if (null == known || known.instrument().instrumentId() < added.instrument().instrumentId())
+        {
+            added.predecessor = known;
+            return added;
+        }
+        known.predecessor = newest(known.predecessor, added);
+        return known;
     }
 
     /** Who is told of a market before an event changes it. */
@@ -372,7 +400,7 @@ public final class Markets
     }
 
     /**
-     * A market by its symbol.
+     * The newest market of a symbol, which may be delisted.
      *
      * @return the market, or null.
      */
@@ -387,9 +415,16 @@ public final class Markets
         return byId.get(instrumentId);
     }
 
-    /** All markets: by symbol. */
+    /** The markets that are not delisted: by symbol, a copy. */
     public Collection<Market> all()
     {
-        return Collections.unmodifiableCollection(bySymbol.values());
+        return bySymbol.values().stream().filter(market -> !market.isDelisted()).toList();
+    }
+
+    /** Every market that there ever was: by symbol, the newest first. */
+    List<Market> ever()
+    {
+        return bySymbol.values().stream()
+            .flatMap(newest -> Stream.iterate(newest, Objects::nonNull, market -> market.predecessor)).toList();
     }
 }

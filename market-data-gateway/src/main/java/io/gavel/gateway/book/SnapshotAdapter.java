@@ -66,6 +66,10 @@ final class SnapshotAdapter
             markets.asset(record.baseAssetId()), markets.asset(record.quoteAssetId()), record.tickSize(),
             record.lotSize()), eventSeq, timeNs);
         market.trades().beginLater();
+        if (1 == record.delisted())
+        {
+            market.delist();
+        }
         markets.add(market);
     }
 

@@ -50,6 +50,21 @@ public record Candle(
             notionalHigh + later.notionalHigh, notionalLow + later.notionalLow, trades + later.trades);
     }
 
+    /** The same candle in finer units: so many of them are one tick, and one lot. */
+    Candle times(final long ticks, final long lots)
+    {
+        if (1 == ticks && 1 == lots)
+        {
+            return this;
+        }
+        final BigInteger notional = BigInteger.valueOf(notionalHigh).shiftLeft(PART_BITS)
+            .add(BigInteger.valueOf(notionalLow)).multiply(BigInteger.valueOf(ticks))
+            .multiply(BigInteger.valueOf(lots));
+        return new Candle(timeSeconds, openTicks * ticks, Math.multiplyExact(highTicks, ticks), lowTicks * ticks,
+            closeTicks * ticks, Math.multiplyExact(volumeLots, lots), notional.shiftRight(PART_BITS).longValueExact(),
+            notional.longValue() & 0xFFFF_FFFFL, trades);
+    }
+
     /** The same candle as the first part of a longer span. */
     Candle at(final long seconds)
     {

@@ -1,5 +1,6 @@
 package io.gavel.gateway.history;
 
+import io.gavel.gateway.book.Succession;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Sql;
@@ -9,7 +10,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -30,6 +34,9 @@ public final class HistoryReader
 
     private final Connection connection;
 
+    // Null where each instrument is read by itself.
+    private final Succession succession;
+
     /**
      * Some of many, and where those before begin.
      *
@@ -41,9 +48,33 @@ public final class HistoryReader
     {
     }
 
+    /** Whose rows are read, and how many of the answer's units are in a tick and in a lot of it. */
+    private record Source(int instrumentId, long ticks, long lots)
+    {
+    }
+
     HistoryReader(final Connection connection)
     {
+        this(connection, null);
+    }
+
+    private HistoryReader(final Connection connection, final Succession succession)
+    {
         this.connection = connection;
+        this.succession = succession;
+    }
+
+    /** A reader that answers for the newest of these instruments with the trades of all, counted in their units. */
+    public HistoryReader of(final Succession instruments)
+    {
+        return new HistoryReader(connection, instruments);
+    }
+
+    // Oldest first: none has traded after a later one was listed.
+    private List<Source> sources(final int instrumentId)
+    {
+        return null == succession ? List.of(new Source(instrumentId, 1, 1)) : succession.listings().stream()
+            .map(each -> new Source(each.instrumentId(), succession.ticksIn(each), succession.lotsIn(each))).toList();
     }
 
     /** The second from which no trade is missing, since 1970; 0 where none ever was. */
@@ -123,12 +154,24 @@ public final class HistoryReader
     {
         if (CandleInterval.SECOND == interval)
         {
-            return listTrades(instrumentId, fromSeconds, toSeconds, " AND busted = 0 ORDER BY match_id LIMIT 1")
+            return listTrades(instrumentId, fromSeconds, toSeconds, " AND busted = 0", false, 1)
                 .stream().map(trade -> TimeUnit.NANOSECONDS.toSeconds(trade.timeNs())).findFirst().orElse(toSeconds);
         }
-        return Sql.numbers(connection, "SELECT time FROM candle WHERE instrument_id = ? AND seconds = ? AND " +
-            "time >= ? AND trades > 0 ORDER BY time LIMIT 1", instrumentId, partSeconds(interval), fromSeconds)
-            .stream().map(interval::startOf).findFirst().orElse(toSeconds);
+        return tradedTimes(instrumentId, interval, "time >= ? ORDER BY time", fromSeconds).stream()
+            .min(Long::compare).map(interval::startOf).orElse(toSeconds);
+    }
+
+    /** Of each source, the time of the first stored candle with a trade that fits a condition with an order. */
+    private List<Long> tradedTimes(final int instrumentId, final CandleInterval interval, final String condition,
+        final long seconds) throws SQLException
+    {
+        final List<Long> times = new ArrayList<>();
+        for (final Source source : sources(instrumentId))
+        {
+            times.addAll(Sql.numbers(connection, "SELECT time FROM candle WHERE instrument_id = ? AND seconds = ? " +
+                "AND trades > 0 AND " + condition + " LIMIT 1", source.instrumentId, partSeconds(interval), seconds));
+        }
+        return times;
     }
 
     private static long ceiling(final CandleInterval interval, final long seconds)
@@ -184,33 +227,30 @@ public final class HistoryReader
     private List<Candle> read(final int instrumentId, final CandleInterval interval, final long fromSeconds,
         final long toSeconds) throws SQLException
     {
-        final List<Candle> result = new ArrayList<>();
         if (CandleInterval.SECOND == interval)
         {
-            readSeconds(instrumentId, fromSeconds, toSeconds, result::add);
-            return result;
+            final List<Candle> seconds = new ArrayList<>();
+            readSeconds(instrumentId, fromSeconds, toSeconds, seconds::add);
+            return seconds;
         }
-        try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT " + CANDLE +
-            " FROM candle WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ?" +
-            (interval.isOfDays() ? "" : " AND trades > 0") + " ORDER BY time, date"),
-            instrumentId, partSeconds(interval), fromSeconds, toSeconds); ResultSet rows = query.executeQuery())
+        final Map<Long, Candle> byStart = new TreeMap<>();
+        for (final Source source : sources(instrumentId))
         {
-            while (rows.next())
+            try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT " + CANDLE +
+                " FROM candle WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ?" +
+                (interval.isOfDays() ? "" : " AND trades > 0") + " ORDER BY time, date"),
+                source.instrumentId, partSeconds(interval), fromSeconds, toSeconds);
+                ResultSet rows = query.executeQuery())
             {
-                final Candle part = candle(rows, 1);
-                final long start = interval.startOf(part.timeSeconds());
-                final int last = result.size() - 1;
-                if (last >= 0 && result.get(last).timeSeconds() == start)
+                while (rows.next())
                 {
-                    result.set(last, result.get(last).followedBy(part));
-                }
-                else
-                {
-                    result.add(part.at(start));
+                    final Candle part = candle(rows, 1).times(source.ticks, source.lots);
+                    final long start = interval.startOf(part.timeSeconds());
+                    byStart.merge(start, part.at(start), Candle::followedBy);
                 }
             }
         }
-        return result;
+        return new ArrayList<>(byStart.values());
     }
 
     private static int partSeconds(final CandleInterval interval)
@@ -223,21 +263,24 @@ public final class HistoryReader
         throws SQLException
     {
         Candle second = null;
-        try (PreparedStatement query =
-            trades(instrumentId, fromSeconds, toSeconds, " AND busted = 0 ORDER BY match_id");
-            ResultSet rows = query.executeQuery())
+        for (final Source source : sources(instrumentId))
         {
-            while (rows.next())
+            try (PreparedStatement query =
+                trades(source.instrumentId, fromSeconds, toSeconds, " AND busted = 0 ORDER BY match_id");
+                ResultSet rows = query.executeQuery())
             {
-                final Trade trade = trade(rows);
-                final Candle next = Candle.of(
-                    TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade.priceTicks(), trade.lots());
-                if (null != second && second.timeSeconds() != next.timeSeconds())
+                while (rows.next())
                 {
-                    consumer.accept(second);
-                    second = null;
+                    final Trade trade = trade(rows, source);
+                    final Candle next = Candle.of(
+                        TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade.priceTicks(), trade.lots());
+                    if (null != second && second.timeSeconds() != next.timeSeconds())
+                    {
+                        consumer.accept(second);
+                        second = null;
+                    }
+                    second = null == second ? next : second.followedBy(next);
                 }
-                second = null == second ? next : second.followedBy(next);
             }
         }
         if (null != second)
@@ -259,31 +302,23 @@ public final class HistoryReader
             more), all);
     }
 
-    private static Trade trade(final ResultSet row) throws SQLException
+    private static Trade trade(final ResultSet row, final Source source) throws SQLException
     {
         final int aggressor = row.getInt(5);
-        return new Trade(row.getLong(1), row.getLong(3), row.getLong(4),
-            aggressor < 0 ? null : Side.get((short)aggressor), row.getLong(2), 0 != row.getInt(6), 0 != row.getInt(7));
+        return new Trade(row.getLong(1), Math.multiplyExact(row.getLong(3), source.ticks),
+            Math.multiplyExact(row.getLong(4), source.lots), aggressor < 0 ? null : Side.get((short)aggressor),
+            row.getLong(2), 0 != row.getInt(6), 0 != row.getInt(7));
     }
 
     /** The newest candle with a trade that starts before a time, or null. */
     private Candle newest(final int instrumentId, final CandleInterval interval, final long beforeSeconds)
         throws SQLException
     {
-        if (CandleInterval.SECOND == interval)
-        {
-            try (PreparedStatement query = trades(
-                instrumentId, 0, beforeSeconds, " AND busted = 0 ORDER BY match_id DESC LIMIT 1");
-                ResultSet rows = query.executeQuery())
-            {
-                return rows.next() ? last(instrumentId, interval,
-                    TimeUnit.NANOSECONDS.toSeconds(trade(rows).timeNs()), beforeSeconds) : null;
-            }
-        }
-        final List<Long> last = Sql.numbers(connection, "SELECT time FROM candle WHERE instrument_id = ? AND " +
-            "seconds = ? AND time < ? AND trades > 0 ORDER BY time DESC LIMIT 1",
-            instrumentId, partSeconds(interval), beforeSeconds);
-        return last.isEmpty() ? null : last(instrumentId, interval, last.get(0), beforeSeconds);
+        final List<Long> last = CandleInterval.SECOND == interval ?
+            listTrades(instrumentId, 0, beforeSeconds, " AND busted = 0", true, 1).stream()
+                .map(trade -> TimeUnit.NANOSECONDS.toSeconds(trade.timeNs())).toList() :
+            tradedTimes(instrumentId, interval, "time < ? ORDER BY time DESC", beforeSeconds);
+        return last.isEmpty() ? null : last(instrumentId, interval, Collections.max(last), beforeSeconds);
     }
 
     /** The candle of a time, as far as it is before another time. */
@@ -358,35 +393,39 @@ public final class HistoryReader
     public List<Trade> trades(final int instrumentId, final long fromSeconds, final long toSeconds,
         final long beforeMatchId, final int limit)
     {
-        return listTrades(instrumentId, fromSeconds, toSeconds,
-            " AND match_id < ? ORDER BY match_id DESC LIMIT ?", beforeMatchId, limit);
+        return listTrades(instrumentId, fromSeconds, toSeconds, " AND match_id < ?", true, limit, beforeMatchId);
     }
 
     /** As {@link #trades(int, long, long, long, int)}, but the oldest behind a trade, and oldest first. */
     public List<Trade> tradesAfter(final int instrumentId, final long fromSeconds, final long toSeconds,
         final long afterMatchId, final int limit)
     {
-        return listTrades(instrumentId, fromSeconds, toSeconds,
-            " AND match_id > ? ORDER BY match_id LIMIT ?", afterMatchId, limit);
+        return listTrades(instrumentId, fromSeconds, toSeconds, " AND match_id > ?", false, limit, afterMatchId);
     }
 
     private List<Trade> listTrades(final int instrumentId, final long fromSeconds, final long toSeconds,
-        final String more, final long... values)
+        final String condition, final boolean isNewestFirst, final int limit, final long... values)
     {
+        final List<Source> sources = sources(instrumentId);
         final List<Trade> result = new ArrayList<>();
-        try (PreparedStatement query = trades(instrumentId, fromSeconds, toSeconds, more, values);
-            ResultSet rows = query.executeQuery())
+        for (int i = 0; i < sources.size() && result.size() < limit; i++)
         {
-            while (rows.next())
+            final Source source = sources.get(isNewestFirst ? sources.size() - 1 - i : i);
+            try (PreparedStatement query = trades(source.instrumentId, fromSeconds, toSeconds, condition +
+                " ORDER BY match_id" + (isNewestFirst ? " DESC" : "") + " LIMIT " + (limit - result.size()), values);
+                ResultSet rows = query.executeQuery())
             {
-                result.add(trade(rows));
+                while (rows.next())
+                {
+                    result.add(trade(rows, source));
+                }
             }
-            return result;
+            catch (final SQLException e)
+            {
+                throw new DatabaseException("cannot read trades", e);
+            }
         }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read trades", e);
-        }
+        return result;
     }
 
     /** What the feed's thread keeps of an instrument, as the history has it. */

@@ -1,5 +1,6 @@
 package io.gavel.gateway.http;
 
+import io.gavel.gateway.republish.StreamClient;
 import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.gateway.republish.StreamLoop;
 import io.gavel.gateway.republish.Topic;
@@ -62,6 +63,13 @@ final class Fanout implements StreamLoop
     {
         execute(() -> audiences.stream().flatMap(audience -> audience.clients.stream()).toList()
             .forEach(StreamHandler::onRestore));
+    }
+
+    @Override
+    public void replace(final Topic topic, final StreamClient.Start next)
+    {
+        execute(() -> byTopic.getOrDefault(topic, Set.of()).stream().flatMap(audience -> audience.clients.stream())
+            .toList().forEach(client -> client.replace(topic, next)));
     }
 
     @Override

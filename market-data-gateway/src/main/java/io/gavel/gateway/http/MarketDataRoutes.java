@@ -7,6 +7,7 @@ import io.gavel.gateway.book.DayStatistics;
 import io.gavel.gateway.book.InstrumentState;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.Quote;
+import io.gavel.gateway.book.Succession;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.feed.FeedCounters;
@@ -188,12 +189,24 @@ final class MarketDataRoutes
         Json.decimal(json, "lotSize", instrument.lot());
     }
 
+    private record Terms(InstrumentState state, boolean isDelisted)
+    {
+        Terms(final Market market)
+        {
+            this(market.state(), market.isDelisted());
+        }
+    }
+
     private CompletableFuture<String> instrument(final RestRequest request)
     {
-        return ask(request.pathSymbol(), request, Market::state, (json, state) ->
+        return ask(request.pathSymbol(), request, Terms::new, (json, state) ->
         {
             instrument(json, state.instrument());
-            MarketJson.state(json, state.instrument(), state.what());
+            MarketJson.state(json, state.instrument(), state.what().state());
+            if (state.what().isDelisted())
+            {
+                json.writeBooleanField("delisted", true);
+            }
             asOf(json, state.eventSeq(), state.timeNs(), state.stale());
         });
     }
@@ -332,9 +345,16 @@ final class MarketDataRoutes
         json.writeEndArray();
     }
 
-    /** What the feed's thread has of an instrument's trades, newest first. */
-    private record NewestTrades(List<Trade> trades, boolean isAll)
+    /** What the feed's thread has of an instrument's trades, newest first, in the units of its succession. */
+    private record NewestTrades(Succession succession, List<Trade> trades, boolean isAll)
     {
+        static NewestTrades of(final Market market)
+        {
+            final Succession succession = market.succession();
+            return new NewestTrades(succession, market.trades().newest(TradeHistory.CAPACITY).stream()
+                .map(trade -> succession.inUnits(market.instrument(), trade)).toList(),
+                market.trades().isWhole() && 1 == succession.listings().size());
+        }
     }
 
     /** Those that the feed's thread has, and older ones from the history. */
@@ -348,17 +368,16 @@ final class MarketDataRoutes
         return republisher.ask(desk ->
         {
             desk.requireFresh(settings.staleMaxMs());
-            return answer(desk, desk.market(symbol), market -> new NewestTrades(
-                market.trades().newest(TradeHistory.CAPACITY), market.trades().isWhole()));
+            return answer(desk, desk.market(symbol), NewestTrades::of);
         }).thenCompose(newest ->
         {
             final CompletableFuture<Kept<Page<Trade>>> found = after < 0 ? newest(newest, cursor, times, limit) :
-                askHistory(newest.eventSeq(), reader -> page(reader.tradesAfter(newest.instrument().instrumentId(),
-                times.fromSeconds(), times.toSeconds(), after, limit + 1), limit));
+                askHistory(newest.eventSeq(), reader -> page(reader.of(newest.what().succession()).tradesAfter(
+                newest.instrument().instrumentId(), times.fromSeconds(), times.toSeconds(), after, limit + 1), limit));
             return found.thenApplyAsync(kept -> Json.object(json ->
             {
                 json.writeStringField("symbol", symbol);
-                Json.rows(json, "trades", newest.instrument(), kept.found().rows(), MarketJson::trade);
+                Json.rows(json, "trades", newest.what().succession().units(), kept.found().rows(), MarketJson::trade);
                 json.writeStringField("next", kept.found().next());
                 kept.write(json, times);
             }), request.eventLoop());
@@ -395,8 +414,9 @@ final class MarketDataRoutes
         final int instrumentId = newest.instrument().instrumentId();
         final List<Trade> kept = newest.what().trades();
         final long oldestId = kept.isEmpty() ? Long.MAX_VALUE : kept.get(kept.size() - 1).matchId();
-        return askHistory(newest.eventSeq(), reader ->
+        return askHistory(newest.eventSeq(), history ->
         {
+            final HistoryReader reader = history.of(newest.what().succession());
             final List<Trade> last = reader.trades(instrumentId, 0, TIME_MAX, Long.MAX_VALUE, 1);
             // What lies between the history's last trade and the oldest here would be missing without a word.
             final boolean isBehind = republisher.history().eventSeq() < newest.eventSeq() &&
@@ -494,6 +514,11 @@ final class MarketDataRoutes
         return new Times(start, end);
     }
 
+    /** The instruments of a symbol, and the venue's time in epoch seconds. */
+    private record Now(Succession succession, long seconds)
+    {
+    }
+
     /** What is asked for of the history. */
     private record Span(int instrumentId, long fromSeconds, long toSeconds, int limit)
     {
@@ -516,17 +541,19 @@ final class MarketDataRoutes
         return republisher.ask(desk ->
         {
             desk.requireFresh(settings.staleMaxMs());
-            return answer(desk, desk.market(symbol), market -> desk.candles().timeSeconds());
+            return answer(desk, desk.market(symbol),
+                market -> new Now(market.succession(), desk.candles().timeSeconds()));
         }).thenCompose(now -> askHistory(now.eventSeq(), reader ->
-            question.apply(reader, new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
-                Math.min(isForward ? times.toSeconds() : cursor, now.what() + aheadSeconds + 1), limit)))
+            question.apply(reader.of(now.what().succession()),
+                new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
+                Math.min(isForward ? times.toSeconds() : cursor, now.what().seconds() + aheadSeconds + 1), limit)))
             .thenApplyAsync(kept -> Json.object(json ->
             {
                 final HistoryReader.Page<T> page = kept.found();
                 json.writeStringField("symbol", symbol);
                 head.write(json);
                 json.writeBooleanField("stale", now.stale() || republisher.history().eventSeq() < now.eventSeq());
-                Json.rows(json, name, now.instrument(), page.rows(), row);
+                Json.rows(json, name, now.what().succession().units(), page.rows(), row);
                 json.writeStringField("next", 0 == page.olderSeconds() ? null : Long.toString(page.olderSeconds()));
                 // Candles of a day are never deleted.
                 if (0 == aheadSeconds)

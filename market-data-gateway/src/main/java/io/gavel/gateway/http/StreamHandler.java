@@ -192,6 +192,19 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         goOn(start);
     }
 
+    /** The symbol of a subscription has another tick or lot: it goes on with another topic, or with null ends. */
+    void replace(final Topic topic, final Start next)
+    {
+        if (null != next)
+        {
+            begin(next);
+            return;
+        }
+        remove(subscriptions.remove(name(topic)));
+        error("INSTRUMENT_CHANGED", "the subscription to " + name(topic) + " has ended, as its tick or lot may be " +
+            "another: ask GET /v1/instruments for both, and subscribe again");
+    }
+
     private void remove(final Topic topic)
     {
         fanout.unsubscribe(this, topic);

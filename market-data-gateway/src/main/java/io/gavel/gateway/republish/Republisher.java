@@ -305,6 +305,13 @@ public final class Republisher implements EventListener, MarketListener
         }
     }
 
+    /** {@inheritDoc} */
+    @Override
+    public void onSuccessor(final Market delisted, final Market successor)
+    {
+        topics.handOver(delisted, successor);
+    }
+
     /** Any thread: all trades and candles of before; null where there is none. */
     public History history()
     {

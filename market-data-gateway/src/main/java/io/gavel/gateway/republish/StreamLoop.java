@@ -23,6 +23,9 @@ public interface StreamLoop
     {
     }
 
+    /** Moves the subscribers of a topic to another one; with null, tells them that their subscription has ended. */
+    void replace(Topic topic, StreamClient.Start next);
+
     /** Whether the loop has not finished what was handed over. */
     boolean isBusy();
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
@@ -166,9 +167,15 @@ final class Topics
         for (final StreamFormat format : StreamFormat.values())
         {
             final Topic topic = byKey.get(new Topic.Key(format, channel, market.instrument().symbol(), 0, 0));
-            if (null != topic)
+            if (null != topic && topic.market == market)
             {
                 publish(topic, ((EventsTopic)topic).event(type, writer));
+            }
+            else if (null != topic && StreamFormat.JSON == format)
+            {
+                // A trade of a predecessor has changed. A binary message can't say in which ticks it counts.
+                final StreamMessages messages = new JsonMessages(market.instrument(), frame);
+                publish(topic, ((EventsTopic)topic).event(type, (own, head) -> writer.apply(messages, head)));
             }
         }
     }
@@ -178,6 +185,24 @@ final class Topics
         if (null != written)
         {
             loops.forEach(loop -> loop.publish(topic, written));
+        }
+    }
+
+    /**
+     * A symbol has another market. Subscriptions in JSON go on with a snapshot of it. Binary ones end, as their clients
+     * would read the new ticks and lots as the old ones.
+     */
+    void handOver(final Market delisted, final Market successor)
+    {
+        for (final Topic old : Objects.requireNonNullElse(byMarket.remove(delisted), List.<Topic>of()))
+        {
+            final Topic.Key key = old.key();
+            byKey.remove(key);
+            paces.get(old.pace).changed.remove(old);
+            old.close();
+            final StreamClient.Start next = StreamFormat.JSON != key.format() ? null :
+                start(successor, key.format(), key.channel(), key.depth(), key.intervalMs(), -1, -1);
+            loops.forEach(loop -> loop.replace(old, next));
         }
     }
 

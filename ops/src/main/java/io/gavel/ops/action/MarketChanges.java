@@ -3,14 +3,24 @@ package io.gavel.ops.action;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.Collar;
 import io.gavel.client.DayDesk;
+import io.gavel.client.DayRoll;
+import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What an operator does to instruments, to the trading day and to trades. */
 public final class MarketChanges
@@ -99,7 +109,7 @@ public final class MarketChanges
         final String symbol, final String base, final String quote, final BigDecimal tick, final BigDecimal lot)
     {
         return new Change(symbol + " will be listed: lots of " + lot.toPlainString() + " " + base + ", in ticks of " +
-            tick.toPlainString() + " " + quote + ".", List.of("It joins group 0, and can't be removed."), actor ->
+            tick.toPlainString() + " " + quote + ".", List.of("It joins group 0."), actor ->
             listed(actor.send(operator -> operator.addInstrument(symbol, base, quote, tick, lot)),
                 symbol, base, quote, tick, lot));
     }
@@ -111,6 +121,89 @@ public final class MarketChanges
         return new Outcome(Output.object().put("instrumentId", id).put("symbol", symbol).put("base", base)
             .put("quote", quote).put("tickSize", tick.toPlainString()).put("lotSize", lot.toPlainString()),
             "instrument " + id + " " + symbol + " is listed");
+    }
+
+    public static Change delist(final String symbol)
+    {
+        return Change.of(symbol + " will be delisted.",
+            List.of("Its open orders are cancelled, and new ones refused.", "Its limits end. Balances stay."),
+            operator -> operator.instruments().delist(symbol),
+            new Outcome(Output.object().put("symbol", symbol).put("delisted", true), symbol + " is delisted"));
+    }
+
+    /** Gives a symbol another tick or lot. Null keeps one. */
+    public static Change tickAndLot(final String symbol, final BigDecimal tick, final BigDecimal lot)
+    {
+        final String terms = Stream.of(tick == null ? null : "a tick of " + tick.toPlainString(),
+            lot == null ? null : "a lot of " + lot.toPlainString()).filter(Objects::nonNull)
+            .collect(Collectors.joining(" and "));
+        if (terms.isEmpty())
+        {
+            throw new IllegalArgumentException("give a tick, a lot or both");
+        }
+        final String cancels = "Its open orders are cancelled. Its collars and its own limits are converted.";
+        final String lots = "Limits in lots that are for every instrument count in the new lot.";
+        return new Change(symbol + " will have " + terms + ".", lot == null ? List.of(cancels) : List.of(cancels, lots),
+            actor ->
+            {
+                final long id = actor.send(operator -> operator.instruments().setTickAndLot(symbol, tick, lot));
+                final Listing now = actor.client().instrument(symbol);
+                return new Outcome(Output.object().put("symbol", symbol).put("instrumentId", id)
+                    .put("tickSize", now.tick().toPlainString()).put("lotSize", now.lot().toPlainString()),
+                    symbol + " has " + terms + " as instrument " + id + ", and no open orders");
+            });
+    }
+
+    public static Change closeDay()
+    {
+        return new Change("The day will end now for every instrument, also for those with a calendar.",
+            List.of("Orders for the day expire. Daily limits and client order ids begin anew."), actor ->
+            {
+                final long orders = actor.send(GavelOperator::closeDay);
+                return new Outcome(Output.object().put("expiredOrders", orders), "the day has ended, and " + orders +
+                    (orders == 1 ? " order for the day expires" : " orders for the day expire"));
+            });
+    }
+
+    /** Has days roll, or for null no longer. */
+    public static Change roll(final DayRoll roll)
+    {
+        return Change.of(roll == null ? "Days will no longer roll." : "Days will roll at " + when(roll) + ".",
+            List.of(roll == null ? "Without a calendar, orders for the day and daily limits then last until the day " +
+                "is closed by hand." : "This ends the day of the instruments without a calendar."),
+            operator -> roll == null ? operator.day().stopRoll() : operator.day().setRoll(roll), rolling(roll));
+    }
+
+    /** Says when days roll: never for null. */
+    public static Outcome rolling(final DayRoll roll)
+    {
+        return new Outcome(Output.object().put("rolls", roll != null)
+            .put("time", roll == null ? null : roll.time().toString())
+            .put("zone", roll == null ? null : roll.zone().getId()),
+            roll == null ? "the day does not roll" : "the day rolls at " + when(roll));
+    }
+
+    private static String when(final DayRoll roll)
+    {
+        return roll.time() + " " + roll.zone();
+    }
+
+    /** A roll as a person writes it. */
+    public static DayRoll parseRoll(final String time, final String zone)
+    {
+        try
+        {
+            return new DayRoll(LocalTime.parse(time, DateTimeFormatter.ofPattern("H:mm[:ss]")), ZoneId.of(zone));
+        }
+        catch (final DateTimeParseException e)
+        {
+            throw new IllegalArgumentException("time '" + time + "': expected one such as 17:00", e);
+        }
+        catch (final DateTimeException e)
+        {
+            throw new IllegalArgumentException(
+                "zone '" + zone + "': expected the name of a time zone, such as America/New_York", e);
+        }
     }
 
     public static Change bust(final long matchId)

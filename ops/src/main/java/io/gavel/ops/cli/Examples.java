@@ -102,18 +102,25 @@ public final class Examples
         instrument add AAPL --tick 0.01
         instrument add BTC/USD --tick 0.1 --lot 0.001
         instrument set AAPL --group 1 --why "listing"
+        instrument set AAPL --tick 0.05 --why "tick size regime"
+        instrument delist AAPL --why "merger"
         instrument list
         phase
         phase set 1 CLOSED --why "holiday"
         calendar set 1 nyse.json --why "calendar 2026"
         calendar set 1 --defaults --why "calendar 2026"
         calendar show
+        day-roll set 17:00 --zone America/New_York --why "as the currency markets"
+        day-roll off --why "we close by hand"
+        day-roll show
+        close-day --why "end of the day"
         halt AAPL --why "news pending"
         resume AAPL --auction 5m --why "news is out"
         collar set AAPL --reference 320.00 --static 1000 --dynamic 300 --pause 2m --why "listing"
         collar list
         fees set --maker 0.20 --taker 0.50 --auction 0.30 --why "fee schedule"
         fees account 1 --why "fee schedule"
+        fees list
         bust 90210 --why "clearly erroneous, ruling 17"
         correct 90211 --symbol AAPL --price 320.10 --quantity 100 --why "ruling 18"
         limit set account 5 MAX_DAY_NOTIONAL 1000000 --symbol AAPL --why "application 4711"

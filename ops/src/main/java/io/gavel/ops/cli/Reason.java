@@ -1,6 +1,7 @@
 package io.gavel.ops.cli;
 
 import io.gavel.client.GavelOperator;
+import io.gavel.venue.Why;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -16,17 +17,19 @@ public final class Reason
         @Override
         public String convert(final String text)
         {
-            if (text.isBlank() || text.length() > 64 || !text.chars().allMatch(each -> each >= ' ' && each <= '~'))
+            try
             {
-                throw new TypeConversionException("'" + text.lines().findFirst().orElse("") +
-                    "': expected a reason of 1 to 64 printable ASCII characters");
+                return Why.check(text);
             }
-            return text;
+            catch (final IllegalArgumentException e)
+            {
+                throw new TypeConversionException(e.getMessage());
+            }
         }
     }
 
     @Option(names = "--why", paramLabel = "TEXT", converter = Converter.class,
-        description = "The reason, for the record: 1 to 64 printable ASCII characters. Required, but a terminal " +
+        description = "The reason, for the record: one line of up to 64 bytes. Required, but a terminal " +
         "shows what the command will do and asks for it.")
     private String why;
 

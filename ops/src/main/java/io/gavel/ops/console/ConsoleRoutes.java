@@ -12,6 +12,7 @@ import io.gavel.ops.console.Sessions.Session;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
+import io.gavel.venue.Why;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 
@@ -228,9 +229,13 @@ final class ConsoleRoutes implements Dialect
     private static Action.Plan confirmed(final Action action, final Call call, final Form form)
         throws IOException, InterruptedException
     {
-        if (!form.why.matches("[ -~]{1,64}"))
+        try
         {
-            throw ApiException.invalidParameter("give a reason of 1 to 64 printable ASCII characters");
+            Why.check(form.why);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw ApiException.invalidParameter(e.getMessage());
         }
         final Action.Plan plan = action.planner().plan(call);
         if (plan.confirmation() != null && !plan.confirmation().equals(form.confirmation))

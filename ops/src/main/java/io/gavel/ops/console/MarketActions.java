@@ -1,6 +1,7 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.Collar;
+import io.gavel.client.DayRoll;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.gateway.republish.ApiException;
@@ -15,6 +16,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** What an operator does to instruments and to the trading day. */
@@ -47,14 +49,27 @@ final class MarketActions
             new Action("add-instrument", "Add an instrument", Role.OPERATOR, List.of(
                 Field.text("symbol", "Symbol", "EUR/USD"), Field.text("base", "Asset that is traded", "EUR"),
                 Field.text("quote", "Asset that it is paid in", "USD"), Field.text("tick", "Tick size", "0.0001"),
-                Field.text("lot", "Lot size", "1000")), MarketActions::addInstrument));
+                Field.text("lot", "Lot size", "1000")), MarketActions::addInstrument),
+            new Action("tick-and-lot", "Change tick or lot", Role.OPERATOR, List.of(
+                Field.text("tick", "Tick size", "0.05"), Field.text("lot", "Lot size", "100")),
+                MarketActions::tickAndLot),
+            new Action("delist", "Delist", Role.OPERATOR, List.of(), MarketActions::delist),
+            new Action("close-day", "End the day", Role.OPERATOR, List.of(),
+                call -> call.plan(MarketChanges.closeDay(), "end the day", outcome -> outcome)),
+            new Action("day-roll", "Set the roll", Role.OPERATOR, List.of(
+                Field.text("time", "Time at which the day ends", "17:00, or off"),
+                Field.text("zone", "Time zone", "UTC")), MarketActions::roll));
     }
 
     /** Of the call's symbol, asked anew. */
     static TradingState state(final Call call)
     {
-        final String symbol = call.text("symbol");
-        return states(call).instruments().stream().filter(each -> each.instrument().symbol().equals(symbol)).findAny()
+        return state(states(call), call.text("symbol"));
+    }
+
+    static TradingState state(final TradingStates states, final String symbol)
+    {
+        return states.instruments().stream().filter(each -> each.instrument().symbol().equals(symbol)).findAny()
             .orElseThrow(() -> new ApiException(404, "UNKNOWN_SYMBOL", "the venue has no instrument " + symbol));
     }
 
@@ -142,5 +157,32 @@ final class MarketActions
     {
         return call.plan(MarketChanges.addInstrument(call.text("symbol"), call.text("base"), call.text("quote"),
             call.decimal("tick"), call.decimal("lot")), null, outcome -> withPhase(call, outcome));
+    }
+
+    private static Plan tickAndLot(final Call call)
+    {
+        final Listing before = state(call).instrument();
+        final BigDecimal tick = call.decimal("tick");
+        final BigDecimal lot = call.decimal("lot");
+        return call.plan(MarketChanges.tickAndLot(before.symbol(), tick, lot), before.symbol(), outcome ->
+        {
+            final Listing after = state(call).instrument();
+            return Call.verified(after.tick().compareTo(tick) == 0 && after.lot().compareTo(lot) == 0, outcome);
+        }, "Until now: tick " + before.tick().toPlainString() + ", lot " + before.lot().toPlainString() + ".");
+    }
+
+    private static Plan delist(final Call call)
+    {
+        final String symbol = state(call).instrument().symbol();
+        return call.plan(MarketChanges.delist(symbol), symbol, outcome -> Call.verified(
+            states(call).instruments().stream().noneMatch(each -> each.instrument().symbol().equals(symbol)), outcome));
+    }
+
+    private static Plan roll(final Call call)
+    {
+        final DayRoll roll = "off".equals(call.text("time")) ? null :
+            MarketChanges.parseRoll(call.text("time"), call.has("zone") ? call.text("zone") : "UTC");
+        return call.plan(MarketChanges.roll(roll), null,
+            outcome -> Call.verified(Call.await(call.client().dayRoll()).equals(Optional.ofNullable(roll)), outcome));
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.gavel.client.DayRoll;
 import io.gavel.client.GavelClient;
 import io.gavel.client.InstrumentGroup;
 import io.gavel.client.TradingHours;
@@ -11,6 +12,7 @@ import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Listing;
+import io.gavel.venue.SchemaVersion;
 
 import java.math.BigDecimal;
 import java.net.URI;
@@ -54,11 +56,14 @@ final class MarketsView implements View
     @Override
     public Page page(final Call call) throws InterruptedException
     {
+        final TradingStates states = Call.await(call.client().tradingStates());
         if (call.has("symbol"))
         {
-            return instrument(MarketActions.state(call));
+            final String symbol = call.text("symbol");
+            final boolean isDelisted = call.client().knownInstrument(symbol) != null &&
+                states.instruments().stream().noneMatch(each -> each.instrument().symbol().equals(symbol));
+            return isDelisted ? delisted(symbol) : instrument(MarketActions.state(states, symbol));
         }
-        final TradingStates states = Call.await(call.client().tradingStates());
         final Page page = new Page(title(), 2).buttons(
             Cell.button("Add an asset", "add-asset"), Cell.button("Add an instrument", "add-instrument"),
             Cell.button("Halt the market", "halt-market"), Cell.button("Kill the market", "kill", "scope", "MARKET"));
@@ -77,6 +82,7 @@ final class MarketsView implements View
             .note("A symbol leads to its book and collars." +
                 (states.instruments().size() > ROWS ? " At most " + ROWS + " are listed: search for others." : ""));
         calendars(page, call.client());
+        day(page, call.client());
         return page;
     }
 
@@ -117,6 +123,21 @@ final class MarketsView implements View
         }
     }
 
+    private static void day(final Page page, final GavelClient client)
+    {
+        final Page.Panel panel = page.panel("The day");
+        final Cell close = Cell.button("End the day", "close-day");
+        if (client.behaviourVersion() < SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED))
+        {
+            panel.fact("Without a calendar it ends", "By hand").buttons(close);
+            return;
+        }
+        final DayRoll roll = Call.await(client.dayRoll()).orElse(null);
+        panel.fact("Without a calendar it ends", roll == null ? "By hand" : "At " + roll.time() + " " + roll.zone())
+            .buttons(close, roll == null ? Cell.button("Set the roll", "day-roll") :
+            Cell.button("Set the roll", "day-roll", "time", roll.time().toString(), "zone", roll.zone().getId()));
+    }
+
     private static String hours(final TradingHours hours)
     {
         final TradingHours.Times times = hours.times();
@@ -133,10 +154,20 @@ final class MarketsView implements View
         return days.stream().findFirst().map(day -> " The next " + kind + " is " + day + ".").orElse("");
     }
 
+    private static Page delisted(final String symbol)
+    {
+        final Page page = new Page(symbol, 1);
+        page.banner(Tone.WARN, symbol + " is delisted.", List.of(Cell.button("Add an instrument", "add-instrument")));
+        return page;
+    }
+
     private Page instrument(final TradingState state) throws InterruptedException
     {
         final Listing listing = state.instrument();
-        final Page page = new Page(listing.symbol(), 1).buttons(haltOrResume(state));
+        final Page page = new Page(listing.symbol(), 1).buttons(haltOrResume(state),
+            Cell.button("Change tick or lot", "tick-and-lot", "symbol", listing.symbol(),
+                "tick", listing.tick().toPlainString(), "lot", listing.lot().toPlainString()),
+            Cell.button("Delist", "delist", "symbol", listing.symbol()));
         page.panel("Instrument").half().fact("Phase", phase(state.phase()))
             .fact("Until (UTC)", state.phaseUntilNs() > 0 ? state.phaseUntil() : null)
             .fact("Last", price(state, state.lastPriceTicks())).fact("Paid in", listing.quote().symbol())

@@ -1,14 +1,23 @@
 package io.gavel.ops.market;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.FeeRates;
+import io.gavel.client.FeeTable;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.Participant;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.OperatorCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import java.math.BigDecimal;
+import java.util.Map;
+import java.util.stream.Collectors;
+import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,10 +25,11 @@ import picocli.CommandLine.Parameters;
 /** What trades cost. */
 @Command(
     name = "fees",
-    description = "Set what trades cost, and which account gets it.",
+    description = "Set and list what trades cost, and which account gets it.",
     subcommands = {
         FeesCommand.Set.class,
         FeesCommand.Account.class,
+        FeesCommand.ListAll.class,
     })
 public final class FeesCommand extends CommandGroup
 {
@@ -97,6 +107,42 @@ public final class FeesCommand extends CommandGroup
         {
             AdminReports.resultOf(operator.ledger().setFeeAccount(accountId));
             done(Output.object().put("accountId", accountId), "fees go to account " + accountId);
+        }
+    }
+
+    /** Lists what was set. */
+    @Command(name = "list", description = "List the rates, in basis points of the notional, and the fee account.")
+    static final class ListAll extends QueryCommand
+    {
+        @Override
+        protected void run(final GavelClient client) throws InterruptedException
+        {
+            final FeeTable fees = VenueOptions.await(client.operator().ledger().fees());
+            final Map<Integer, String> names = VenueOptions.await(client.operator().participants()).stream()
+                .collect(Collectors.toMap(Participant::participantId, Participant::name));
+            final long accountId = fees.feeAccountId();
+            final String owner =
+                accountId == 0 ? null : names.get(VenueOptions.await(client.account(accountId)).participantId());
+            final ObjectNode document =
+                Output.object().put("accountId", accountId == 0 ? null : accountId).put("accountOwner", owner);
+            final ArrayNode rows = document.putArray("fees");
+            final Table table = new Table("FOR", ">CLASS", ">MAKER_BPS", ">TAKER_BPS", ">AUCTION_BPS");
+            for (final FeeRates rates : fees.rates())
+            {
+                final String name = names.get(rates.participantId());
+                rows.addObject().put("participantId", rates.participantId()).put("participant", name)
+                    .put("feeClass", rates.feeClass()).put("makerBps", bps(rates.makerRate()))
+                    .put("takerBps", bps(rates.takerRate())).put("auctionBps", bps(rates.auctionRate()));
+                table.row(name == null ? "(everybody)" : name, rates.feeClass(), bps(rates.makerRate()),
+                    bps(rates.takerRate()), bps(rates.auctionRate()));
+            }
+            output.print(document, (rows.isEmpty() ? "no fees" : table) + "\n" + (accountId == 0 ?
+                "no account takes fees" : "fees go to account " + accountId + " of " + owner));
+        }
+
+        private static String bps(final int millionths)
+        {
+            return BigDecimal.valueOf(millionths, 2).toPlainString();
         }
     }
 }

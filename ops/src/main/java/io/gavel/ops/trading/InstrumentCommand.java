@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.InstrumentDesk;
+import io.gavel.client.ListingStatus;
 import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandGroup;
@@ -14,6 +16,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.SetupCommand;
 import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Listing;
 import java.math.BigDecimal;
 import picocli.CommandLine.Command;
@@ -23,10 +26,11 @@ import picocli.CommandLine.Parameters;
 /** What is traded. */
 @Command(
     name = "instrument",
-    description = "Add, move and list instruments.",
+    description = "Add, change, delist and list instruments.",
     subcommands = {
         InstrumentCommand.Add.class,
         InstrumentCommand.Set.class,
+        InstrumentCommand.Delist.class,
         InstrumentCommand.ListAll.class,
     })
 public final class InstrumentCommand extends CommandGroup
@@ -87,8 +91,9 @@ public final class InstrumentCommand extends CommandGroup
         }
     }
 
-    /** Moves an instrument. */
-    @Command(name = "set", description = "Move an instrument to a group, to a fee class, or both.")
+    /** Moves an instrument, or changes its steps. */
+    @Command(name = "set", description =
+        "Change an instrument's group, fee class, tick or lot. A new tick or lot cancels its open orders.")
     static final class Set extends OperatorCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "Of the instrument.")
@@ -101,12 +106,30 @@ public final class InstrumentCommand extends CommandGroup
         @Option(names = "--fee-class", paramLabel = "0..63", description = "What its trades cost (default: as it is).")
         private Integer feeClass;
 
+        @Option(names = "--tick", paramLabel = "PRICE", description = "Smallest step of its price (default: as it is).")
+        private BigDecimal tickSize;
+
+        @Option(names = "--lot", paramLabel = "QUANTITY", description = "Smallest quantity (default: as it is).")
+        private BigDecimal lotSize;
+
+        // Null where tick and lot stay.
+        private Change steps;
+
+        @Override
+        protected String plan()
+        {
+            return steps == null ? symbol + " will be" + place() + "." :
+                steps.sentence() + " " + String.join(" ", steps.reach());
+        }
+
         @Override
         protected void check()
         {
-            if (group == null && feeClass == null)
+            steps = tickSize == null && lotSize == null ? null : MarketChanges.tickAndLot(symbol, tickSize, lotSize);
+            if ((group == null && feeClass == null) == (steps == null))
             {
-                throw output.wrongArgument("give --group, --fee-class or both");
+                // They are two commands, of which the venue might refuse the second.
+                throw output.wrongArgument("give --group, --fee-class or both; or else --tick, --lot or both");
             }
             output.checkRange("--group", group == null ? 0 : group, 0, MarketChanges.GROUP_MAX);
             output.checkRange("--fee-class", feeClass == null ? 0 : feeClass, 0, 63);
@@ -115,12 +138,35 @@ public final class InstrumentCommand extends CommandGroup
         @Override
         protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
         {
+            if (steps != null)
+            {
+                steps.run(client, operator, output);
+                return;
+            }
             AdminReports.resultOf(operator.instruments().setInstrument(symbol,
                 group == null ? InstrumentDesk.KEEP : group, feeClass == null ? InstrumentDesk.KEEP : feeClass));
             done(Output.object().put("symbol", symbol).put("groupId", group).put("feeClass", feeClass),
-                symbol + " is" + (group == null ? "" : " in group " + group) +
-                (group == null || feeClass == null ? "" : " and") +
-                (feeClass == null ? "" : " in fee class " + feeClass));
+                symbol + " is" + place());
+        }
+
+        private String place()
+        {
+            return (group == null ? "" : " in group " + group) + (group == null || feeClass == null ? "" : " and") +
+                (feeClass == null ? "" : " in fee class " + feeClass);
+        }
+    }
+
+    /** Ends trading in an instrument. */
+    @Command(name = "delist", description = "Delist an instrument: its orders are cancelled, and balances stay.")
+    static final class Delist extends ChangeCommand
+    {
+        @Parameters(index = "0", paramLabel = "SYMBOL", description = "Of the instrument.")
+        private String symbol;
+
+        @Override
+        protected Change change()
+        {
+            return MarketChanges.delist(symbol);
         }
     }
 
@@ -128,24 +174,42 @@ public final class InstrumentCommand extends CommandGroup
     @Command(name = "list", description = "List the instruments.")
     static final class ListAll extends QueryCommand
     {
+        @Option(names = "--all", description = "Also those that are delisted, or had another tick or lot.")
+        private boolean isAll;
+
         @Override
-        protected void run(final GavelClient client)
+        protected void run(final GavelClient client) throws InterruptedException
         {
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("instruments");
-            final Table table = new Table(">ID", "SYMBOL", "BASE", "QUOTE", ">TICK", ">LOT");
-            for (final Listing instrument : client.instruments())
+            final Table table = new Table(">ID", "SYMBOL", "BASE", "QUOTE", ">TICK", ">LOT", isAll ? "STATUS" : "");
+            for (final ListingStatus status : VenueOptions.await(client.listings()))
             {
-                final String tickSize = instrument.tick().toPlainString();
-                final String lotSize = instrument.lot().toPlainString();
-                final String base = instrument.base().symbol();
-                final String quote = instrument.quote().symbol();
-                rows.addObject().put("instrumentId", instrument.instrumentId())
-                    .put("symbol", instrument.symbol()).put("base", base).put("quote", quote)
-                    .put("tickSize", tickSize).put("lotSize", lotSize);
-                table.row(instrument.instrumentId(), instrument.symbol(), base, quote, tickSize, lotSize);
+                if (isAll || !status.isDelisted())
+                {
+                    add(status, rows.addObject(), table);
+                }
             }
             output.print(document, rows.isEmpty() ? "no instruments" : table.toString());
+        }
+
+        private void add(final ListingStatus status, final ObjectNode row, final Table table)
+        {
+            final Listing instrument = status.listing();
+            final String tickSize = instrument.tick().toPlainString();
+            final String lotSize = instrument.lot().toPlainString();
+            final String base = instrument.base().symbol();
+            final String quote = instrument.quote().symbol();
+            row.put("instrumentId", instrument.instrumentId()).put("symbol", instrument.symbol()).put("base", base)
+                .put("quote", quote).put("tickSize", tickSize).put("lotSize", lotSize);
+            if (isAll)
+            {
+                row.put("delisted", status.isDelisted())
+                    .put("successorId", status.successorId() == 0 ? null : status.successorId());
+            }
+            table.row(instrument.instrumentId(), instrument.symbol(), base, quote, tickSize, lotSize, !isAll ? "" :
+                status.successorId() != 0 ? "followed by " + status.successorId() :
+                status.isDelisted() ? "delisted" : "listed");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.ops.trading;
 
 import io.gavel.client.GavelClient;
+import io.gavel.client.ListingStatus;
 import io.gavel.client.Participant;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.gateway.feed.Checkpoint;
@@ -69,7 +70,8 @@ public final class OrderSearch
         newestSeq = VenueOptions.await(client.self()).eventSeq();
         names = VenueOptions.await(client.operator().participants()).stream()
             .collect(Collectors.toMap(Participant::participantId, Participant::name));
-        instruments = client.instruments().stream().collect(Collectors.toMap(Listing::instrumentId, each -> each));
+        instruments = VenueOptions.await(client.listings()).stream().map(ListingStatus::listing)
+            .collect(Collectors.toMap(Listing::instrumentId, each -> each));
     }
 
     public Found find(final Wanted wanted)

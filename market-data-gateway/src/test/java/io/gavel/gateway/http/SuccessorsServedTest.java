@@ -1,0 +1,151 @@
+package io.gavel.gateway.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.gateway.EventEncoder;
+import io.gavel.gateway.GatewayRig;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static io.gavel.gateway.EventEncoder.CENT;
+import static io.gavel.gateway.EventEncoder.SHARE;
+import static io.gavel.gateway.EventEncoder.USD;
+import static io.gavel.gateway.http.StreamClient.subscribe;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A symbol goes from ticks of 0.02 and lots of 10 to ticks of 0.05 and lots of 4, neither of which fits the other. */
+@Tag("slow")
+@Timeout(300)
+class SuccessorsServedTest
+{
+    private static final long NOW_NS = EventEncoder.FIRST_TIME_NS;
+
+    @TempDir
+    private Path directory;
+    private GatewayRig rig;
+
+    @BeforeEach
+    void tradeTwentyAtTenOhTwo() throws IOException
+    {
+        rig = new GatewayRig(directory);
+        rig.events().instrument(1, "MSFT", 1).instrument(2, "AAPL", SHARE.assetId(), USD.assetId(), 2 * CENT, 10)
+            .added(2, 1, Side.SELL, 501, 2).at(NOW_NS).executed(2, 1, Side.BUY, 501, 2, 0);
+        rig.publish();
+    }
+
+    @AfterEach
+    void end()
+    {
+        rig.close();
+    }
+
+    private void change()
+    {
+        rig.events().delisted(2).instrument(3, "AAPL", SHARE.assetId(), USD.assetId(), 5 * CENT, 4);
+        rig.publish();
+    }
+
+    private void trade(final long orderId, final long ticks)
+    {
+        rig.events().added(3, orderId, Side.SELL, ticks, 1).at(NOW_NS).executed(3, orderId, Side.BUY, ticks, 1, 0);
+        rig.publish();
+    }
+
+    private void restart()
+    {
+        rig.gateway().close();
+        rig.startGateway();
+        rig.awaitLive();
+    }
+
+    private List<String> prices(final String query)
+    {
+        rig.awaitHistory();
+        return rig.json("/v1/marketdata/trades?symbol=AAPL" + query).findValuesAsText("price");
+    }
+
+    private static String fields(final JsonNode row, final String... names)
+    {
+        return String.join(" ", Stream.of(names).map(name -> row.path(name).asText()).toList());
+    }
+
+    @Test
+    void shouldServeOneHistoryOfASymbolAlsoAfterARestart()
+    {
+        change();
+        assertEquals("10.02 20", fields(rig.json("/v1/quotes/AAPL"), "last", "lastSize"));
+        trade(2, 201);
+        restart();
+
+        assertEquals("0.05 4", fields(rig.json("/v1/instruments/AAPL"), "tickSize", "lotSize"));
+        assertEquals(List.of("AAPL", "MSFT"), rig.json("/v1/instruments").findValuesAsText("symbol"));
+        assertEquals(List.of("10.05", "10.02"), prices(""));
+        assertEquals(List.of("10.02", "10.05"), prices("&after=0"));
+        assertEquals(List.of("10.02"), prices("&cursor=2"));
+        for (final String interval : List.of("1s", "1m", "1d", "1m&direction=forward"))
+        {
+            assertEquals("10.02 10.05 10.02 10.05 24 10.025000 2", fields(
+                rig.json("/v1/marketdata/candles?symbol=AAPL&interval=" + interval).at("/candles/0"),
+                "open", "high", "low", "close", "volume", "vwap", "trades"), interval);
+        }
+
+        rig.events().busted(2, 1, 501, 2);
+        rig.publish();
+        rig.awaitHistory();
+        assertEquals("10.05 4", fields(rig.json("/v1/marketdata/candles?symbol=AAPL").at("/candles/0"),
+            "open", "volume"));
+        assertEquals(0, rig.json("/v1/status").get("staleBooks").asInt());
+    }
+
+    @Test
+    void shouldLeaveADelistedSymbolOutOfListsAndKeepItsHistory()
+    {
+        assertFalse(rig.json("/v1/instruments/AAPL").has("delisted"));
+        rig.events().delisted(2);
+        rig.publish();
+        restart();
+
+        assertEquals(List.of("MSFT"), rig.json("/v1/instruments").findValuesAsText("symbol"));
+        assertEquals(List.of("MSFT"), rig.json("/v1/quotes").findValuesAsText("symbol"));
+        assertTrue(rig.json("/v1/instruments/AAPL").get("delisted").asBoolean());
+        assertEquals(List.of("10.02"), prices(""));
+    }
+
+    @Test
+    void shouldMoveSubscriptionsAndAlertsToTheSuccessor()
+    {
+        assertEquals(201, rig.send(HttpRequest.newBuilder(rig.uri("/v1/alerts"))
+            .header("Authorization", "Bearer " + GatewayRig.TOKEN).POST(HttpRequest.BodyPublishers.ofString(
+            "{\"symbol\":\"AAPL\",\"condition\":\"AT_OR_ABOVE\",\"price\":\"10.06\"}")).build()).statusCode());
+        final URI stream = URI.create("ws://127.0.0.1:" + rig.port() + "/v1/stream");
+        final StreamClient alerts = new StreamClient(rig.client(), stream)
+            .send("{\"op\":\"subscribe\",\"channel\":\"alerts\",\"token\":\"" + GatewayRig.TOKEN + "\"}");
+        final StreamClient trades = new StreamClient(rig.client(), stream).send(subscribe("trades", "AAPL"));
+        assertEquals("subscribed snapshot", fields(alerts.next(), "type") + " " + fields(trades.next(), "type"));
+
+        change();
+        trade(2, 201);
+        trade(3, 202);
+        rig.events().busted(2, 1, 501, 2);
+        rig.publish();
+
+        assertEquals("snapshot", fields(trades.next(), "type"));
+        assertEquals("trade 10.05 4", fields(trades.next(), "type", "price", "quantity"));
+        assertEquals("trade 10.10 4", fields(trades.next(), "type", "price", "quantity"));
+        assertEquals("bust 10.02 20", fields(trades.next(), "type", "price", "quantity"));
+        assertEquals("10.06 10.10", fields(alerts.next(), "price", "tradePrice"));
+    }
+}

@@ -1,0 +1,18 @@
+package io.gavel.ops.market;
+
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
+import io.gavel.ops.action.MarketChanges;
+import picocli.CommandLine.Command;
+
+/** Ends the day by hand. */
+@Command(name = "close-day",
+    description = "End the day of every instrument now: DAY orders expire, limits and client order ids begin anew.")
+public final class CloseDayCommand extends ChangeCommand
+{
+    @Override
+    protected Change change()
+    {
+        return MarketChanges.closeDay();
+    }
+}

@@ -1,0 +1,62 @@
+package io.gavel.ops.market;
+
+import io.gavel.client.GavelClient;
+import io.gavel.ops.action.Change;
+import io.gavel.ops.action.ChangeCommand;
+import io.gavel.ops.action.MarketChanges;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.QueryCommand;
+import io.gavel.ops.cli.VenueOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** When the day ends in markets that never close. */
+@Command(
+    name = "day-roll",
+    description = "Set and show when the day ends for instruments without a calendar.",
+    subcommands = {
+        DayRollCommand.Set.class,
+        DayRollCommand.Off.class,
+        DayRollCommand.Show.class,
+    })
+public final class DayRollCommand extends CommandGroup
+{
+    @Command(name = "set", description = "End their day at this time of each day.")
+    static final class Set extends ChangeCommand
+    {
+        @Parameters(index = "0", paramLabel = "TIME", description = "Such as 17:00.")
+        private String time;
+
+        @Option(names = "--zone", paramLabel = "ZONE", defaultValue = "UTC",
+            description = "By whose clock (default: ${DEFAULT-VALUE}).")
+        private String zone;
+
+        @Override
+        protected Change change()
+        {
+            return MarketChanges.roll(MarketChanges.parseRoll(time, zone));
+        }
+    }
+
+    @Command(name = "off", description = "End their day only by close-day.")
+    static final class Off extends ChangeCommand
+    {
+        @Override
+        protected Change change()
+        {
+            return MarketChanges.roll(null);
+        }
+    }
+
+    @Command(name = "show", description = "Show when their day ends.")
+    static final class Show extends QueryCommand
+    {
+        @Override
+        protected void run(final GavelClient client) throws InterruptedException
+        {
+            final Change.Outcome roll = MarketChanges.rolling(VenueOptions.await(client.dayRoll()).orElse(null));
+            output.print(roll.document(), roll.text());
+        }
+    }
+}

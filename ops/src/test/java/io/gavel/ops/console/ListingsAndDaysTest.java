@@ -1,0 +1,118 @@
+package io.gavel.ops.console;
+
+import io.gavel.ops.Run;
+import io.gavel.schema.Side;
+import io.gavel.trading.TradedVenue;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
+import static io.gavel.ops.console.ConsoleVenue.place;
+import static io.gavel.ops.console.Visitor.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Ticks, lots, delisting, days and fees, by the command line and in the console of one venue. */
+@Tag("slow")
+class ListingsAndDaysTest
+{
+    private static final String WHY = "Überweisung Müller";
+
+    private static ConsoleVenue rig;
+    private static Visitor olga;
+    private static Path password;
+
+    @BeforeAll
+    static void start(@TempDir final Path directory) throws IOException
+    {
+        rig = new ConsoleVenue();
+        olga = new Visitor(rig.console).logOn("olga");
+        password = Files.writeString(directory.resolve("password"), PASSWORD);
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        CloseHelper.close(rig);
+    }
+
+    private static Run run(final String line)
+    {
+        return Run.of(Run.words(line + " --participant olga --password-file \"" + password + "\" --members " +
+            rig.venue.cluster().membersText()));
+    }
+
+    private static String done(final String line)
+    {
+        final Run run = run(line);
+        assertEquals(0, run.status(), run.err());
+        return run.out().strip().replaceAll(" +", " ");
+    }
+
+    private static void assertRefused(final int status, final String text, final String line)
+    {
+        final Run run = run(line);
+        assertEquals(status, run.status(), run.toString());
+        assertTrue(run.err().contains(text), run.err());
+    }
+
+    @Test
+    void shouldChangeAndDelistAnInstrument()
+    {
+        assertEquals("BTC/USD has a tick of 0.5 as instrument 3, and no open orders",
+            done("instrument set BTC/USD --tick 0.5 --why \"" + WHY + "\""));
+        olga.carryOut("tick-and-lot", Map.of("symbol", "BTC/USD", "tick", "1", "lot", "0.01"), "größere Lose");
+        olga.carryOut("delist", Map.of("symbol", "BTC/USD"), "größere Sorgen");
+
+        assertEquals("ID SYMBOL BASE QUOTE TICK LOT\n 1 AAPL AAPL USD 0.01 1", done("instrument list"));
+        assertEquals(List.of(" 2 BTC/USD BTC USD 0.1 0.001 followed by 3", " 3 BTC/USD BTC USD 0.5 0.001 followed by 4",
+            " 4 BTC/USD BTC USD 1 0.01 delisted"), done("instrument list --all").lines().skip(2).toList());
+        assertRefused(1, "the instrument is delisted", "instrument delist BTC/USD --why again");
+        assertRefused(2, "or else --tick", "instrument set AAPL --tick 0.5 --group 1 --why both");
+        assertTrue(json(olga.get("/api/views/markets?symbol=BTC%2FUSD")).toString().contains("is delisted"));
+        assertEquals(2, olga.audited("gr%C3%B6%C3%9Fere").size());
+        assertTrue(json(olga.get("/api/views/audit?text=M%C3%BCller")).toString().contains(WHY));
+    }
+
+    @Test
+    void shouldSetTheRollAndCloseTheDay()
+    {
+        assertEquals("the day rolls at 00:00 UTC", done("day-roll show"));
+        done("day-roll set 7:30 --zone Asia/Tokyo --why morning");
+        assertEquals("{\"rolls\":true,\"time\":\"07:30\",\"zone\":\"Asia/Tokyo\"}", done("day-roll show --json"));
+        assertTrue(json(olga.get("/api/views/markets")).toString().contains("At 07:30 Asia/Tokyo"));
+        assertRefused(2, "time '25:00'", "day-roll set 25:00 --why late");
+        assertRefused(2, "zone 'Mars'", "day-roll set 17:00 --zone Mars --why far");
+        olga.carryOut("day-roll", Map.of("time", "off"), "by hand");
+        assertEquals("the day does not roll", done("day-roll show"));
+
+        final TradedVenue.Trader trader = rig.venue.trader();
+        place(trader, "first", Side.BUY, 1, "300");
+        assertEquals("the day has ended, and 1 order for the day expires", done("close-day --why evening"));
+        assertTrue(place(trader, "first", Side.BUY, 1, "300").orderId() > 0);
+        olga.carryOut("close-day", Map.of(), "evening");
+        assertEquals(List.of(), Call.await(trader.sdk().openOrders(0)));
+        assertRefused(2, "at most 64 bytes, actual 66", "close-day --why " + "ü".repeat(33));
+    }
+
+    @Test
+    void shouldListFeesWithNamesAndDecimals()
+    {
+        done("fees set --for rita --class 3 --maker 0.05 --taker 2.5 --auction 0 --why rebate");
+        assertEquals("""
+            FOR CLASS MAKER_BPS TAKER_BPS AUCTION_BPS
+            (everybody) 0 10.00 20.00 10.00
+            rita 3 0.05 2.50 0.00
+            fees go to account 1 of operator""", done("fees list"));
+    }
+}
