@@ -76,8 +76,9 @@ public final class InstrumentDesk
         final Listing old = operator.instrument(symbol);
         final long tick = tickSize == null ? old.tickSize() : AdminChecks.tickSize(tickSize);
         final long lot = lotSize == null ? old.lotSize() : AdminChecks.lotSize(lotSize, old.base());
+        final Listing next = new Listing(0, symbol, old.base(), old.quote(), tick, lot);
+        Listing.checkSteps(next.quote(), next.tick(), next.lot());
         return operator.rebinding(operator.submit(message(new SetTickAndLotEncoder())
-            .tickSize(tick).lotSize(lot).instrumentId(old.instrumentId()).why(operator.why())),
-            new Listing(0, symbol, old.base(), old.quote(), tick, lot));
+            .tickSize(tick).lotSize(lot).instrumentId(old.instrumentId()).why(operator.why())), next);
     }
 }

@@ -17,6 +17,35 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
     /** Decimals of {@link #tickSize()}. */
     public static final int TICK_SIZE_DECIMALS = 12;
 
+    /**
+     * Checks that every trade will cost a whole number of the quote asset's smallest units, as the venue demands.
+     *
+     * @param tick above zero.
+     * @param lot  above zero.
+     * @throws IllegalArgumentException where a tick of one lot is worth none, with a tick and a lot that would do.
+     */
+    public static void checkSteps(final Asset quote, final BigDecimal tick, final BigDecimal lot)
+    {
+        final BigDecimal worth = trimmed(tick.multiply(lot));
+        final BigDecimal minor = worth.movePointRight(quote.decimals());
+        final String cause = "a tick of " + tick.toPlainString() + " on a lot of " + lot.toPlainString() +
+            " is worth " + worth.toPlainString() + " " + quote.symbol();
+        if (worth.scale() > quote.decimals())
+        {
+            // The least factor that makes the worth whole.
+            final BigInteger denominator = BigInteger.TEN.pow(minor.scale());
+            final BigDecimal factor = new BigDecimal(denominator.divide(denominator.gcd(minor.unscaledValue())));
+            throw new IllegalArgumentException(cause + ", but " + quote.symbol() + " has " + quote.decimals() +
+                " decimals: take a tick of " + trimmed(tick.multiply(factor)).toPlainString() + ", or a lot of " +
+                trimmed(lot.multiply(factor)).toPlainString() + (worth.scale() > TICK_SIZE_DECIMALS ? "" :
+                ", or quote in an asset of " + worth.scale() + " decimals"));
+        }
+        if (minor.toBigInteger().bitLength() >= Long.SIZE)
+        {
+            throw new IllegalArgumentException(cause + ", more than a balance can hold: take a smaller tick or lot");
+        }
+    }
+
     /** The price step, for one of the base asset. */
     public BigDecimal tick()
     {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.math.BigDecimal;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ListingTest
@@ -51,5 +52,31 @@ class ListingTest
     private static String message(final org.junit.jupiter.api.function.Executable call)
     {
         return assertThrows(IllegalArgumentException.class, call).getMessage();
+    }
+
+    @Test
+    void shouldNameWhyTickAndLotDoNotFitAndWhatWould()
+    {
+        assertEquals("a tick of 0.1 on a lot of 0.001 is worth 0.0001 USD, but USD has 2 decimals: take a tick of " +
+            "10, or a lot of 0.1, or quote in an asset of 4 decimals", assertThrows(IllegalArgumentException.class,
+            () -> Listing.checkSteps(USD, new BigDecimal("0.1"), new BigDecimal("0.001"))).getMessage());
+        assertThrows(IllegalArgumentException.class,
+            () -> Listing.checkSteps(USD, new BigDecimal("1E6"), new BigDecimal("1E12")));
+    }
+
+    @Test
+    void shouldOnlySuggestStepsThatFit()
+    {
+        final Random random = new Random(1);
+        for (int i = 0; i < 500; i++)
+        {
+            // An odd number of thousandths is no number of cents.
+            final BigDecimal tick = BigDecimal.valueOf(1 + 2 * random.nextInt(500), 3 + random.nextInt(4));
+            final BigDecimal lot = BigDecimal.valueOf(1 + 2 * random.nextInt(50), random.nextInt(4));
+            final String[] advice = assertThrows(IllegalArgumentException.class,
+                () -> Listing.checkSteps(USD, tick, lot)).getMessage().split("take a tick of |, or a lot of |, or ");
+            Listing.checkSteps(USD, new BigDecimal(advice[1]), lot);
+            Listing.checkSteps(USD, tick, new BigDecimal(advice[2]));
+        }
     }
 }

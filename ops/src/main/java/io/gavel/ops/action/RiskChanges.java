@@ -119,6 +119,13 @@ public final class RiskChanges
             Long.toString(limit.value());
     }
 
+    /** The bound for a list, where a notional needs its unit. One for each instrument has no single asset. */
+    public static String shown(final RiskLimit limit, final GavelClient client)
+    {
+        return valueOf(limit, client) + (!isNotional(limit.type()) ? "" :
+            limit.symbol() == null ? " minor units" : " " + client.instrument(limit.symbol()).quote().symbol());
+    }
+
     /** Adds a limit's fields to a document. */
     public static ObjectNode document(final ObjectNode document, final RiskLimit limit, final GavelClient client)
     {

@@ -98,9 +98,11 @@ public final class Examples
         key revoke 5f2c9a41d07b43889c1f40aa7e15b2d6 --for bob
         key rotate-master --from master.key --to new.key --why "yearly rotation"
         asset add USD --decimals 2
+        asset add AAPL
+        asset add BTC --decimals 8
         asset list
         instrument add AAPL --tick 0.01
-        instrument add BTC/USD --tick 0.1 --lot 0.001
+        instrument add BTC/USD --tick 10 --lot 0.001
         instrument set AAPL --group 1 --why "listing"
         instrument set AAPL --tick 0.05 --why "tick size regime"
         instrument delist AAPL --why "merger"

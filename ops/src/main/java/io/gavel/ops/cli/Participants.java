@@ -4,6 +4,8 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
 import io.gavel.client.QueryRejectedException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Participants as people name them. */
 public final class Participants
@@ -41,5 +43,25 @@ public final class Participants
             .filter(each -> isId && each.participantId() == Integer.parseInt(name)).findFirst())
             .map(Participant::participantId).orElseThrow(() -> output.wrongArgument(
             what + " " + name + ": there is no such participant (./gavel participant list)"));
+    }
+
+    /** The names by id that a client may know: everybody's, or only its own where it may not list participants. */
+    public static Map<Integer, String> names(final GavelClient client) throws InterruptedException
+    {
+        try
+        {
+            return VenueOptions.await(client.operator().participants()).stream()
+                .collect(Collectors.toMap(Participant::participantId, Participant::name));
+        }
+        catch (final QueryRejectedException e)
+        {
+            return Map.of(client.participantId(), VenueOptions.await(client.self()).name());
+        }
+    }
+
+    /** A participant in a table: the name, or the id behind a # where the name is not known. */
+    public static String shown(final Map<Integer, String> names, final int participantId)
+    {
+        return names.getOrDefault(participantId, "#" + participantId);
     }
 }

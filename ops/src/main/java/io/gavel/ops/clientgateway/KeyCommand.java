@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -194,12 +195,13 @@ public final class KeyCommand extends CommandGroup
             {
                 final ObjectNode document = Output.object();
                 final ArrayNode rows = document.putArray("keys");
-                final Table table = new Table("API KEY", ">PARTICIPANT", "KIND", "RIGHTS", "EXPIRES", "ADDRESSES");
+                final Table table = new Table("API KEY", "PARTICIPANT", "KIND", "RIGHTS", "EXPIRES", "ADDRESSES");
+                final Map<Integer, String> names = Participants.names(client);
                 for (final ApiKey key : keys(client))
                 {
-                    rows.add(document(key));
-                    table.row(key.keyId(), key.participantId(), key.kind(), key.rights(), expireTime(key),
-                        key.addresses().isEmpty() ? null : key.addresses());
+                    rows.add(document(key).put("participant", names.get(key.participantId())));
+                    table.row(key.keyId(), Participants.shown(names, key.participantId()), key.kind(), key.rights(),
+                        expireTime(key), key.addresses().isEmpty() ? null : key.addresses());
                 }
                 output.print(document, table.toString());
                 return 0;

@@ -1,20 +1,15 @@
 package io.gavel.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.storage.MessageSchema;
 import io.gavel.ops.storage.RecordedEvents;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.AdminReportDecoder;
-import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
-import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.OrderTermsDecoder;
-import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
@@ -25,17 +20,14 @@ import org.agrona.DirectBuffer;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Copies the admin commands of all tools from the venue's events into the audit trail. It reads now and then in bulk,
@@ -44,9 +36,6 @@ import java.util.stream.Collectors;
 final class AuditAdapter
 {
     private static final int COMMANDS_MAX = 10_000;
-    private static final Map<Integer, String> NAMING_EVENTS = Map.of(
-        ParticipantAddedDecoder.TEMPLATE_ID, "participant", InstrumentAddedDecoder.TEMPLATE_ID, "instrument",
-        AssetAddedDecoder.TEMPLATE_ID, "asset");
     private static final Set<Integer> ACCESS_EVENTS =
         Set.of(PasswordSetDecoder.TEMPLATE_ID, ParticipantDisabledDecoder.TEMPLATE_ID, RoleSetDecoder.TEMPLATE_ID);
 
@@ -54,7 +43,7 @@ final class AuditAdapter
     private final MessageSchema admin = MessageSchema.load("admin.xml");
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Answered> commands = new ArrayList<>();
-    private final Map<String, String> newNames = new HashMap<>();
+    private final AuditNames names;
     private final Members members;
     private final ArchiveCredentials credentials;
     private final AuditTrail audit;
@@ -80,6 +69,7 @@ final class AuditAdapter
         this.members = members;
         this.credentials = credentials;
         this.audit = audit;
+        names = new AuditNames(audit);
     }
 
     /** Any thread: gives whether the trail has reached the newest event in the time. */
@@ -94,9 +84,9 @@ final class AuditAdapter
             lastSeq = audit.reached().eventSeq();
             final RecordedEvents.End end =
                 recorded.read(audit.reached(), 0, patience, this::onEvent, () -> commands.size() > COMMANDS_MAX);
-            audit.putNames(newNames);
+            names.save();
             commands.stream().filter(each -> ACCESS_EVENTS.contains(each.effectTemplateId)).forEach(each ->
-                onAccessChanged.accept(name("participant", each.effect.path("participantId")),
+                onAccessChanged.accept(names.participant(each.effect.path("participantId")),
                     TimeUnit.NANOSECONDS.toMillis(each.report.path("timeNs").asLong())));
             audit.add(commands.stream().map(this::entry).toList(), end.place());
             return end.isNewest();
@@ -104,7 +94,6 @@ final class AuditAdapter
         finally
         {
             commands.clear();
-            newNames.clear();
             open = null;
             lock.unlock();
         }
@@ -124,12 +113,9 @@ final class AuditAdapter
         {
             onRestore(events.read(buffer, offset, length));
         }
-        if (NAMING_EVENTS.containsKey(templateId))
+        if (AuditNames.NAMING_EVENTS.contains(templateId))
         {
-            final String kind = NAMING_EVENTS.get(templateId);
-            final ObjectNode added = events.read(buffer, offset, length);
-            newNames.put(kind + " " + added.path(kind + "Id"),
-                added.path(added.has("name") ? "name" : "symbol").asText());
+            names.learn(templateId, events.read(buffer, offset, length));
         }
         if (templateId == AdminReportDecoder.TEMPLATE_ID)
         {
@@ -183,8 +169,8 @@ final class AuditAdapter
             .matcher(Objects.toString(admin.name(report.path("commandTemplateId").asInt()), "Unknown"))
             .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT));
         final String through = report.path("senderId").equals(report.path("participantId")) ? "" :
-            name("participant", report.path("senderId")) + ", ";
-        return new AuditTrail.Entry(report.path("timeNs").asLong(), name("participant", report.path("participantId")),
+            names.participant(report.path("senderId")) + ", ";
+        return new AuditTrail.Entry(report.path("timeNs").asLong(), names.participant(report.path("participantId")),
             through + "connection " + report.path("connectionId"), action,
             isDone && command.effect != null ? detail(command) : "", report.path("why").asText(),
             isDone ? Outcome.DONE : Outcome.REFUSED, isDone ? "Event " + report.path("eventSeq") : reason,
@@ -193,19 +179,6 @@ final class AuditAdapter
 
     private String detail(final Answered command)
     {
-        final boolean isOfParticipant = "PARTICIPANT".equals(command.effect.path("scope").asText());
-        return command.effect.remove(List.of("eventSeq", "timeNs", "untilNs")).properties().stream().map(field ->
-        {
-            final String kind = isOfParticipant && "ownerId".equals(field.getKey()) ? "participant" :
-                field.getKey().replaceFirst("Id$", "");
-            return kind + "=" +
-                (NAMING_EVENTS.containsValue(kind) ? name(kind, field.getValue()) : field.getValue().asText());
-        }).collect(Collectors.joining(", ")) + (command.effects > 1 ? ", and " + (command.effects - 1) + " more" : "");
-    }
-
-    private String name(final String kind, final JsonNode id)
-    {
-        return "participant".equals(kind) && id.asInt() == 0 ? VenueFile.OPERATOR :
-            audit.name(kind + " " + id).orElse("#" + id);
+        return names.detail(command.effect) + (command.effects > 1 ? ", and " + (command.effects - 1) + " more" : "");
     }
 }

@@ -1,10 +1,14 @@
 package io.gavel.ops.console;
 
+import io.gavel.client.GavelException;
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.console.Cell.Tone;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 
 /** Every action of an operator, newest first. */
 final class AuditView implements View
@@ -13,6 +17,7 @@ final class AuditView implements View
 
     private final AuditTrail audit;
     private final AuditAdapter adapter;
+    private volatile boolean hasAskedVenue;
 
     AuditView(final AuditTrail audit, final AuditAdapter adapter)
     {
@@ -32,6 +37,11 @@ final class AuditView implements View
         final String text = call.has("text") ? call.text("text") : "";
         final long skipped = call.has("skip") ? call.number("skip", 0, Integer.MAX_VALUE) : 0;
         final Page page = new Page(title(), 30);
+        final AuditNames names = new AuditNames(audit);
+        if (!hasAskedVenue && call.person().isConnected())
+        {
+            learn(names, call, page);
+        }
         if (!adapter.catchUp(Duration.ofSeconds(5)))
         {
             page.banner(Tone.WARN, "What other tools did lately may be missing.",
@@ -42,12 +52,28 @@ final class AuditView implements View
             .columns("Time (UTC)", "Who", "From", "Action", "On", "Why", "Outcome", "Result");
         final List<AuditTrail.Entry> entries = audit.find(text, skipped, ROWS + 1);
         entries.stream().limit(ROWS).forEach(entry -> panel.row(Instant.EPOCH.plusNanos(entry.timeNs()), entry.who(),
-            entry.source(), entry.action(), entry.detail(), entry.why(), badge(entry.outcome()), entry.result()));
+            entry.source(), entry.action(), names.withDecimals(entry.detail()), entry.why(),
+            badge(entry.outcome()), entry.result()));
         if (entries.size() > ROWS)
         {
             panel.buttons(Cell.link("Older", "audit", "text", text, "skip", skipped + ROWS));
         }
         return page;
+    }
+
+    // The trail has to open in an outage too.
+    private void learn(final AuditNames names, final Call call, final Page page)
+    {
+        try
+        {
+            names.learn(call.client());
+            names.save();
+            hasAskedVenue = true;
+        }
+        catch (final ApiException | CompletionException | GavelException e)
+        {
+            page.banner(Tone.WARN, "Some names and units may be missing.", List.of(Errors.describe(e)));
+        }
     }
 
     private static Cell badge(final AuditTrail.Outcome outcome)

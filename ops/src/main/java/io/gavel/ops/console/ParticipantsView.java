@@ -87,7 +87,7 @@ final class ParticipantsView implements View
         final Page.Panel panel = page.panel("Limits").half().columns("Limit", "Of", "Instrument", "#Value")
             .buttons(Cell.button("Set a limit", "limit", "participant", participant.name()));
         limits.forEach(limit -> panel.row(limit.type(), limit.scope(), Objects.toString(limit.symbol(), "Each"),
-            RiskChanges.valueOf(limit, client)));
+            RiskChanges.shown(limit, client)));
         keys(page, call, participant);
         return page;
     }

@@ -3,8 +3,10 @@ package io.gavel.ops.fix;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Participants;
 import io.gavel.ops.cli.Secrets;
@@ -20,6 +22,7 @@ import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
@@ -30,6 +33,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -197,18 +201,20 @@ final class SessionCommand extends CommandGroup
     static final class ListAll extends OnRegistry
     {
         @Override
-        public Integer call() throws IOException
+        public Integer call() throws IOException, InterruptedException
         {
+            final List<SessionDefinition> sessions = registry().all();
+            final Map<Integer, String> names = sessions.isEmpty() ? Map.of() : names();
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("sessions");
-            final Table table = new Table("SENDER", "TARGET", ">PARTICIPANT", "KIND", "VERSIONS", "LOGON",
+            final Table table = new Table("SENDER", "TARGET", "PARTICIPANT", "KIND", "VERSIONS", "LOGON",
                 ">HEARTBEAT", "RESET", ">CANCEL AFTER", "ADDRESSES");
-            for (final SessionDefinition session : registry().all())
+            for (final SessionDefinition session : sessions)
             {
-                rows.add(document(session));
+                rows.add(document(session).put("participant", names.get(session.participantId)));
                 final String logon = (session.passwordHash == null ? "key" : "password or key") +
                     (session.certificateSha256 == null ? "" : ", with certificate");
-                table.row(session.compId, session.venueCompId, session.participantId,
+                table.row(session.compId, session.venueCompId, Participants.shown(names, session.participantId),
                     session.isDropCopy ? "drop copy" : "orders",
                     session.versions.stream().sorted().map(FixVersion::name).collect(Collectors.joining(",")), logon,
                     seconds(session.heartbeatSeconds), session.resetTime, seconds(session.cancelOnDisconnectSeconds),
@@ -216,6 +222,24 @@ final class SessionCommand extends CommandGroup
             }
             output.print(document, table.toString());
             return 0;
+        }
+
+        // The sessions are files, which can be listed without a venue.
+        private Map<Integer, String> names() throws IOException, InterruptedException
+        {
+            if (venue.knownVenue(output).isEmpty())
+            {
+                return Map.of();
+            }
+            try (GavelClient client = venue.connectOperator(output))
+            {
+                return Participants.names(client);
+            }
+            catch (final GavelException | ParameterException e)
+            {
+                output.progress("participants are shown by their ids: " + Errors.describe(e));
+                return Map.of();
+            }
         }
 
         private static String seconds(final int seconds)

@@ -126,7 +126,7 @@ public final class LimitCommand extends CommandGroup
                 for (final RiskLimit limit : VenueOptions.await(client.limits(party.scope(), ownerId)))
                 {
                     RiskChanges.document(rows.addObject(), limit, client);
-                    table.row(limit.type(), limit.symbol(), RiskChanges.valueOf(limit, client),
+                    table.row(limit.type(), limit.symbol(), RiskChanges.shown(limit, client),
                         limit.burst() == 0 ? null : limit.burst());
                 }
                 output.print(document, rows.isEmpty() ? party + " has no limits" : table.toString());

@@ -24,6 +24,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.AccountStatus;
 import io.gavel.venue.EnumNames;
 import java.io.IOException;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -57,7 +58,7 @@ public final class AccountCommand extends CommandGroup
             try (GavelClient client = accountId == null ? venue.connectTrader(output) : venue.connectOperator(output))
             {
                 final long id = OrderDocuments.accountOf(client, accountId == null ? 0 : accountId);
-                print(VenueOptions.await(client.account(id)));
+                print(VenueOptions.await(client.account(id)), Participants.names(client));
                 return 0;
             }
             catch (final QueryRejectedException e)
@@ -66,10 +67,10 @@ public final class AccountCommand extends CommandGroup
             }
         }
 
-        private void print(final Account account)
+        private void print(final Account account, final Map<Integer, String> names)
         {
             final ObjectNode document = Output.object().put("accountId", account.accountId())
-                .put("participantId", account.participantId())
+                .put("participantId", account.participantId()).put("participant", names.get(account.participantId()))
                 .put("status", EnumNames.of(account.status())).put("killed", account.isKilled());
             final ArrayNode balances = document.putArray("balances");
             final Table table = new Table("ASSET", ">BALANCE", ">HELD", ">AVAILABLE");
@@ -83,7 +84,8 @@ public final class AccountCommand extends CommandGroup
                     .put("available", available);
                 table.row(symbol, balance, held, available);
             }
-            final String title = "account " + account.accountId() + " of participant " + account.participantId() +
+            final String title = "account " + account.accountId() + " of " +
+                Participants.shown(names, account.participantId()) +
                 (account.status() == AccountStatus.VERIFIED || account.status() == AccountStatus.NULL_VAL ?
                 "" : ", " + account.status()) + (account.isKilled() ? ", KILLED" : "");
             output.print(document, balances.isEmpty() ? title + " is empty" : title + "\n" + table);
@@ -99,12 +101,13 @@ public final class AccountCommand extends CommandGroup
         {
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("accounts");
-            final Table table = new Table(">ACCOUNT", ">PARTICIPANT");
+            final Table table = new Table(">ACCOUNT", "PARTICIPANT");
+            final Map<Integer, String> names = Participants.names(client);
             for (final AccountSummary account : VenueOptions.await(client.accounts()))
             {
-                rows.addObject().put("accountId", account.accountId())
-                    .put("participantId", account.participantId());
-                table.row(account.accountId(), account.participantId());
+                rows.addObject().put("accountId", account.accountId()).put("participantId", account.participantId())
+                    .put("participant", names.get(account.participantId()));
+                table.row(account.accountId(), Participants.shown(names, account.participantId()));
             }
             output.print(document, rows.isEmpty() ? "no accounts" : table.toString());
         }

@@ -37,7 +37,7 @@ public final class InstrumentCommand extends CommandGroup
 {
     /** Lists a new instrument. */
     @Command(name = "add", description =
-        "List an instrument: instrument add AAPL, instrument add BTC/USD --tick 0.01 --lot 0.0001.")
+        "List an instrument: instrument add AAPL, instrument add BTC/USD --tick 10 --lot 0.001.")
     static final class Add extends SetupCommand
     {
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "1 to 16 of A-Z, 0-9, '.', '-' and '/'.")
@@ -59,7 +59,8 @@ public final class InstrumentCommand extends CommandGroup
         private BigDecimal tickSize;
 
         @Option(names = "--lot", defaultValue = "1", paramLabel = "QUANTITY",
-            description = "Smallest quantity (default: ${DEFAULT-VALUE}).")
+            description = "Smallest quantity. Tick times lot must fit the quote asset's decimals " +
+            "(default: ${DEFAULT-VALUE}).")
         private BigDecimal lotSize;
 
         @Override

@@ -25,6 +25,9 @@ import io.gavel.venue.EnumNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,16 +113,20 @@ public final class ParticipantCommand extends CommandGroup
         {
             final ObjectNode document = Output.object();
             final ArrayNode rows = document.putArray("participants");
-            final Table table = new Table(">ID", "NAME", "ROLE", ">OF", "KILLED", "DISABLED");
-            for (final Participant participant : VenueOptions.await(client.operator().participants()))
+            final Table table = new Table(">ID", "NAME", "ROLE", "OF", "KILLED", "DISABLED");
+            final List<Participant> participants = VenueOptions.await(client.operator().participants());
+            final Map<Integer, String> names = new HashMap<>();
+            participants.forEach(each -> names.put(each.participantId(), each.name()));
+            for (final Participant participant : participants)
             {
                 final Integer of = participant.ofParticipantId() == GavelOperator.NO_PARTICIPANT ?
                     null : participant.ofParticipantId();
                 rows.addObject().put("participantId", participant.participantId())
                     .put("name", participant.name()).put("role", EnumNames.of(participant.role()))
-                    .put("ofParticipantId", of).put("killed", participant.isKilled())
-                    .put("disabled", participant.isDisabled());
-                table.row(participant.participantId(), participant.name(), participant.role(), of,
+                    .put("ofParticipantId", of).put("ofParticipant", names.get(of))
+                    .put("killed", participant.isKilled()).put("disabled", participant.isDisabled());
+                table.row(participant.participantId(), participant.name(), participant.role(),
+                    of == null ? null : Participants.shown(names, of),
                     participant.isKilled() ? "yes" : "no", participant.isDisabled() ? "yes" : "no");
             }
             output.print(document, table.toString());

@@ -185,6 +185,8 @@ class DemoTest
         assertEquals(account, shown.path("accountId").asText());
         assertEquals("AAPL", shown.path("balances").path(1).path("asset").asText());
         assertTrue(json("account", "list").path("accounts").size() >= 6);
+        assertEquals("bob", shown.path("participant").asText());
+        assertTrue(gavel("account", "list").out().contains(account + "  bob"));
         final Path wrong = Files.writeString(temporary.resolve("wrong"), "guess\n");
         final Run refused = gavel("account", "show", "--participant", "bob", "--password-file", wrong.toString());
         assertEquals(1, refused.status());

@@ -244,9 +244,9 @@ class OperatorCommandsTest
             return HEADER + reply.encodedLength();
         });
         assertEquals("""
-            LIMIT               SYMBOL    VALUE  BURST
-            ORDER_RATE          -           100     20
-            MAX_ORDER_NOTIONAL  LOTS    12.5000      -
+            LIMIT               SYMBOL        VALUE  BURST
+            ORDER_RATE          -               100     20
+            MAX_ORDER_NOTIONAL  LOTS    12.5000 USD      -
             """.strip(), Run.against(venue, "limit", "list", "account", "3").out().strip());
     }
 
@@ -293,8 +293,8 @@ class OperatorCommandsTest
         answerParticipants();
         assertEquals("""
             ID  NAME      ROLE              OF  KILLED  DISABLED
-             0  operator  OPERATOR           -  no      no
-             9  bob       DROP_COPY_READER   4  yes     no
+             0  operator  OPERATOR          -   no      no
+             9  bob       DROP_COPY_READER  #4  yes     no
             """.strip(), Run.against(venue, "participant", "list").out().strip());
         assertSends("participantId=9|status=PENDING", new AddAccountDecoder(),
             "account add --for 9 --status pending");

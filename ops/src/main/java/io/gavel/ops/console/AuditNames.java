@@ -1,0 +1,214 @@
+package io.gavel.ops.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AccountSummary;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.schema.AccountAddedDecoder;
+import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Puts an event into the words of the audit trail: names for ids, and decimals for ticks, lots and minor units. An
+ * event tells a name or a unit only once, so the trail keeps them. A field whose unit is not known stays as it is.
+ */
+final class AuditNames
+{
+    /** The events that tell a name or a unit. */
+    static final Set<Integer> NAMING_EVENTS = Set.of(ParticipantAddedDecoder.TEMPLATE_ID,
+        AccountAddedDecoder.TEMPLATE_ID, AssetAddedDecoder.TEMPLATE_ID, InstrumentAddedDecoder.TEMPLATE_ID);
+
+    private static final Pattern MINOR = Pattern.compile("Minor=(-?\\d+)");
+    private static final Pattern ASSET = Pattern.compile("\\basset=([^,]+)");
+    private static final Pattern UNIT = Pattern.compile("(Id|Ticks|Lots|Minor|Ns)$");
+
+    private final AuditTrail audit;
+    private final Map<String, String> unsaved = new HashMap<>();
+
+    /** For one thread. */
+    AuditNames(final AuditTrail audit)
+    {
+        this.audit = audit;
+    }
+
+    /** Learns from one of the {@link #NAMING_EVENTS}. */
+    void learn(final int templateId, final JsonNode event)
+    {
+        final String symbol = event.path("symbol").asText();
+        switch (templateId)
+        {
+            case ParticipantAddedDecoder.TEMPLATE_ID ->
+                unsaved.put("participant " + event.path("participantId"), event.path("name").asText());
+            case AccountAddedDecoder.TEMPLATE_ID ->
+                unsaved.put("account " + event.path("accountId"), event.path("participantId").asText());
+            case AssetAddedDecoder.TEMPLATE_ID ->
+                learn(new Asset(event.path("assetId").asInt(), symbol, event.path("decimals").asInt()));
+            default -> learn(event.path("instrumentId").asInt(), symbol, event.path("baseAssetId").asInt(),
+                event.path("quoteAssetId").asInt(), event.path("tickSize").asLong(), event.path("lotSize").asLong());
+        }
+    }
+
+    /** Learns what the venue has now. Its events may be purged, or an older console has read them and kept less. */
+    void learn(final GavelClient client)
+    {
+        Call.await(client.operator().participants())
+            .forEach(each -> unsaved.put("participant " + each.participantId(), each.name()));
+        for (final AccountSummary each : Call.await(client.accounts()))
+        {
+            unsaved.put("account " + each.accountId(), Integer.toString(each.participantId()));
+        }
+        Call.await(client.assets()).forEach(this::learn);
+        client.instruments().forEach(each -> learn(each.instrumentId(), each.symbol(), each.base().assetId(),
+            each.quote().assetId(), each.tickSize(), each.lotSize()));
+    }
+
+    /** Writes what was learnt into the trail. */
+    void save()
+    {
+        audit.putNames(unsaved);
+        unsaved.clear();
+    }
+
+    String participant(final JsonNode id)
+    {
+        return participant(id.asLong());
+    }
+
+    /** An event's fields, as {@code account=1 (bob), delta=100.00, asset=USD}. */
+    String detail(final ObjectNode event)
+    {
+        return event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs")).properties().stream()
+            .map(field -> field(event, field.getKey(), field.getValue())).collect(Collectors.joining(", "));
+    }
+
+    /** A stored detail with decimals for the minor units that an older console wrote. */
+    String withDecimals(final String detail)
+    {
+        final Matcher symbol = ASSET.matcher(detail);
+        return !MINOR.matcher(detail).find() || !symbol.find() ? detail : known("decimals " + symbol.group(1))
+            .map(decimals -> MINOR.matcher(detail).replaceAll(minor ->
+                "=" + new BigDecimal(minor.group(1)).movePointLeft(Integer.parseInt(decimals)).toPlainString()))
+            .orElse(detail);
+    }
+
+    private void learn(final Asset asset)
+    {
+        unsaved.put("asset " + asset.assetId(), asset.symbol());
+        unsaved.put("decimals " + asset.symbol(), Integer.toString(asset.decimals()));
+    }
+
+    private void learn(
+        final int id, final String symbol, final int baseId, final int quoteId, final long tick, final long lot)
+    {
+        unsaved.put("instrument " + id, symbol);
+        unsaved.put("units " + id, baseId + " " + quoteId + " " + tick + " " + lot);
+    }
+
+    private String field(final JsonNode event, final String key, final JsonNode value)
+    {
+        final String word = UNIT.matcher(key).replaceFirst("");
+        final String text = !value.isNumber() ? null :
+            key.endsWith("Id") ? named(event, word, value.asLong()) : measured(event, key, value.asLong());
+        return null == text ? (key.endsWith("Id") ? word : key) + "=" + value.asText() :
+            ("owner".equals(word) && "PARTICIPANT".equals(event.path("scope").asText()) ? "participant" : word) +
+            "=" + text;
+    }
+
+    private String named(final JsonNode event, final String word, final long id)
+    {
+        return switch (word)
+        {
+            case "participant" -> id < 0 ? "all" : participant(id);
+            case "ofParticipant" -> id < 0 ? "nobody" : participant(id);
+            case "account", "fromAccount", "toAccount", "buyAccount", "sellAccount" -> account(id);
+            case "asset", "baseAsset", "quoteAsset" -> name("asset", id);
+            case "instrument" -> 0 == id ? "each" : name("instrument", id);
+            case "successor" -> 0 == id ? "none" : name("instrument", id);
+            case "owner" -> switch (event.path("scope").asText())
+            {
+                case "PARTICIPANT" -> participant(id);
+                case "ACCOUNT" -> "account " + account(id);
+                default -> "the market";
+            };
+            default -> null;
+        };
+    }
+
+    private String measured(final JsonNode event, final String key, final long value)
+    {
+        if ("value".equals(key) && value < 0)
+        {
+            return "none";
+        }
+        if (key.matches("(maker|taker|auction)Rate"))
+        {
+            return BigDecimal.valueOf(value, 2).toPlainString() + " bps";
+        }
+        if (key.matches("(pause|duration)Ns"))
+        {
+            return BigDecimal.valueOf(value, 9).stripTrailingZeros().toPlainString() + " s";
+        }
+        final Optional<LongFunction<BigDecimal>> unit = event.has("assetId") && key.endsWith("Minor") ?
+            asset(event.path("assetId").asLong()).map(asset -> asset::toDecimal) :
+            listing(event.path("instrumentId").asInt()).map(listing -> unit(listing, event, key));
+        return unit.map(each -> each.apply(value).toPlainString()).orElse(null);
+    }
+
+    private static LongFunction<BigDecimal> unit(final Listing listing, final JsonNode event, final String key)
+    {
+        if (key.endsWith("Minor") || "value".equals(key) && event.path("limitType").asText().endsWith("NOTIONAL"))
+        {
+            return listing.quote()::toDecimal;
+        }
+        return key.endsWith("Ticks") ? listing::price : key.endsWith("Lots") ? listing::quantity :
+            "tickSize".equals(key) ? size -> listing.tick() : "lotSize".equals(key) ? size -> listing.lot() : null;
+    }
+
+    private Optional<Asset> asset(final long id)
+    {
+        return known("asset " + id).flatMap(symbol ->
+            known("decimals " + symbol).map(decimals -> new Asset((int)id, symbol, Integer.parseInt(decimals))));
+    }
+
+    private Optional<Listing> listing(final int id)
+    {
+        return known("units " + id).map(units -> units.split(" ")).flatMap(units -> asset(Long.parseLong(units[0]))
+            .flatMap(base -> asset(Long.parseLong(units[1])).map(quote -> new Listing(
+                id, name("instrument", id), base, quote, Long.parseLong(units[2]), Long.parseLong(units[3])))));
+    }
+
+    private String account(final long id)
+    {
+        return id + known("account " + id).map(owner -> " (" + participant(Long.parseLong(owner)) + ")").orElse("");
+    }
+
+    private String participant(final long id)
+    {
+        return 0 == id ? VenueFile.OPERATOR : name("participant", id);
+    }
+
+    private String name(final String kind, final long id)
+    {
+        return known(kind + " " + id).orElse("#" + id);
+    }
+
+    private Optional<String> known(final String key)
+    {
+        return Optional.ofNullable(unsaved.get(key)).or(() -> audit.name(key));
+    }
+}
