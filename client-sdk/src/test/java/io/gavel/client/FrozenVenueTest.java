@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * This build goes on from the node, the backup and the journal of release 113992e2. No assertion depends on the date:
@@ -81,6 +83,14 @@ class FrozenVenueTest
         startReleasedNode();
 
         assertTradesOn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"54a03c10", "a01094dd"})
+    void shouldStartOnTheNodeOfALaterReleaseAndTrade(final String release) throws IOException
+    {
+        frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);
+        shouldStartOnTheReleasedNodeAndTrade();
     }
 
     @Test

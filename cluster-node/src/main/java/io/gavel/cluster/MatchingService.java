@@ -267,6 +267,10 @@ final class MatchingService implements NodeService
         {
             strictness.set(exchange.venue().behaviour().isStrict());
         }
+        if (cluster.logPosition() >= logEndAtStart)
+        {
+            output.onReplayed();
+        }
     }
 
     @Override

@@ -134,6 +134,12 @@ final class ServiceOutput implements EngineOutput
         }
     }
 
+    /** The log that the node had at its start is executed. */
+    void onReplayed()
+    {
+        directory.complete();
+    }
+
     private void learn(final ParticipantCredential credential)
     {
         directory.put(credential, roles.apply(credential.participantId()));

@@ -8,18 +8,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 
-/** A copy of the node that release 113992e2 wrote, with its answers. The README beside the archive describes it. */
+/** A copy of the node that a release wrote, with its answers. The README beside the archive describes it. */
 public final class FrozenNode
 {
     private final Path parent;
     private final Properties answers = new Properties();
 
-    /** Unpacks the node, its backup and the answers into a directory. */
+    /** Unpacks the node of release 113992e2, its backup and the answers into a directory. */
     public FrozenNode(final Path parent) throws IOException
     {
-        this.parent = parent;
-        FrozenArchive.unpack("113992e2/node.tar.gz", parent);
+        this(parent, "113992e2");
         FrozenArchive.unpack("113992e2/backup.tar.gz", parent);
+    }
+
+    /** Unpacks a release's node and its answers into a directory. */
+    public FrozenNode(final Path parent, final String release) throws IOException
+    {
+        this.parent = parent;
+        FrozenArchive.unpack(release + "/node.tar.gz", parent);
         try (Reader reader = Files.newBufferedReader(parent.resolve("answers.properties")))
         {
             answers.load(reader);

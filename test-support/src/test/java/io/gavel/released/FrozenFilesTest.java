@@ -30,6 +30,8 @@ class FrozenFilesTest
         "client-sdk/" + FROZEN + "/113992e2",
         "client-sdk/" + FROZEN + "/b0dbf227",
         "cluster-node/" + FROZEN + "/113992e2",
+        "cluster-node/" + FROZEN + "/54a03c10",
+        "cluster-node/" + FROZEN + "/a01094dd",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/b0dbf227",

@@ -94,6 +94,16 @@ public final class Errors
         return ofVenue(failure);
     }
 
+    /** The same for a request that changes nothing. It has the same status and code, and no advice about commands. */
+    static ApiException ofRead(final Throwable failure)
+    {
+        final ApiException error = of(failure);
+        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return error.httpStatus() != 504 ? error : new ApiException(504, error.code(),
+            (cause instanceof RecordsBehindException ? "this gateway's records are behind the venue" :
+            "the venue does not answer this gateway") + ": ask again, or ask another gateway");
+    }
+
     private static ApiException ofVenue(final Throwable failure)
     {
         if (failure instanceof BackPressureException)

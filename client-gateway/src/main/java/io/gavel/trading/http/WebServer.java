@@ -11,6 +11,7 @@ import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import io.javalin.http.HttpResponseException;
 import io.javalin.util.JavalinException;
 import io.netty.util.NetUtil;
@@ -177,7 +178,8 @@ public final class WebServer implements AutoCloseable
 
     private void refuse(final Exception failure, final Context context)
     {
-        final ApiException error = Errors.of(failure);
+        final ApiException error =
+            HandlerType.GET.equals(context.method()) ? Errors.ofRead(failure) : Errors.of(failure);
         error.headers().forEach((name, value) -> context.header(name.toString(), value.toString()));
         dialects.stream().filter(dialect -> dialect.serves(context.path())).findFirst().orElse(dialects.get(0))
             .refuse(context.header("Cache-Control", "no-store"), error);

@@ -369,6 +369,9 @@ class TradingRoutesTest
             {
                 refused(504, "NO_ANSWER_YET", send(client, buy("late", 1, "1.00")));
                 refused(504, "NO_ANSWER_YET", send(client, "GET /v1/order?clOrdId=late"));
+                final Answer health = send(client, "GET /v1/health");
+                refused(504, "NO_ANSWER_YET", health);
+                assertTrue(health.toString().contains("the venue does not answer this gateway"), health::toString);
             }
             finally
             {

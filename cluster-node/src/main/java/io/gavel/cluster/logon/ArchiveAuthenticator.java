@@ -182,6 +182,11 @@ final class ArchiveAuthenticator implements Authenticator
             if (Kind.STRANGER == caller.proved || Kind.OLD == caller.proved)
             {
                 failures.onWrongProof(slot, nowMs);
+                // A refusal would blame a password that may be right. The caller times out, and tries again.
+                if (!directory.isComplete() && !keys.containsKey(caller.first))
+                {
+                    caller.answerMs = Long.MAX_VALUE;
+                }
             }
         }
     }

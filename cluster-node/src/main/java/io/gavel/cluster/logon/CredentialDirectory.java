@@ -17,6 +17,7 @@ public final class CredentialDirectory
     private final Map<String, ParticipantCredential> byName = new ConcurrentHashMap<>();
     private final Map<Integer, Entry> byId = new ConcurrentHashMap<>();
     private final ParticipantCredential operator;
+    private volatile boolean isComplete;
 
     private record Entry(ParticipantCredential credential, Role role)
     {
@@ -62,6 +63,21 @@ public final class CredentialDirectory
     {
         final Role role = roleOf(participantId);
         return Role.OPERATOR == role || Role.RISK_OFFICER == role;
+    }
+
+    /** The service has replayed the log that the node had at its start. */
+    public void complete()
+    {
+        if (!isComplete)
+        {
+            isComplete = true;
+        }
+    }
+
+    /** Until then, a name, a password or a role that is not here may be in the log. */
+    boolean isComplete()
+    {
+        return isComplete;
     }
 
     /** Looks a name up: null where nobody who may log on has it. */

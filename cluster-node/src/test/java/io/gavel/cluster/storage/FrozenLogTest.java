@@ -10,27 +10,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** This build executes the log and the snapshot of release 113992e2 to the same bytes as that release. */
+/** This build executes the log and the snapshot of each release to the same bytes as that release. */
 @Tag("frozen")
 class FrozenLogTest
 {
-    private static FrozenNode frozen;
+    @TempDir
+    private Path directory;
 
-    @BeforeAll
-    static void unpack(@TempDir final Path directory) throws IOException
+    static Stream<String> releases()
     {
-        frozen = new FrozenNode(directory);
+        return Stream.of("113992e2", "54a03c10", "a01094dd");
     }
 
-    @Test
-    void shouldMakeTheRecordedEventsAndHashesFromTheWholeLog()
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldMakeTheRecordedEventsAndHashesFromTheWholeLog(final String release) throws IOException
     {
+        final FrozenNode frozen = new FrozenNode(directory, release);
         final LogAudit.Result result = LogAudit.runOn(List.of(frozen.dir()), ReadingProgress.NONE);
 
         assertEquals(List.of(), result.faults());
@@ -44,9 +47,12 @@ class FrozenLogTest
         assertEquals(frozen.hash("businessHash"), result.businessHash());
     }
 
-    @Test
-    void shouldMakeTheRecordedEventsAndHashesFromTheSnapshotAndTheLogBehindIt()
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldMakeTheRecordedEventsAndHashesFromTheSnapshotAndTheLogBehindIt(final String release)
+        throws IOException
     {
+        final FrozenNode frozen = new FrozenNode(directory, release);
         try (NodeFiles files = NodeFiles.open(frozen.dir()))
         {
             final NodeStorage storage = NodeStorage.read(files);
@@ -68,9 +74,11 @@ class FrozenLogTest
         }
     }
 
-    @Test
-    void shouldWriteTheLoadedSnapshotAgainByteForByte()
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldWriteTheLoadedSnapshotAgainByteForByte(final String release) throws IOException
     {
+        final FrozenNode frozen = new FrozenNode(directory, release);
         try (NodeFiles files = NodeFiles.open(frozen.dir()))
         {
             final NodeStorage storage = NodeStorage.read(files);
