@@ -135,7 +135,7 @@ final class Instruments implements Part
         {
             throw entry.expected("lot", "at most " + base.toDecimal(Ledger.TOTAL_MAX).toPlainString());
         }
-        quote.toMinor(tick.multiply(lot).stripTrailingZeros(), "a tick of one lot, worth");
+        Listing.checkSteps(quote, tick, lot);
         return listing;
     }
 
