@@ -71,6 +71,14 @@ groups:
           summary: The disk of {{ $labels.instance }} is nearly full, or will be in four hours.
           action: Make room. On a node, run gavel snapshot and gavel purge.
 
+      - alert: GavelRetentionHeld
+        expr: gavel_retention_failing > 0 or gavel_retention_held_bytes > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} keeps what it should delete, or has a damaged cold file.
+          action: Run gavel status, which names the consumer or the file.
+
       - alert: GavelTableFilling
         expr: max by (venue, table) (gavel_engine_table_rows / gavel_engine_table_capacity_rows) > 0.8
         for: 1m

@@ -53,6 +53,9 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public long replayMaxBytes = 64L * 1024 * 1024;
         /** Whether blank records begin with the venue's oldest event, however many there are. */
         public boolean replaysAll;
+
+        /** Its name as a consumer that holds the nodes' retention back, or "none". Null takes host and directory. */
+        public String consumer;
         /** Null to serve no FIX. Without a directory of its own, it has "fix" in the gateway's. */
         public FixAcceptor.Settings fix;
         /** Of the SDK over TLS, which needs a certificate: 0 for any that is free, null to serve none. */

@@ -40,10 +40,12 @@ import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -103,6 +105,7 @@ public final class TradingService implements AutoCloseable
     private Keys keys;
     private FeedDriver driver;
     private Records records;
+    private NamedConsumer consumer;
     // Null until the start has made the parts above.
     private volatile Updates updates;
 
@@ -128,6 +131,9 @@ public final class TradingService implements AutoCloseable
                 Records.launch(settings.directory, kept, listings::instrument, listings::asset, streams) :
                 Records.launch(settings.recordsUrl, kept, listings::instrument, listings::asset, streams);
             driver.feeds(records.sleeper());
+            consumer = NamedConsumer.ofEvents(driver.aeron(), Members.parse(settings.logon.members()),
+                settings.logon.archiveCredentials(),
+                ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory), records::position);
             updates = new Updates(records, this::onAccessChanged);
             records.expectEpoch(link.epochs().current());
             atStart(keys.refreshAll());
@@ -701,6 +707,6 @@ public final class TradingService implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(keys, client, updates, records, driver);
+        CloseHelper.closeAll(consumer, keys, client, updates, records, driver);
     }
 }

@@ -17,6 +17,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.Monitored;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -57,6 +58,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private final GatewayContext context;
     private FileChannel lock;
     private History history;
+    private NamedConsumer consumer;
     private FeedDriver driver;
     private AgentRunner runner;
     private HttpServer server;
@@ -111,6 +113,8 @@ public final class Gateway implements Monitored, AutoCloseable
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES));
         counters = feed.counters();
+        consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
+            () -> Math.min(checkpoints.position(), history.position()));
         runner = new AgentRunner(driver.feeds(republisher.sleeper()),
             (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
             new FeedThread(feed, republisher, checkpoints, feed::checkpoint, alerts.desk()));
@@ -342,7 +346,7 @@ public final class Gateway implements Monitored, AutoCloseable
                 deletePort();
             }
             // Clients are told by the runner's thread.
-            CloseHelper.quietCloseAll(monitor, runner, history, server, alerts.desk(), driver, lock);
+            CloseHelper.quietCloseAll(monitor, consumer, runner, history, server, alerts.desk(), driver, lock);
         }
     }
 

@@ -10,6 +10,7 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
 import io.netty.handler.ssl.SslContext;
 
@@ -52,6 +53,9 @@ public final class GatewayContext
 
     /** Directory of the checkpoint, the history, the alerts and the file that tells the port. */
     public static final String DATA_DIR = "gavel.gateway.data.dir";
+
+    /** Its name as a consumer that holds the nodes' retention back, or none. By default from host and directory. */
+    public static final String CONSUMER = "gavel.gateway.consumer";
 
     /** Days that trades are kept for; 0 for ever. */
     public static final String HISTORY_DAYS = "gavel.gateway.history.days";
@@ -105,7 +109,7 @@ public final class GatewayContext
     private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, FOLLOWER_KEY);
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY);
 
     private final Properties properties = new Properties();
     private Members members;
@@ -117,6 +121,7 @@ public final class GatewayContext
     private Users users;
     private int alertsMax;
     private Path dataDir;
+    private String consumer;
     private String aeronDir;
     private Clock clock = Clock.systemUTC();
 
@@ -219,6 +224,15 @@ public final class GatewayContext
         {
             throw new GatewayConfigurationException(DATA_DIR + "='" + dataDir +
                 "' cannot be written to (" + reason(e) + "): name another directory, or change its owner", e);
+        }
+        try
+        {
+            final String given = properties.getProperty(CONSUMER, "").trim();
+            consumer = ConsumerPlace.nameOf(given.isEmpty() ? null : given, "market-data", dataDir);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new GatewayConfigurationException(CONSUMER + ": " + e.getMessage(), e);
         }
         final String aeronText = properties.getProperty(AERON_DIR, "").trim();
         aeronDir = aeronText.isEmpty() ? "" : path(AERON_DIR, aeronText).toString();
@@ -488,6 +502,12 @@ public final class GatewayContext
     public Path dataDir()
     {
         return dataDir;
+    }
+
+    /** Null where it has no name. */
+    String consumer()
+    {
+        return consumer;
     }
 
     /** Directory of the media driver: an absolute path, once concluded; empty for a new one at each start. */

@@ -5,6 +5,7 @@ import io.gavel.monitoring.LogFormat;
 import io.gavel.ops.apply.ApplyCommand;
 import io.gavel.ops.apply.ExportCommand;
 import io.gavel.ops.backup.BackupCommand;
+import io.gavel.ops.backup.ConsumerCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
 import io.gavel.ops.backup.RestoreCommand;
@@ -129,6 +130,7 @@ import java.time.Instant;
         RestoreCommand.class,
         RebuildNodeCommand.class,
         PurgeCommand.class,
+        ConsumerCommand.class,
         BookCommand.class,
         TradesCommand.class,
         OrderCommand.class,

@@ -3,7 +3,8 @@ package io.gavel.venue;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
-import io.aeron.exceptions.AeronException;
+import io.aeron.archive.client.ControlResponsePoller;
+import io.aeron.archive.codecs.ControlResponseCode;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.util.List;
@@ -36,15 +37,12 @@ public final class ConsumerCalls
     /** The first line of an answer, where a release with retention began the venue. */
     public static final String NEW_VENUE = "new";
 
-    private static final String BEFORE_ANSWER = ", error: ";
-
     /**
      * What a node has answered.
      *
-     * @param isKnown    false where the node is of a release without consumers.
      * @param isNewVenue whether the node knows that a release with retention began the venue.
      */
-    public record Answer(boolean isKnown, boolean isNewVenue, List<String> lines)
+    public record Answer(boolean isNewVenue, List<String> lines)
     {
     }
 
@@ -98,29 +96,34 @@ public final class ConsumerCalls
         return call(archive, LIST);
     }
 
-    /** What a node has said, without Aeron's words around it. */
-    public static String said(final AeronException e)
-    {
-        final String message = String.valueOf(e.getMessage());
-        final int at = message.indexOf(BEFORE_ANSWER);
-        return at < 0 ? message : message.substring(at + BEFORE_ANSWER.length());
-    }
-
+    // Aeron's own search hands an error to the client's error handler, and then waits for its timeout.
     private static Answer call(final AeronArchive archive, final String call)
     {
-        try
+        final long id = archive.context().aeron().nextCorrelationId();
+        final long deadlineNs = System.nanoTime() + archive.context().messageTimeoutNs();
+        if (!archive.archiveProxy().listRecordingsForUri(0, 1, call, STREAM_ID, id, archive.controlSessionId()))
         {
-            archive.listRecordingsForUri(0, 1, call, STREAM_ID, null);
-            return new Answer(false, false, List.of());
+            throw new ArchiveException("the call was not sent");
         }
-        catch (final ArchiveException e)
+        final ControlResponsePoller response = archive.controlResponsePoller();
+        while (0 == response.poll() || !response.isPollComplete() || id != response.correlationId() ||
+            archive.controlSessionId() != response.controlSessionId())
         {
-            if (ANSWER_CODE != e.errorCode())
+            if (System.nanoTime() - deadlineNs > 0 || !response.subscription().isConnected())
             {
-                throw e;
+                throw new ArchiveException("the call was not answered");
             }
-            final List<String> lines = said(e).lines().toList();
-            return new Answer(true, NEW_VENUE.equals(lines.get(0)), lines.subList(1, lines.size()));
+            archive.context().idleStrategy().idle();
         }
+        if (ControlResponseCode.ERROR != response.code())
+        {
+            return new Answer(false, List.of());
+        }
+        if (ANSWER_CODE != response.relevantId())
+        {
+            throw new ArchiveException(response.errorMessage(), (int)response.relevantId());
+        }
+        final List<String> lines = response.errorMessage().lines().toList();
+        return new Answer(NEW_VENUE.equals(lines.get(0)), lines.subList(1, lines.size()));
     }
 }

@@ -49,9 +49,19 @@ public record ConsumerPlace(String name, long eventPosition, long logPosition)
         return name;
     }
 
-    /** A name that a kind of process has again whenever it runs on this machine with this directory. */
-    public static String defaultName(final String kind, final Path directory)
+    /**
+     * The name of a process: the given one, or else one that it has whenever it runs here with this directory.
+     *
+     * @param given     null for the default.
+     * @param directory null where it stores nothing, and so has no default.
+     * @return null where it has none, which {@code none} asks for.
+     */
+    public static String nameOf(final String given, final String kind, final Path directory)
     {
+        if (null != given || null == directory)
+        {
+            return null == given || "none".equals(given) ? null : checkName(given);
+        }
         final String host = hostName();
         final String hash =
             String.format("%06x", (host + directory.toAbsolutePath().normalize()).hashCode() & 0xFF_FFFF);

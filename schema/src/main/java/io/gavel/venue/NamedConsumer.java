@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,7 @@ public final class NamedConsumer implements AutoCloseable
     private final AeronArchive[] archives;
     private final String[] refusals;
     private final Thread thread = new Thread(this::run, "named-consumer");
+    private boolean hasPlace;
     private volatile boolean isRunning = true;
     private volatile boolean isNewVenue;
 
@@ -51,6 +53,22 @@ public final class NamedConsumer implements AutoCloseable
         thread.setDaemon(true);
     }
 
+    /**
+     * Starts a consumer of events alone.
+     *
+     * @param stored the position that it would go on from; negative while that is not known.
+     * @return null where the name is.
+     */
+    public static NamedConsumer ofEvents(final Aeron aeron, final Members members, final ArchiveCredentials credentials,
+        final String name, final LongSupplier stored)
+    {
+        return null == name ? null : new NamedConsumer(aeron, members, credentials, () ->
+        {
+            final long position = stored.getAsLong();
+            return position < 0 ? null : new ConsumerPlace(name, position, ConsumerPlace.NO_LOG);
+        }).start();
+    }
+
     /** Begins to tell. */
     public NamedConsumer start()
     {
@@ -71,7 +89,7 @@ public final class NamedConsumer implements AutoCloseable
             members.nodes().forEach(this::tell);
             if (isRunning)
             {
-                LockSupport.parkNanos(INTERVAL_NS);
+                LockSupport.parkNanos(hasPlace ? INTERVAL_NS : INTERVAL_NS / 20);
             }
         }
         CloseHelper.quietCloseAll(archives);
@@ -83,6 +101,7 @@ public final class NamedConsumer implements AutoCloseable
         try
         {
             final ConsumerPlace place = isRunning ? stored.get() : null;
+            hasPlace |= null != place;
             if (null != place && null == archives[id])
             {
                 archives[id] = ConsumerCalls.connect(ConsumerCalls.context(
@@ -96,19 +115,27 @@ public final class NamedConsumer implements AutoCloseable
         }
         catch (final IOException | RuntimeException e)
         {
-            CloseHelper.quietClose(archives[id]);
-            archives[id] = null;
+            // Also where the place could not be had, so that it is not asked for in a hurry.
+            hasPlace = true;
+            if (!isRefusal(e))
+            {
+                CloseHelper.quietClose(archives[id]);
+                archives[id] = null;
+            }
             complain(id, e);
         }
+    }
+
+    private static boolean isRefusal(final Exception e)
+    {
+        return e instanceof ArchiveException refusal && ArchiveException.UNAUTHORISED_ACTION == refusal.errorCode();
     }
 
     // Whoever follows a node tells already that it can't be reached.
     private void complain(final int nodeId, final Exception e)
     {
-        final boolean isRefusal = e instanceof ArchiveException refused &&
-            ArchiveException.UNAUTHORISED_ACTION == refused.errorCode();
-        final boolean isAway = !isRefusal && (e instanceof AeronException || e instanceof IOException);
-        final String why = e instanceof AeronException aeronFailure ? ConsumerCalls.said(aeronFailure) : e.toString();
+        final boolean isAway = !isRefusal(e) && (e instanceof AeronException || e instanceof IOException);
+        final String why = isRefusal(e) ? e.getMessage() : e.toString();
         if (!why.equals(refusals[nodeId]))
         {
             refusals[nodeId] = why;

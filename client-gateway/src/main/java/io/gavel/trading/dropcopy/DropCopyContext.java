@@ -17,6 +17,7 @@ public final class DropCopyContext
     private int readersMax = 64;
     private ArchiveCredentials credentials = ArchiveCredentials.NONE;
     private Path directory;
+    private String consumer;
     private Retention retention = Retention.DEFAULT;
     private long replayedEventsMax = 2_000_000;
     private SSLContext tls;
@@ -113,6 +114,18 @@ public final class DropCopyContext
     long replayedEventsMax()
     {
         return null == directory ? replayedEventsMax : Long.MAX_VALUE;
+    }
+
+    /** Its name as a consumer that holds the nodes' retention back, or "none". With a directory it has a default. */
+    public DropCopyContext consumer(final String name)
+    {
+        consumer = name;
+        return this;
+    }
+
+    String consumer()
+    {
+        return consumer;
     }
 
     /** Serves only over TLS, with this certificate; without TLS by default. */

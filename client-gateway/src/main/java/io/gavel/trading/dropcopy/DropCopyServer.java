@@ -13,7 +13,9 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.Updates;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.NamedConsumer;
 import io.gavel.venue.ProcessDirectory;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -75,6 +77,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private AutoCloseable directoryLock;
     private WatchedVenue venue;
     private Records records;
+    private NamedConsumer consumer;
     private Updates updates;
     private Gatekeeper gatekeeper;
     private ExecutorService logonThreads;
@@ -119,6 +122,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             .credentials(context.credentials()).stopOnFailure().onRestore(RestorePolicy.STOP), this::firstPlace);
         records = Records.launchReports(directory, context.retention(), venue.listings::instrument, venue);
         driver.feeds(records.sleeper());
+        consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(),
+            ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory()), records::position);
         updates = new Updates(records, participantId -> {});
         listen();
     }
@@ -259,7 +264,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             eventLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
         }
         end(logonThreads);
-        CloseHelper.quietCloseAll(updates, records, driver, directoryLock);
+        CloseHelper.quietCloseAll(consumer, updates, records, driver, directoryLock);
     }
 
     private static void end(final ExecutorService threads)

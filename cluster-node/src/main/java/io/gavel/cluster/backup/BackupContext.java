@@ -101,7 +101,7 @@ public final class BackupContext
     /** The name under which the nodes keep what the copy lacks; by default it has none. */
     public BackupContext consumer(final String name)
     {
-        consumer = ConsumerPlace.checkName(name);
+        consumer = null == name ? null : ConsumerPlace.checkName(name);
         return this;
     }
 

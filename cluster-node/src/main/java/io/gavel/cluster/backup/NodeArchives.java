@@ -11,6 +11,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
@@ -155,6 +156,23 @@ public final class NodeArchives implements AutoCloseable
         {
             throw new BackupException("the archive of node " + node.nodeId() + " at " + node.archiveEndpoint() +
                 " (UDP) can't be read: " + reason(node, e), e);
+        }
+    }
+
+    /**
+     * Has a node forget a named consumer.
+     *
+     * @throws BackupException where its archive does not answer, or refuses.
+     */
+    public void forgetConsumer(final Members.Node node, final String name)
+    {
+        try (AeronArchive archive = connect(node))
+        {
+            ConsumerCalls.forget(archive, name);
+        }
+        catch (final AeronException e)
+        {
+            throw new BackupException("node " + node.nodeId() + " did not forget " + name + ": " + reason(node, e), e);
         }
     }
 

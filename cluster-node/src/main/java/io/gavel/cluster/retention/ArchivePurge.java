@@ -12,6 +12,7 @@ import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.RecordingLogFile;
+import io.gavel.cluster.storage.StorageException;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.io.IOException;
@@ -97,6 +98,19 @@ public final class ArchivePurge
             readNs = System.nanoTime();
         }
         return storage;
+    }
+
+    /** The same, and null while the archive is changing the files. */
+    NodeStorage readIfPossible()
+    {
+        try
+        {
+            return read();
+        }
+        catch (final StorageException e)
+        {
+            return null;
+        }
     }
 
     /** Of what was read last. */
@@ -277,6 +291,10 @@ public final class ArchivePurge
             if (wanted - position > limits.holdBytes())
             {
                 endReplaysInTime(archive, recording);
+            }
+            else
+            {
+                overheldNs.remove(recording.recordingId());
             }
             if (isCut(recording, position))
             {

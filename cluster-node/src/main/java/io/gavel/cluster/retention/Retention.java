@@ -60,6 +60,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private final NodeFormat format;
     private final Consumer<String> warnings;
     private final ConsumerTable consumers;
+    private final boolean hadConsumers;
     private final Peers peers;
     private final ArchivePurge purge;
     private final SnapshotTrigger snapshots;
@@ -94,6 +95,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         settings = context.retention();
         isNewVenue = format.isNewVenue();
         consumers = new ConsumerTable(context.dataDir().toPath().resolve("consumers"));
+        hadConsumers = !consumers.consumers().isEmpty();
         peers = new Peers(context, consumers);
         purge = new ArchivePurge(context.dataDir().toPath(), settings.limits(), this::aeron, warnings);
         snapshots = new SnapshotTrigger(settings.snapshots(), startMs);
@@ -104,6 +106,8 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     public void start(final Node launched)
     {
         node = launched;
+        // So that its first status does not show an empty log.
+        storage = purge.readIfPossible();
         schedule("snapshots can't be asked for", this::askForSnapshot);
         schedule("nothing is deleted", this::delete);
         if (null != cold)
@@ -199,7 +203,8 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     {
         final Recording events = found.catalog().events();
         final long eventsFrom = null == cold ? plan.eventsFrom() : cold.save(events, plan.eventsFrom());
-        if (plan.logFrom() > found.log().startPosition() || eventsFrom > events.startPosition())
+        if (plan.logFrom() > found.log().startPosition() || eventsFrom > events.startPosition() ||
+            null != cold && cold.wanted() > firstEventPosition(events.startPosition()))
         {
             askPeers(ASK_INTERVAL_NS);
         }
@@ -228,7 +233,8 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private void learnOrigin()
     {
         isNewVenue = isNewVenue || format.isNewVenue();
-        if (!isNewVenue && !peers.haveAllAnswered())
+        // One of its consumers may have been forgotten while it was down.
+        if ((!isNewVenue || hadConsumers) && !peers.haveAllAnswered())
         {
             askPeers(ASK_ORIGIN_INTERVAL_NS);
         }
@@ -264,9 +270,11 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private RetentionStatus status()
     {
         final NodeStorage found = storage;
+        // The service may have written the mark a moment ago.
+        final boolean isOn = settings.limits().isOn(isNewVenue || format.isNewVenue());
         if (null == found)
         {
-            return RetentionStatus.UNKNOWN;
+            return new RetentionStatus(isOn, 0, 0, 0, 0, 0, "", List.of());
         }
         final long logStart = found.log().startPosition();
         final long eventsStart = found.catalog().events().startPosition();
@@ -283,7 +291,9 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
                 Math.max(0, Math.max(heldLog, eventsWanted - Math.max(events, first))),
                 events > 0 && events < first || log > 0 && log < logStart));
         }
-        return new RetentionStatus(isOn(), logStart, eventsStart, first, null == cold ? 0 : cold.directory().bytes(),
+        return new RetentionStatus(isOn, logStart,
+            Math.max(found.log().stopPosition(), node.module.commitPositionCounter().get()), eventsStart, first,
+            null == cold ? 0 : cold.directory().bytes(),
             failures.values().stream().findFirst().orElse(null == cold ? "" : cold.damage()), readers);
     }
 

@@ -12,15 +12,14 @@ import java.util.stream.Collectors;
 /**
  * What a node keeps, and for whom.
  *
+ * @param logEnd      where the log ends, or ended when it was last not being recorded.
  * @param eventsStart position of the first event in the data directory.
  * @param coldStart   position of the first event that a follower can get, be it cold or not.
  * @param problem     why something that should go stays, or what is damaged; empty where all is well.
  */
-record RetentionStatus(boolean isOn, long logStart, long eventsStart, long coldStart, long coldBytes, String problem,
-    List<Reader> consumers)
+record RetentionStatus(boolean isOn, long logStart, long logEnd, long eventsStart, long coldStart, long coldBytes,
+    String problem, List<Reader> consumers)
 {
-    static final RetentionStatus UNKNOWN = new RetentionStatus(false, 0, 0, 0, 0, "", List.of());
-
     private static final long SILENT_MS = TimeUnit.MINUTES.toMillis(1);
 
     /**
@@ -49,8 +48,9 @@ record RetentionStatus(boolean isOn, long logStart, long eventsStart, long coldS
     /** The names of its fields differ from all others of the node's status. */
     String json(final long holdBytes)
     {
-        return "{\"on\":" + isOn + ",\"logStart\":" + logStart + ",\"eventsStart\":" + eventsStart +
-            ",\"coldStart\":" + coldStart + ",\"coldBytes\":" + coldBytes + ",\"problem\":" + LogFormat.quote(problem) +
+        return "{\"on\":" + isOn + ",\"logStart\":" + logStart + ",\"logEnd\":" + logEnd +
+            ",\"eventsStart\":" + eventsStart + ",\"coldStart\":" + coldStart + ",\"coldBytes\":" + coldBytes +
+            ",\"problem\":" + LogFormat.quote(problem) +
             ",\"consumers\":" + consumers.stream().map((reader) ->
             "{\"name\":\"" + reader.place.name() + "\",\"storedEvents\":" + reader.place.eventPosition() +
             ",\"storedLog\":" + reader.place.logPosition() + ",\"silentMs\":" + reader.silentMs +

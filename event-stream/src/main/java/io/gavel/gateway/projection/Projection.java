@@ -71,6 +71,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final Set<String> toldFailures = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<UnknownFormatException> refusal = new CompletableFuture<>();
     private volatile long eventSeq;
+    private volatile long position = -1;
     private volatile int epoch;
     private final AtomicInteger venueEpoch = new AtomicInteger();
     private volatile boolean isForgotten;
@@ -212,6 +213,12 @@ public abstract class Projection<R> implements AutoCloseable
     public void tailedBy(final Sleeper reader)
     {
         tail = reader;
+    }
+
+    /** Where it would go on in the stream after a crash; -1 until the database has said so. */
+    public final long position()
+    {
+        return position;
     }
 
     /** Of the last event that is committed. */
@@ -577,6 +584,7 @@ public abstract class Projection<R> implements AutoCloseable
         private void onCommitted(final Checkpoint reached)
         {
             eventSeq = reached.eventSeq();
+            position = reached.position();
             epoch = reached.epoch();
             if (null != tail)
             {

@@ -54,6 +54,7 @@ public final class CheckpointFile
     private BlockingQueue<ByteBuf> parts;
     private CompletableFuture<Void> saving = CompletableFuture.completedFuture(null);
     private long savedSeq;
+    private volatile long position;
     private final long intervalNs;
     private volatile long nextNs;
 
@@ -129,6 +130,7 @@ public final class CheckpointFile
                 new Checkpoint(place.eventSeq(), place.position(), place.timeNs(), head.readLong(), head.readInt());
             read.subList(1, read.size()).forEach(markets::readMarket);
             savedSeq = checkpoint.eventSeq();
+            position = checkpoint.position();
             return checkpoint;
         }
         catch (final UnknownFormatException e)
@@ -197,6 +199,12 @@ public final class CheckpointFile
         return work;
     }
 
+    /** Any thread: where in the stream the file on the disk would go on. */
+    public long position()
+    {
+        return position;
+    }
+
     private boolean begin(final Checkpoint at)
     {
         if (at.eventSeq() == savedSeq || markets.ever().isEmpty())
@@ -211,7 +219,7 @@ public final class CheckpointFile
         final ByteBuf head = newPart();
         markets.write(head.writeLong(at.eventSeq()).writeLong(at.position()).writeLong(at.timeNs()));
         add(head.writeLong(at.venueId()).writeInt(at.epoch()));
-        saving = CompletableFuture.runAsync(() -> save(queue), CheckpointFile::onThread);
+        saving = CompletableFuture.runAsync(() -> save(queue, at), CheckpointFile::onThread);
         return true;
     }
 
@@ -244,7 +252,7 @@ public final class CheckpointFile
         parts.add(part.setInt(0, part.writerIndex() - Integer.BYTES));
     }
 
-    private void save(final BlockingQueue<ByteBuf> queue)
+    private void save(final BlockingQueue<ByteBuf> queue, final Checkpoint at)
     {
         final long startNs = System.nanoTime();
         final Path written = file.resolveSibling(FILE_NAME + ".tmp");
@@ -260,6 +268,7 @@ public final class CheckpointFile
             write(checked, Unpooled.copyLong(checked.getChecksum().getValue()));
             out.getFD().sync();
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            position = at.position();
         }
         catch (final IOException | InterruptedException e)
         {

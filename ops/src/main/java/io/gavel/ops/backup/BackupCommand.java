@@ -4,10 +4,12 @@ import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.BackupException;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -38,6 +41,12 @@ public final class BackupCommand extends VenueCommand
 
     @Mixin
     private MetricsOptions metrics;
+
+    @Mixin
+    private ConsumerOption consumer;
+
+    @Mixin
+    private KeepOptions keep;
 
     @Option(names = "--dir", required = true, paramLabel = "DIR",
         description = "Where the copy is kept: a blank directory, or that of an older backup of the same venue.")
@@ -63,6 +72,7 @@ public final class BackupCommand extends VenueCommand
     private Duration duration;
 
     private volatile BackupReport report;
+    private String toldProblem = "";
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -85,6 +95,8 @@ public final class BackupCommand extends VenueCommand
             .host(host)
             .port(port)
             .followsAnyNode(followsAnyNode)
+            .retention(keep.limits(output))
+            .consumer(ConsumerPlace.nameOf(consumer.name(), "backup", dir))
             .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
         try (Backup backup = Backup.launch(context))
         {
@@ -102,6 +114,19 @@ public final class BackupCommand extends VenueCommand
         }
     }
 
+    private void tellOfRetention(final Backup backup)
+    {
+        // A second snapshot comes long after a node has said whether the venue is new.
+        final boolean isIdle = keep.areGiven() && !backup.isRetentionOn() &&
+            report.backup().snapshotPositions().size() > 1;
+        final String problem = isIdle ? "nothing is deleted until --retention on" : backup.retentionProblem();
+        if (!problem.isEmpty() && !problem.equals(toldProblem))
+        {
+            output.progress("gavel backup: " + problem);
+        }
+        toldProblem = problem;
+    }
+
     private void follow(final Backup backup, final Members members) throws IOException, InterruptedException
     {
         final CountDownLatch never = new CountDownLatch(1);
@@ -116,8 +141,16 @@ public final class BackupCommand extends VenueCommand
                 throw new CommandFailure("the backup in " + dir + " cannot go on (" +
                     Errors.describe(backup.failure()) + "): look after the disk, and start it again", backup.failure());
             }
-            report = BackupReport.of(backup.status(), VenueStatus.ask(members, null));
+            final VenueStatus status = VenueStatus.ask(members, null);
+            report = BackupReport.of(backup.status(), status);
             report.write(dir);
+            tellOfRetention(backup);
+            if (status.unreachable().isEmpty() &&
+                BackupReport.isOverrun(report.backup(), status.nodes().stream().map(Optional::get).toList()))
+            {
+                throw new CommandFailure("the backup in " + dir + " ends before what the nodes still have, so it " +
+                    "can't go on: keep it for a restore, and begin a new one in a blank directory");
+            }
             output.print(report.document(), report.line());
         }
     }

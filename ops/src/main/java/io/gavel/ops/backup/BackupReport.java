@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * How far a backup is, beside the venue that it follows.
@@ -42,6 +43,18 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
     long eventLagBytes()
     {
         return eventPosition < 0 ? -1 : Math.max(0, eventPosition - backup.eventPosition());
+    }
+
+    /** Whether all of some nodes have deleted the log or the events that a backup needs next. */
+    static boolean isOverrun(final BackupStatus backup, final List<NodeStatus> nodes)
+    {
+        return isBefore(backup.logPosition(), "logStart", nodes) ||
+            isBefore(backup.eventPosition(), "coldStart", nodes);
+    }
+
+    private static boolean isBefore(final long position, final String start, final List<NodeStatus> nodes)
+    {
+        return position > 0 && nodes.stream().allMatch(node -> position < node.retention().path(start).asLong());
     }
 
     ObjectNode document()

@@ -11,12 +11,14 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,9 +40,10 @@ public final class PurgeCommand extends VenueCommand
         "(default: ${DEFAULT-VALUE}).")
     private int keepSnapshots;
 
-    @Option(names = "--backup", paramLabel = "DIR",
-        description = "The directory of a backup that follows the venue; once for each.")
-    private List<Path> backups = new ArrayList<>();
+    @Option(names = "--backup", paramLabel = "DIR|NAME|URL",
+        description = "A backup that follows the venue: its directory, its name as a consumer, or the URL of its " +
+        "--metrics-port; once for each.")
+    private List<String> backups = new ArrayList<>();
 
     @Option(names = "--no-backup", description = "There is no backup that has to get the log.")
     private boolean hasNoBackup;
@@ -72,7 +75,7 @@ public final class PurgeCommand extends VenueCommand
                 ", so nobody can tell what it still needs: start it first, or rebuild it by ./gavel rebuild-node");
         }
         final List<NodeStatus> nodes = status.nodes().stream().flatMap(Optional::stream).toList();
-        final PurgePlan plan = PurgePlan.of(nodes, keepSnapshots, backupPosition());
+        final PurgePlan plan = PurgePlan.of(nodes, keepSnapshots, backupPosition(status));
         if (!isOnlyShown && !isConfirmed && !output.json() && output.caller().isPerson())
         {
             purge(members, nodes, plan, true);
@@ -85,28 +88,51 @@ public final class PurgeCommand extends VenueCommand
         return 0;
     }
 
-    private long backupPosition() throws IOException
+    private long backupPosition(final VenueStatus status) throws InterruptedException
     {
         long position = Long.MAX_VALUE;
-        for (final Path dir : backups)
+        for (final String backup : backups)
         {
-            final Path file = dir.resolve(BackupReport.FILE);
-            if (!Files.isReadable(file))
+            final JsonNode copied = copied(backup, status);
+            if (!copied.isIntegralNumber() || copied.asLong() < 0)
             {
-                throw output.wrongArgument("--backup " + dir + ": there is no " + BackupReport.FILE +
-                    " in it that can be read: is this a backup's directory?");
-            }
-            final JsonNode copied = read(file).path("logPosition");
-            if (!copied.isIntegralNumber())
-            {
-                throw output.wrongArgument(file + " does not say how far the backup is: start the backup again");
+                throw output.wrongArgument("--backup " + backup + " does not say how far the backup is: name a " +
+                    "backup, or start the backup again");
             }
             position = Math.min(position, copied.asLong());
         }
         return position;
     }
 
-    private JsonNode read(final Path file) throws IOException
+    private JsonNode copied(final String backup, final VenueStatus status) throws InterruptedException
+    {
+        if (backup.matches("https?://.*"))
+        {
+            return ask(backup);
+        }
+        final Path file = Path.of(backup).resolve(BackupReport.FILE);
+        if (Files.isReadable(file))
+        {
+            return read(file).path("logPosition");
+        }
+        return Consumers.of(status).find(backup).map(consumer -> consumer.path("storedLog")).orElseThrow(() ->
+            output.wrongArgument("--backup " + backup + ": there is no " + BackupReport.FILE + " in it that can be " +
+            "read: is this a backup's directory? ./gavel consumer list names those on other machines"));
+    }
+
+    private JsonNode ask(final String url) throws InterruptedException
+    {
+        if (!url.matches("https?://[A-Za-z0-9.-]+:[0-9]{1,5}(/|/status)?"))
+        {
+            throw output.wrongArgument("--backup " + url + ": expected http://HOST:PORT of its --metrics-port");
+        }
+        final JsonNode report = NodeStatus.json(URI.create(url).resolve("/status")).orElseThrow(() ->
+            new CommandFailure("the backup at " + url + " does not answer: start it, or give its name as a consumer"));
+        // A node's status has a log position too.
+        return report.has("followedNode") ? report.path("logPosition") : report;
+    }
+
+    private JsonNode read(final Path file)
     {
         try
         {

@@ -109,17 +109,7 @@ public final class RebuildNodeCommand extends VenueCommand
 
     private void copy(final Members peers, final Path dir) throws IOException, InterruptedException
     {
-        final VenueStatus status = VenueStatus.ask(peers, null);
-        final List<NodeStatus> answers = status.nodes().stream().flatMap(Optional::stream).toList();
-        if (answers.isEmpty())
-        {
-            throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
-                ": start the other nodes first, or copy from a backup by --from");
-        }
-        final long log = answers.stream().mapToLong(NodeStatus::commitPosition).max().orElseThrow();
-        final long events = answers.stream().mapToLong(
-            answer -> answer.document().path("eventRecordedPosition").asLong()).max().orElseThrow();
-        final boolean hasSnapshot = answers.stream().anyMatch(answer -> answer.snapshotLogPosition() >= 0);
+        final List<NodeStatus> before = ask(peers);
         final String operator = venue.participantOr(VenueFile.OPERATOR);
         final BackupContext context = new BackupContext()
             .members(peers)
@@ -131,26 +121,55 @@ public final class RebuildNodeCommand extends VenueCommand
             .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
         try (Backup backup = Backup.launch(context); Progress progress = new Progress(output))
         {
-            final Patience patience = new Patience(timeout, POLL_MS);
-            long lastCopied = -1;
-            while (!isComplete(backup.status(), log, events, hasSnapshot))
+            if (BackupReport.isOverrun(backup.status(), before))
             {
-                final BackupStatus now = backup.status();
-                final long copied = now.logPosition() + now.eventPosition();
-                if (copied != lastCopied)
-                {
-                    lastCopied = copied;
-                    patience.renew();
-                }
-                if (backup.failure() != null || patience.isOver())
-                {
-                    throw new CommandFailure("nothing came from the peers for " + timeout.toSeconds() + " s (" +
-                        (now.lastFailure().isEmpty() ? now.state() : now.lastFailure()) +
-                        "): see ./gavel status, and call again, it goes on where it was");
-                }
-                progress.onProgress("copying from the peers", Math.min(copied, log + events), log + events);
-                patience.pause();
+                throw new CommandFailure("the peers have purged what follows the copy of an earlier call: remove " +
+                    dir + ", and call again");
             }
+            await(backup, before, progress);
+            // The snapshot that came may be newer than what the peers had said.
+            await(backup, ask(peers), progress);
+        }
+    }
+
+    private static List<NodeStatus> ask(final Members peers) throws InterruptedException
+    {
+        final VenueStatus status = VenueStatus.ask(peers, null);
+        final List<NodeStatus> answers = status.nodes().stream().flatMap(Optional::stream).toList();
+        if (answers.isEmpty())
+        {
+            throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
+                ": start the other nodes first, or copy from a backup by --from");
+        }
+        return answers;
+    }
+
+    private void await(final Backup backup, final List<NodeStatus> answers, final Progress progress)
+        throws InterruptedException
+    {
+        final long log = answers.stream().mapToLong(NodeStatus::commitPosition).max().orElseThrow();
+        final long events = answers.stream().mapToLong(
+            answer -> answer.document().path("eventRecordedPosition").asLong()).max().orElseThrow();
+        final boolean hasSnapshot = answers.stream().anyMatch(answer -> answer.snapshotLogPosition() >= 0);
+        final Patience patience = new Patience(timeout, POLL_MS);
+        long lastCopied = -1;
+        while (!isComplete(backup.status(), log, events, hasSnapshot))
+        {
+            final BackupStatus now = backup.status();
+            final long copied = now.logPosition() + now.eventPosition();
+            if (copied != lastCopied)
+            {
+                lastCopied = copied;
+                patience.renew();
+            }
+            if (backup.failure() != null || patience.isOver())
+            {
+                throw new CommandFailure("nothing came from the peers for " + timeout.toSeconds() + " s (" +
+                    (now.lastFailure().isEmpty() ? now.state() : now.lastFailure()) +
+                    "): see ./gavel status, and call again, it goes on where it was");
+            }
+            progress.onProgress("copying from the peers", Math.min(copied, log + events), log + events);
+            patience.pause();
         }
     }
 

@@ -58,6 +58,8 @@ public final class Examples
         restore --from /var/backups/gavel --to node0,node1,node2
         rebuild-node --config node1.properties
         purge --backup /var/backups/gavel --dry-run
+        consumer list
+        consumer forget reports
         why 4294967297
         why --account 3 --from 2026-12-01T14:30:00Z
         book AAPL --live

@@ -3,6 +3,7 @@ package io.gavel.ops.clientgateway;
 import io.gavel.client.ConnectionListener;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
@@ -64,6 +65,9 @@ public final class ClientGatewayServeCommand extends VenueCommand
         description = "Fill blank records with all events that the venue has, however long that takes (default: " +
         "begin with the newest snapshot where there are more than 64 MiB).")
     private boolean replaysAll;
+
+    @Mixin
+    private ConsumerOption consumer;
 
     @Mixin
     private ServerOptions server;
@@ -164,6 +168,7 @@ public final class ClientGatewayServeCommand extends VenueCommand
         settings.recordsUrl = records;
         settings.recordsDays = kept.days();
         settings.recordsBytes = kept.bytes();
+        settings.consumer = consumer.name();
         settings.replaysAll = replaysAll;
         settings.patience = patience;
         server.applyTo(settings, data, output);

@@ -2,6 +2,7 @@ package io.gavel.ops.dropcopy;
 
 import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.MetricsOptions;
@@ -38,6 +39,9 @@ public final class DropCopyServeCommand implements Callable<Integer>
 
     @Mixin
     private MetricsOptions metrics;
+
+    @Mixin
+    private ConsumerOption consumer;
 
     @Option(names = "--host", defaultValue = "127.0.0.1", paramLabel = "ADDRESS",
         description = "Address to serve on; use TLS for any but this machine's own (default: ${DEFAULT-VALUE}).")
@@ -114,6 +118,7 @@ public final class DropCopyServeCommand implements Callable<Integer>
             return DropCopyServer.launch(
                 new DropCopyContext().members(members).host(host).port(port).readersMax(readers)
                     .directory(data).retention(kept)
+                    .consumer(consumer.name())
                     .tls(ServerOptions.tls(certificate, key, output)).credentials(venue.followerCredentials(output)));
         }
         catch (final IOException e)

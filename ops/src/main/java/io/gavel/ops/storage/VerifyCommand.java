@@ -2,6 +2,7 @@ package io.gavel.ops.storage;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.cluster.retention.ColdDirectory;
 import io.gavel.cluster.storage.ArchiveCheck;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.LogAudit;
@@ -10,6 +11,7 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -22,11 +24,12 @@ import picocli.CommandLine.Parameters;
         "log executed again.")
 public final class VerifyCommand extends GavelCommand
 {
-    @Parameters(arity = "1..*", paramLabel = "DIR", description = "Data directories of nodes (gavel.data.dir).")
+    @Parameters(arity = "1..*", paramLabel = "DIR",
+        description = "Data directories of nodes (gavel.data.dir), or of cold events.")
     private List<Path> directories;
 
     @Override
-    public Integer call()
+    public Integer call() throws IOException
     {
         final ObjectNode document = Output.object();
         final ArrayNode rows = document.putArray("nodes");
@@ -36,6 +39,15 @@ public final class VerifyCommand extends GavelCommand
         {
             for (final Path directory : directories)
             {
+                if (ColdDirectory.isOne(directory))
+                {
+                    final ColdDirectory.Check cold = ColdDirectory.check(directory, progress);
+                    isClean &= cold.faults().isEmpty();
+                    progress.clear();
+                    rows.add(row(directory, cold));
+                    text.append(text.isEmpty() ? "" : "\n").append(text(directory, cold));
+                    continue;
+                }
                 try (NodeFiles files = NodeFiles.open(directory))
                 {
                     final ArchiveCheck.Result archive = ArchiveCheck.run(files, progress);
@@ -51,6 +63,23 @@ public final class VerifyCommand extends GavelCommand
         document.put("clean", isClean);
         output.print(document, text.toString());
         return isClean ? 0 : Errors.FAILED;
+    }
+
+    private static ObjectNode row(final Path directory, final ColdDirectory.Check cold)
+    {
+        final ObjectNode row = Output.object().put("dir", directory.toString()).put("clean", cold.faults().isEmpty())
+            .put("coldFiles", cold.files()).put("coldBytes", cold.bytes())
+            .put("eventsFrom", cold.from()).put("eventsTo", cold.to());
+        AuditReport.addFaults(row.putArray("faults"), cold.faults());
+        return row;
+    }
+
+    private static String text(final Path directory, final ColdDirectory.Check cold)
+    {
+        final StringBuilder text = new StringBuilder(directory + ": " + cold.files() + " cold files, " + cold.bytes() +
+            " bytes, with the events from position " + cold.from() + " to " + cold.to());
+        cold.faults().forEach(fault -> text.append('\n').append(fault.sentence()));
+        return text.append(cold.faults().isEmpty() ? "\nright" : "\nWRONG").toString();
     }
 
     private static ObjectNode row(

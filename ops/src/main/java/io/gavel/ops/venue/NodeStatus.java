@@ -156,6 +156,12 @@ public record NodeStatus(JsonNode document)
         return longOf("errors");
     }
 
+    /** What it keeps, and for whom; a missing node where it is of a release without retention. */
+    public JsonNode retention()
+    {
+        return document.path("retention");
+    }
+
     private long longOf(final String field)
     {
         return document.path(field).asLong(-1);

@@ -62,7 +62,8 @@ public final class StatusCommand extends VenueCommand
         final ObjectNode health = clientGateway == null ? null : Output.object();
         final String line = clientGateway == null ? "" : "\n" + askClientGateway(health);
         return new LiveScreen.Frame(output.json() ? sample.document().set("clientGateway", health) : null,
-            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + line);
+            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + line +
+            sample.status().retentionText());
     }
 
     /** Fills the document, and returns the same as a line. */

@@ -132,6 +132,17 @@ public record VenueStatus(
         return table + (hasGateway ? "\n" + gatewayLine() : "");
     }
 
+    /** What follows the nodes: whether they delete, and for whom they don't. Empty where there is nothing to say. */
+    String retentionText()
+    {
+        final Consumers consumers = Consumers.of(this);
+        final List<String> off = nodes.stream().flatMap(Optional::stream)
+            .filter(node -> !node.retention().path("on").asBoolean(true) && !"CANDIDATE".equals(node.role()))
+            .map(node -> node.document().path("nodeId").asText()).toList();
+        return (off.isEmpty() ? "" : "\nnothing is deleted on node " + String.join(", ", off) +
+            ": see gavel.retention") + (consumers.rows().isEmpty() ? "" : "\n\n" + consumers.text());
+    }
+
     private String gatewayLine()
     {
         return gateway.map(status -> "gateway " + status.path("state").asText() + ", node " +

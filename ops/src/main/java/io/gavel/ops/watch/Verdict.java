@@ -39,8 +39,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     {
         // In the order of their urgency.
         final List<Verdict> findings = Stream.of(divergence(sample), leadership(sample), deadNodes(sample),
-            disks(sample), lags(sample), gateways(sample), masterKey(sample), errors(sample), builds(sample),
-            strictness(sample))
+            disks(sample), overrunNodes(sample), lags(sample), retention(sample), consumers(sample),
+            gateways(sample), masterKey(sample), errors(sample), builds(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
@@ -109,6 +109,34 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 "Node " + node.nodeId() + " has " + (freeBytes >> 20) + " of " + (totalBytes >> 20) + " MiB free.",
                 "Free space on it: take a snapshot, then purge the log with ./gavel purge."));
         });
+    }
+
+    // Only the leader sends log.
+    private static Stream<Verdict> overrunNodes(final Sample sample)
+    {
+        final long start = sample.leader().map(leader -> leader.retention().path("logStart").asLong()).orElse(0L);
+        return reachable(sample)
+            .filter(node -> !sample.hasJoined(node) &&
+            node.status().retention().path("logEnd").asLong(Long.MAX_VALUE) < start)
+            .map(node -> warning("Node " + node.nodeId() + " is too far behind to catch up.",
+                "The leader's log begins at position " + start + ", after the end of node " + node.nodeId() + "'s.",
+                "Stop node " + node.nodeId() + ", and run ./gavel rebuild-node on its machine."));
+    }
+
+    private static Stream<Verdict> retention(final Sample sample)
+    {
+        return reachable(sample).filter(node -> !node.status().retention().path("problem").asText().isEmpty())
+            .map(node -> warning("Retention needs a person on node " + node.nodeId() + ".",
+                "Node " + node.nodeId() + ": " + node.status().retention().path("problem").asText() + ".",
+                "Mend that, and the node goes on by itself. Watch its disk meanwhile."));
+    }
+
+    private static Stream<Verdict> consumers(final Sample sample)
+    {
+        return Consumers.of(sample.status()).rows().stream().filter(row -> !row.path("warning").asText().isEmpty())
+            .map(row -> warning("A consumer is behind the venue's retention.", row.path("warning").asText(),
+                (row.path("lost").asBoolean() ? "Start it anew" : "Let it catch up") +
+                ", or run ./gavel consumer forget " + row.path("name").asText() + "."));
     }
 
     private static Stream<Verdict> lags(final Sample sample)

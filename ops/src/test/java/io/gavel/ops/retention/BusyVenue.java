@@ -4,25 +4,35 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.backup.Backup;
+import io.gavel.cluster.backup.BackupContext;
+import io.gavel.cluster.config.Keep;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.config.RetentionLimits;
 import io.gavel.events.VenueEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
+import io.gavel.ops.Run;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Nodes with small limits, and a trader who fills their files. */
 final class BusyVenue implements AutoCloseable
@@ -78,10 +88,12 @@ final class BusyVenue implements AutoCloseable
     /** Sends orders that do not trade until a figure of a node's status has reached a value. */
     void tradeUntil(final int nodeId, final String figure, final long value)
     {
+        final long deadlineNs = System.nanoTime() + 2 * PATIENCE.toNanos();
         try (GavelClient trader = connect("busy"))
         {
             while (figure(nodeId, figure) < value)
             {
+                assertTrue(System.nanoTime() < deadlineNs, () -> figure + " of " + cluster.status(nodeId));
                 final List<CompletableFuture<?>> answers = new ArrayList<>();
                 for (int i = 0; i < 10 * WINDOW; i++)
                 {
@@ -108,12 +120,48 @@ final class BusyVenue implements AutoCloseable
     Checkpoint follow(final UnaryOperator<EventFeed.Context> policy)
     {
         final long newest = figure(cluster.awaitLeader(), "eventSeq");
+        return follow(policy, feed -> feed.checkpoint().eventSeq() >= newest);
+    }
+
+    Checkpoint follow(final UnaryOperator<EventFeed.Context> policy, final Predicate<EventFeed> isDone)
+    {
         try (VenueEvents events = events())
         {
-            return events.follow(policy.apply(events.feed().listener((template, buffer, offset, length, seq) ->
-            {
-            })), feed -> feed.checkpoint().eventSeq() >= newest).checkpoint();
+            return events.follow(policy.apply(events.feed().listener((template, buffer, offset, length, seq) -> {})),
+                isDone).checkpoint();
         }
+    }
+
+    /** Runs a command as the operator. */
+    Run run(final String line) throws IOException
+    {
+        final Path password = Files.writeString(cluster.dir().resolve("password"), TestCluster.OPERATOR_PASSWORD);
+        return Run.of(Run.words(line + " --members " + cluster.membersText() + " --password-file " + password));
+    }
+
+    /** A backup that is a named consumer, and keeps as little as it may. */
+    Backup backup(final Path dir)
+    {
+        final Keep nothing = new Keep(Keep.UNLIMITED, 0);
+        return Backup.launch(new BackupContext().members(cluster.members()).dir(dir.toFile()).consumer("copy")
+            .operatorPassword(cluster.operatorPassword()).queryInterval(Duration.ofSeconds(1))
+            .retention(new RetentionLimits(RetentionLimits.Mode.AUTO, nothing, 0, nothing, 0)));
+    }
+
+    void awaitCaughtUp(final Backup backup)
+    {
+        final int leader = cluster.awaitLeader();
+        await().atMost(PATIENCE).until(backup::status, status ->
+            status.logPosition() == figure(leader, "commitPosition") &&
+            status.eventPosition() == figure(leader, "eventPosition") &&
+            status.snapshotPositions().contains(figure(leader, "snapshotLogPosition")));
+    }
+
+    /** Follows until every node knows a consumer that has stored nothing. */
+    void register(final String name)
+    {
+        follow(feed -> feed.consumer(name, () -> Checkpoint.BEGINNING), feed ->
+            cluster.members().nodes().stream().allMatch(node -> cluster.status(node.nodeId()).contains(name)));
     }
 
     VenueEvents events()

@@ -87,6 +87,8 @@ class MonitoringTest
         consolePort = base + PORTS.size();
         serve("console", "--port=" + consolePort + "\n--data=" + dir.resolve("console"));
         PORTS.keySet().forEach(process -> awaitProbe(process, "ready", 200));
+        // This one is there only while a consumer is.
+        soon().until(() -> get(PORTS.get("node"), "/metrics").body().contains("gavel_consumer_lag_bytes{"));
     }
 
     @AfterAll

@@ -1,0 +1,89 @@
+package io.gavel.ops.backup;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.cluster.backup.BackupException;
+import io.gavel.cluster.backup.NodeArchives;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.ConsumerOption;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.watch.Consumers;
+import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.Members;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+
+/** Shows and drops the names for which the nodes keep log and events. */
+@Command(name = "consumer", description = "List or forget the named consumers, which hold retention back.",
+    subcommands = {ConsumerCommand.ListCommand.class, ConsumerCommand.ForgetCommand.class})
+public final class ConsumerCommand extends CommandGroup
+{
+    private static VenueStatus ask(final Members members) throws InterruptedException
+    {
+        final VenueStatus status = VenueStatus.ask(members, null);
+        if (status.unreachable().size() == members.nodes().size())
+        {
+            throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
+                ": start the nodes first");
+        }
+        return status;
+    }
+
+    @Command(name = "list", description = "Show each consumer, how far it is behind, and what it holds back.")
+    static final class ListCommand extends VenueCommand
+    {
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            final Consumers consumers = Consumers.of(ask(venue.members(output)));
+            final ObjectNode document = Output.object();
+            document.putArray("consumers").addAll(consumers.rows());
+            output.print(document, consumers.rows().isEmpty() ? "no consumers" : consumers.text());
+            return 0;
+        }
+    }
+
+    @Command(name = "forget", description = "Let the nodes delete what a consumer has not stored.",
+        footer = {"", "A consumer that still runs is back within seconds. A node that is down learns from its peers."})
+    static final class ForgetCommand extends VenueCommand
+    {
+        @Parameters(paramLabel = "NAME", converter = ConsumerOption.Name.class, description = "As list shows it.")
+        private String name;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            final Members members = venue.members(output);
+            final VenueStatus status = ask(members);
+            if (Consumers.of(status).find(name).isEmpty())
+            {
+                throw new CommandFailure("no node that answers knows a consumer " + name +
+                    ": see ./gavel consumer list");
+            }
+            final ObjectNode document = Output.object().put("forgotten", name);
+            final ArrayNode told = document.putArray("nodes");
+            try (NodeArchives archives = new NodeArchives(members, venue.operatorCredentials(output)))
+            {
+                for (final Members.Node node : members.nodes())
+                {
+                    if (status.nodes().get(node.nodeId()).isPresent())
+                    {
+                        archives.forgetConsumer(node, name);
+                        told.add(node.nodeId());
+                    }
+                }
+            }
+            catch (final BackupException e)
+            {
+                throw new CommandFailure(e.getMessage(), e);
+            }
+            output.print(document, "consumer " + name + " is forgotten by " + told.size() + " of " +
+                members.nodes().size() + " nodes");
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.gavel.ops.cli;
+
+import io.gavel.venue.ConsumerPlace;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The name under which a server holds the nodes' retention back. A mixin. */
+public final class ConsumerOption
+{
+    @Option(names = "--consumer", paramLabel = "NAME", converter = Name.class,
+        description = "Name under which the nodes keep what it has not stored, or none (default: from this machine " +
+        "and its directory).")
+    private String name;
+
+    /** Refuses what no consumer may be called. */
+    public static final class Name implements ITypeConverter<String>
+    {
+        @Override
+        public String convert(final String text)
+        {
+            try
+            {
+                return ConsumerPlace.checkName(text);
+            }
+            catch (final IllegalArgumentException e)
+            {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+
+    /** Null for the default. */
+    public String name()
+    {
+        return name;
+    }
+}
