@@ -68,6 +68,31 @@ class StreamFormatsTest
                 message -> message.get("channel").asText(), TreeMap::new, Collectors.toList()));
     }
 
+    /** Binary messages count in ticks and lots, and a client would read the successor's by those that it knows. */
+    @Test
+    void shouldEndBinarySubscriptionsWhenTheTickChanges()
+    {
+        republisher.add(fanout);
+        events.instrument(7, "AAPL", 1);
+        publish();
+        republisher.onStateChange(FeedState.LIVE, 0);
+        final EmbeddedStream binary = connect(StreamFormat.SBE);
+        tick();
+        tick();
+        assertEquals(StreamChannel.values().length, messages(binary).size());
+
+        events.delisted(7)
+            .instrument(8, "AAPL", EventEncoder.SHARE.assetId(), EventEncoder.USD.assetId(), 5 * EventEncoder.CENT, 1);
+        publish();
+        assertEquals(StreamChannel.values().length, binary.messages().stream()
+            .filter(message -> "INSTRUMENT_CHANGED".equals(message.path("error").asText())).count());
+
+        events.added(8, 1, Side.SELL, 201, 2).executed(8, 1, Side.BUY, 201, 1, 1);
+        publish();
+        tick();
+        assertEquals(Map.of(), messages(binary));
+    }
+
     @Test
     void shouldTellTheSameInBothFormats()
     {
