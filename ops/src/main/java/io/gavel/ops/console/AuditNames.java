@@ -13,6 +13,7 @@ import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,9 @@ final class AuditNames
             unsaved.put("account " + each.accountId(), Integer.toString(each.participantId()));
         }
         Call.await(client.assets()).forEach(this::learn);
-        client.instruments().forEach(each -> learn(each.instrumentId(), each.symbol(), each.base().assetId(),
+        // Asking fills what the client knows, which has the delisted too.
+        client.instruments();
+        client.knownInstruments().forEach(each -> learn(each.instrumentId(), each.symbol(), each.base().assetId(),
             each.quote().assetId(), each.tickSize(), each.lotSize()));
     }
 
@@ -92,7 +95,12 @@ final class AuditNames
     /** An event's fields, as {@code account=1 (bob), delta=100.00, asset=USD}. */
     String detail(final ObjectNode event)
     {
-        return event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs")).properties().stream()
+        final ObjectNode shown = event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs"));
+        if (0 == event.path("successorId").asInt(-1))
+        {
+            shown.remove(List.of("tickSize", "lotSize"));
+        }
+        return shown.properties().stream()
             .map(field -> field(event, field.getKey(), field.getValue())).collect(Collectors.joining(", "));
     }
 
@@ -121,6 +129,10 @@ final class AuditNames
 
     private String field(final JsonNode event, final String key, final JsonNode value)
     {
+        if ("secondOfDay".equals(key))
+        {
+            return "time=" + (value.asInt() < 0 ? "never" : LocalTime.ofSecondOfDay(value.asInt()));
+        }
         final String word = UNIT.matcher(key).replaceFirst("");
         final String text = !value.isNumber() ? null :
             key.endsWith("Id") ? named(event, word, value.asLong()) : measured(event, key, value.asLong());
@@ -163,9 +175,11 @@ final class AuditNames
         {
             return BigDecimal.valueOf(value, 9).stripTrailingZeros().toPlainString() + " s";
         }
+        // A delisting tells the tick and the lot of the successor.
+        final int instrumentId = event.path(event.has("successorId") ? "successorId" : "instrumentId").asInt();
         final Optional<LongFunction<BigDecimal>> unit = event.has("assetId") && key.endsWith("Minor") ?
             asset(event.path("assetId").asLong()).map(asset -> asset::toDecimal) :
-            listing(event.path("instrumentId").asInt()).map(listing -> unit(listing, event, key));
+            listing(instrumentId).map(listing -> unit(listing, event, key));
         return unit.map(each -> each.apply(value).toPlainString()).orElse(null);
     }
 

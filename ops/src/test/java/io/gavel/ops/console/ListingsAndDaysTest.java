@@ -66,6 +66,12 @@ class ListingsAndDaysTest
         assertTrue(run.err().contains(text), run.err());
     }
 
+    private static void assertAudited(final String searched, final String text)
+    {
+        final String view = json(olga.get("/api/views/audit?text=" + searched)).toString();
+        assertTrue(view.contains(text), view);
+    }
+
     @Test
     void shouldChangeAndDelistAnInstrument()
     {
@@ -81,7 +87,11 @@ class ListingsAndDaysTest
         assertRefused(2, "or else --tick", "instrument set AAPL --tick 0.5 --group 1 --why both");
         assertTrue(json(olga.get("/api/views/markets?symbol=BTC%2FUSD")).toString().contains("is delisted"));
         assertEquals(2, olga.audited("gr%C3%B6%C3%9Fere").size());
-        assertTrue(json(olga.get("/api/views/audit?text=M%C3%BCller")).toString().contains(WHY));
+        assertAudited("M%C3%BCller", WHY);
+        assertAudited("M%C3%BCller", "instrument=BTC/USD, successor=BTC/USD, tickSize=0.5, lotSize=0.001");
+        done("instrument add MSFT --quote USD --tick 0.01 --lot 1 --why brief");
+        done("instrument delist MSFT --why merged");
+        assertAudited("merged", "instrument=MSFT, successor=none\"");
     }
 
     @Test
@@ -95,6 +105,9 @@ class ListingsAndDaysTest
         assertRefused(2, "zone 'Mars'", "day-roll set 17:00 --zone Mars --why far");
         olga.carryOut("day-roll", Map.of("time", "off"), "by hand");
         assertEquals("the day does not roll", done("day-roll show"));
+        assertAudited("morning", "time=07:30, zone=Asia/Tokyo");
+        done("day-roll off --why surely");
+        assertAudited("surely", "time=never");
 
         final TradedVenue.Trader trader = rig.venue.trader();
         place(trader, "first", Side.BUY, 1, "300");
