@@ -100,7 +100,8 @@ public final class Errors
         if (cause instanceof UnknownSymbolException unknown)
         {
             return "symbol '" + unknown.symbol() +
-                "' is not listed at this venue: ./gavel instrument list names those that are";
+                "' is not listed at this venue: ./gavel instrument list names those that are, " +
+                "and ./gavel asset list the assets";
         }
         if (cause instanceof QueryRejectedException rejected)
         {

@@ -89,7 +89,9 @@ class ListingsAndDaysTest
         assertEquals(2, olga.audited("gr%C3%B6%C3%9Fere").size());
         assertAudited("M%C3%BCller", WHY);
         assertAudited("M%C3%BCller", "instrument=BTC/USD, successor=BTC/USD, tickSize=0.5, lotSize=0.001");
-        done("instrument add MSFT --quote USD --tick 0.01 --lot 1 --why brief");
+        assertRefused(2, "./gavel asset list", "instrument add MSFT --why early");
+        done("asset add MSFT --why brief");
+        done("instrument add MSFT --why brief");
         done("instrument delist MSFT --why merged");
         assertAudited("merged", "instrument=MSFT, successor=none\"");
     }
@@ -106,6 +108,7 @@ class ListingsAndDaysTest
         olga.carryOut("day-roll", Map.of("time", "off"), "by hand");
         assertEquals("the day does not roll", done("day-roll show"));
         assertAudited("morning", "time=07:30, zone=Asia/Tokyo");
+        done("day-roll set 0:00 --why again");
         done("day-roll off --why surely");
         assertAudited("surely", "time=never");
 
