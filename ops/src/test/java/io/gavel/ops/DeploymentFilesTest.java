@@ -61,7 +61,7 @@ class DeploymentFilesTest
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "etc/node.properties; (?s)(.+); " + PAGE + "; UDP.* (\\d+) .$",
+        "etc/node.properties; (?s)(.+); " + PAGE + "; status on port (\\d+)",
         COMPOSE + "; node:\\s+content: .((?:\\n {6}.*)+); " + COMPOSE + "; (\\d+)/health",
         KUBERNETES + "; node.properties: .((?:\\n {4}.*)+); " + KUBERNETES + "; containerPort: (\\d+)" })
     void shouldConfigureANodeWithItsStatusWhereItIsAskedFor(

@@ -50,9 +50,8 @@ public final class ApplyCommand extends VenueCommand
         "(default: secrets beside FILE).")
     private Path secrets;
 
-    @Option(names = "--fix-dir", paramLabel = "DIR",
-        description = "The client gateway's directory of FIX sessions (default: that of the venue's file).")
-    private Path fixDirectory;
+    @Mixin
+    private FixDirectory fixDirectory;
 
     @Mixin
     private Reason.Optional reason;
@@ -69,7 +68,7 @@ public final class ApplyCommand extends VenueCommand
                 throw new CommandFailure(venue.operatorName(output) + " is " + role + ": only an OPERATOR may apply");
             }
             final Plan plan = Plan.of(market, client, secrets == null ? file.resolveSibling("secrets") : secrets,
-                fixDirectory == null ? venue.venue(output).fixDirectory() : fixDirectory);
+                fixDirectory.of(venue.venue(output)));
             if (plan.mistakes().size() > 1)
             {
                 plan.mistakes().stream().limit(isDryRun ? Long.MAX_VALUE : SHOWN_MAX).forEach(output::progress);

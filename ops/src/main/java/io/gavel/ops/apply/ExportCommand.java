@@ -3,7 +3,7 @@ package io.gavel.ops.apply;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.VenueCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,24 +13,23 @@ import java.nio.file.Path;
 @Command(name = "export", description = "Print the venue's reference data as a file for apply.")
 public final class ExportCommand extends VenueCommand
 {
-    @Option(names = "--fix-dir", paramLabel = "DIR",
-        description = "The client gateway's directory of FIX sessions (default: that of the venue's file).")
-    private Path fixDirectory;
+    @Mixin
+    private FixDirectory fixDirectory;
 
     @Override
     public Integer call() throws IOException, InterruptedException
     {
-        if (fixDirectory != null && !Files.isDirectory(fixDirectory))
+        final Path sessions = fixDirectory.of(venue.venue(output));
+        if (sessions != null && !Files.isDirectory(sessions))
         {
-            throw output.wrongArgument("--fix-dir " + fixDirectory + " is no directory");
+            throw output.wrongArgument("--fix-dir " + sessions + " is no directory");
         }
-        final Path sessions = fixDirectory == null ? venue.venue(output).fixDirectory() : fixDirectory;
         try (GavelClient client = venue.connectOperator(output))
         {
             final Export export = new Export(client, sessions);
             output.print(export.document(), export.yaml());
         }
-        if (sessions == null || !Files.isDirectory(sessions))
+        if (sessions == null)
         {
             output.progress("FIX sessions are left out: name the client gateway's directory by --fix-dir");
         }

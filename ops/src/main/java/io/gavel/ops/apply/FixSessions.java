@@ -59,7 +59,8 @@ final class FixSessions implements Part
     {
         if (registry == null)
         {
-            throw entry.mistake(null, "FIX sessions are files of a client gateway: name its directory by --fix-dir");
+            throw entry.mistake(null,
+                "FIX sessions are files of a client gateway: apply them on its machine, or give --fix-dir");
         }
         plan.once(entry, "FIX session " + compId);
         final SessionDefinition now = sessions.get(compId);

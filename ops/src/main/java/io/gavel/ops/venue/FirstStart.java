@@ -100,7 +100,7 @@ final class FirstStart
     {
         final List<String> names =
             services.stream().map(each -> each.option("--participant")).filter(name -> name != null).toList();
-        progress.accept("waiting until the venue has the participants " + names);
+        names.forEach(name -> progress.accept("waiting until the venue has the participant " + name));
         if (!new Patience(TIMEOUT, 200).await(() -> VenueOptions.await(client.operator().participants()).stream()
             .map(Participant::name).toList().containsAll(names)))
         {

@@ -51,6 +51,10 @@ final class FolderVenue implements AutoCloseable
         file = VenueFile.read(folder.venueFile());
         final List<FolderProcess> processes = FolderProcess.read(folder.path().resolve(VenueFolder.PROCESSES));
         Secrets.directory(folder.logs());
+        if (file.fixDirectory() != null)
+        {
+            Secrets.directory(file.fixDirectory());
+        }
         String followerKey = null;
         for (final FolderProcess node : processes.stream().filter(each -> each.is(FolderProcess.NODE)).toList())
         {
@@ -166,9 +170,9 @@ final class FolderVenue implements AutoCloseable
     /** Starts the other processes, and waits until each serves or has failed. One that fails stops no other. */
     void startServices() throws IOException, InterruptedException
     {
-        progress.accept("starting " + String.join(", ", services().stream().map(FolderProcess::name).toList()));
         for (final ChildProcess child : services.values())
         {
+            progress.accept("starting " + child.name());
             children.launch(child);
         }
         for (final Map.Entry<FolderProcess, ChildProcess> service : services.entrySet())

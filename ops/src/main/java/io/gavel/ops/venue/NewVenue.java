@@ -129,7 +129,6 @@ public final class NewVenue
         Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(nodes, local));
         new VenueFile(members.toString(), url(local, ports.gateway), url(host, ports.clientGateway), passwords, TRADER,
             Path.of("data", "fix")).write(folder.venueFile());
-        Files.createDirectory(Secrets.directory(folder.data()).resolve("fix"));
         if (nodes.get(0).nodeId() == 0)
         {
             writeMarket(folder);

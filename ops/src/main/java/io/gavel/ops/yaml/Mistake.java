@@ -7,6 +7,7 @@ public final class Mistake extends IllegalArgumentException
 
     public Mistake(final String message)
     {
-        super(message);
+        // It may quote a value, and has to stay one line on a terminal.
+        super(message.replaceAll("\\p{Cc}", "?"));
     }
 }

@@ -57,7 +57,8 @@ public final class YamlFile
     /** Reads a text, which errors call by this name. */
     public static YamlValue parse(final String name, final String text)
     {
-        final StreamReader reader = new StreamReader(text);
+        // Text that was copied from a web page has spaces that do not break.
+        final StreamReader reader = new StreamReader(text.replace('\u00A0', ' '));
         try
         {
             return new YamlFile(name, reader).document();

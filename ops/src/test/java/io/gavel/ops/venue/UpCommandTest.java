@@ -51,6 +51,10 @@ class UpCommandTest
         ok("order new AAPL buy 10 320.00");
         ok("fees set --maker 7 --taker 7 --auction 7 --why changed");
         assertTrue(ok("fix session list").contains("ALICE"));
+        assertTrue(ok("apply \"" + folder.resolve(VenueFolder.MARKET) + "\" --dry-run").contains("1 change planned"));
+        final Path copy = Files.copy(folder.resolve(VenueFile.NAME), home.resolve(VenueFile.NAME));
+        assertTrue(Run.of("apply", folder.resolve(VenueFolder.MARKET).toString(), "--venue", copy.toString()).err()
+            .contains("apply them on its machine"));
         assertTrue(Run.of("up", folder.toString()).err().contains("is up already"));
         final List<ProcessHandle> children = up.children().toList();
         assertEquals(4, children.size());

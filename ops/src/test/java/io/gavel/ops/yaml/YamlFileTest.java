@@ -38,6 +38,12 @@ class YamlFileTest
     }
 
     @Test
+    void shouldTakeASpaceThatDoesNotBreakForASpace()
+    {
+        assertEquals("00:00 UTC", YamlFile.parse("f", "a:\u00A000:00\u00A0UTC").text("a"));
+    }
+
+    @Test
     void shouldFollowAnAlias()
     {
         assertEquals(List.of("x", "y"), YamlFile.parse("f", "a: &days [x, y]\nb: *days").texts("b"));
@@ -50,6 +56,7 @@ class YamlFileTest
         "{a: 1,000}; f line 1: unknown key \"000\"",
         "b: 1|a: 0,5; f line 2: a is \"0,5\", expected a number",
         "a: 1e999999999; f line 1: a is \"1e999999999\", expected a number of at most 40 digits",
+        "a: \"1\\n2\"; f line 1: a is \"1?2\", expected a number",
         "a: [1]; f line 1: a: expected a single value",
         "a: 1|---|b: 2; f line 2: a second document",
         "b:|\t- 1; f line 2: no YAML",
