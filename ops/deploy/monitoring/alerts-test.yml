@@ -20,3 +20,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="GavelNoLeader"}', value: 1}
           - {labels: '{alertname="GavelProcessDown", instance="a"}', value: 1}
+  - name: venue v fills up, and venue w has no capacity yet
+    interval: 1m
+    input_series:
+      - {series: 'gavel_capacity_needed_bytes{venue="v"}', values: 70+5x5}
+      - {series: 'gavel_capacity_bytes{venue="v"}', values: 100+0x5}
+      - {series: 'gavel_capacity_needed_bytes{venue="w"}', values: 70+0x5}
+      - {series: 'gavel_capacity_bytes{venue="w"}', values: 0+0x5}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 1m, exp_samples: []}
+      - expr: count by (alertname, venue) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GavelCapacityFilling", venue="v"}', value: 1}

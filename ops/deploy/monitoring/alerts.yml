@@ -87,6 +87,14 @@ groups:
           summary: Table {{ $labels.table }} is more than 80 % full.
           action: Find who fills it. Commands are rejected once it is full.
 
+      - alert: GavelCapacityFilling
+        expr: max by (venue) (gavel_capacity_needed_bytes / (gavel_capacity_bytes > 0)) >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The venue is more than 80 % full, and refuses its heaviest participants first.
+          action: See ./gavel capacity show. Raise the capacity, or limit that participant.
+
       - alert: GavelSessionsFilling
         expr: max by (venue) (gavel_sessions / gavel_sessions_capacity) > 0.8
         for: 5m

@@ -2,6 +2,7 @@ package io.gavel.benchmarks;
 
 import io.gavel.benchmarks.alerts.AlertsCommand;
 import io.gavel.benchmarks.cluster.ClusterCommand;
+import io.gavel.benchmarks.cluster.DayCommand;
 import io.gavel.benchmarks.durability.DurabilityCommand;
 import io.gavel.benchmarks.engine.EngineCommand;
 import io.gavel.benchmarks.engine.GrowthCommand;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Command;
 
 /** Holds the benchmarks. */
 @Command(name = "bench", description = "Measure the exchange, with its answers checked.",
-    subcommands = {AlertsCommand.class, ClusterCommand.class, DurabilityCommand.class, EngineCommand.class,
+    subcommands = {AlertsCommand.class, ClusterCommand.class, DayCommand.class,
+        DurabilityCommand.class, EngineCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, ObservedCommand.class,
         RecoveryCommand.class, RestCommand.class, WarmUpCommand.class})

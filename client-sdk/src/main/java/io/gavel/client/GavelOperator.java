@@ -2,6 +2,7 @@ package io.gavel.client;
 
 import io.gavel.client.query.Queries;
 import io.gavel.schema.*;
+import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetStrictEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -115,6 +116,16 @@ public final class GavelOperator
     public CompletableFuture<AdminReport> setStrict(final boolean isStrict)
     {
         return submit(message(new SetStrictEncoder()).strict((short)(isStrict ? 1 : 0)).why(why));
+    }
+
+    /**
+     * Sets how much memory the state may take on each node. The venue refuses more than the leader's heap holds, and
+     * does not know the other nodes' heaps. Needs behaviour 5.
+     */
+    public CompletableFuture<AdminReport> setCapacity(final long capacityBytes)
+    {
+        AdminChecks.check(capacityBytes > 0, "capacity of " + capacityBytes + " bytes: expected more than 0");
+        return submit(message(new SetCapacityEncoder()).capacityBytes(capacityBytes).why(why));
     }
 
     /** Groups, collars, ticks, lots and the delisting of instruments. */

@@ -43,6 +43,9 @@ public final class RiskDesk
             type + " " + limit.value() + ": expected 1, or " + RiskLimit.NONE + " to take the limit away");
         AdminChecks.check(limit.symbol() == null || type != LimitType.MAX_OPEN_ORDERS && type != LimitType.ORDER_RATE,
             type + " is for all instruments together, and takes no symbol");
+        AdminChecks.check(type != LimitType.CL_ORD_ID_WINDOW ||
+            limit.scope() == Scope.PARTICIPANT && limit.symbol() == null && limit.value() != 0,
+            type + " is for a participant, takes no symbol, and keeps at least 1 id");
         final boolean hasBurst = type == LimitType.ORDER_RATE && !isCleared;
         AdminChecks.check(hasBurst ? limit.burst() >= 1 && limit.burst() <= BURST_MAX : limit.burst() == 0,
             "burst " + limit.burst() + ": expected " + (hasBurst ? "1 to " + BURST_MAX : "0 for " + type));

@@ -9,8 +9,8 @@ import java.math.BigDecimal;
 /**
  * A limit on what an account or a participant may do. Its value is counted as the venue does: {@code MAX_..._LOTS} in
  * lots, {@code MAX_..._NOTIONAL} in the smallest unit of an instrument's quote asset, {@code MAX_OPEN_ORDERS} in
- * orders, {@code ORDER_RATE} in orders a second, {@code RESTRICTED} 1. A limit for an instrument wins over the one for
- * each instrument.
+ * orders, {@code ORDER_RATE} in orders a second, {@code RESTRICTED} 1, {@code CL_ORD_ID_WINDOW} in client order ids.
+ * A limit for an instrument wins over the one for each instrument.
  *
  * @param scope   {@code ACCOUNT} or {@code PARTICIPANT}.
  * @param ownerId the account or the participant.

@@ -143,6 +143,9 @@ public final class GavelNode implements AutoCloseable
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
         final VenueState state = emptyStates.get();
+        final NodeRoom room = new NodeRoom(Runtime.getRuntime().maxMemory(), context.dataDir()::getUsableSpace,
+            context.dataSpaceMinBytes(), errors::warn);
+        state.checkCapacityBy(room::require);
         final StartCheck.Result files = checkFiles(state, out);
         figures.startTimes().end(StartTimes.Phase.FILES);
         final WarmUp warmUp = WarmUp.begin(isWarmUpWorthIt(files) ? context.timeouts().warmUpNs() : 0);
@@ -155,8 +158,8 @@ public final class GavelNode implements AutoCloseable
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
         retention = openRetention(format);
-        driver = recovery.launch(
-            () -> contexts.launch(authenticator, credentials, strictness, figures.hops(), retention));
+        driver = recovery.launch(() ->
+            contexts.launch(authenticator, credentials, strictness, figures.hops(), room::takeNotice, retention));
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
@@ -167,7 +170,8 @@ public final class GavelNode implements AutoCloseable
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors).serve();
         awaitWarmUp(warmUp, out);
         final NodeService service = services.apply(new ServiceParts(
-            state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, files.logTo()));
+            state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
+            files.logTo()));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 

@@ -46,6 +46,7 @@ final class MatchingService implements NodeService
     // With room for a leader that was elected while this node warmed up, or whose clock is behind.
     private final long bornNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - 5_000);
     private final Strictness strictness;
+    private final NodeRoom room;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
     // Null once the service has begun.
@@ -71,6 +72,7 @@ final class MatchingService implements NodeService
         format = parts.format();
         logEndAtStart = parts.logEnd();
         strictness = parts.strictness();
+        room = parts.room();
         commandTimes = figures.commandTimes();
     }
 
@@ -219,6 +221,7 @@ final class MatchingService implements NodeService
             }
             exchange.onNewLeadershipTerm(
                 timestamp, NodeBuild.behaviourVersionMax(appVersion), NodeBuild.restores(appVersion));
+            room.look(exchange.venue());
             applied();
         }
         catch (final RuntimeException | Error e)
@@ -332,6 +335,8 @@ final class MatchingService implements NodeService
             figures.eventRecordedPosition(events.recordedPosition());
             figures.sessions(cluster.clientSessions().size());
             figures.tables().look(exchange.venue());
+            figures.capacity().look(exchange.venue());
+            room.poll(exchange.venue(), System.nanoTime());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);
             slowCommands.poll();
             checkStart();
@@ -354,6 +359,7 @@ final class MatchingService implements NodeService
             if (CountersReader.NULL_COUNTER_ID != election &&
                 ElectionState.CLOSED.code() == counters.getCounterValue(election))
             {
+                room.require(exchange.venue().capacity());
                 times.endAll(figures.commandCount());
                 errors.tell("takes part after " + times.text());
             }

@@ -76,6 +76,7 @@ record NodeMonitor(
         registerSessions(meters);
         figures.results().register(meters);
         figures.tables().register(meters);
+        figures.capacity().register(meters);
         figures.commandTimes().register(meters);
         meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);
         meters.counter("gavel_engine_trades_total", "Trades.", figures::trades);

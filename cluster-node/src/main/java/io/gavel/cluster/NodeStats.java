@@ -1,6 +1,7 @@
 package io.gavel.cluster;
 
 import io.gavel.cluster.logon.FailedLogons;
+import io.gavel.cluster.metrics.CapacityUse;
 import io.gavel.cluster.metrics.CommandCounts;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.Hops;
@@ -30,6 +31,7 @@ final class NodeStats
     private final SnapshotTimes snapshotTimes = new SnapshotTimes();
     private final CommandCounts results = new CommandCounts();
     private final TableUse tables = new TableUse();
+    private final CapacityUse capacity = new CapacityUse();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
     private final AtomicLong eventSeq = new AtomicLong();
@@ -94,6 +96,11 @@ final class NodeStats
     CommandCounts results()
     {
         return results;
+    }
+
+    CapacityUse capacity()
+    {
+        return capacity;
     }
 
     TableUse tables()

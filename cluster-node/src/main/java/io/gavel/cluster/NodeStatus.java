@@ -11,6 +11,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeHeap;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
@@ -151,6 +152,8 @@ final class NodeStatus implements AutoCloseable
             .append(",\"snapshotAgeMs\":").append(snapshots.ageMs())
             .append(",\"diskFreeBytes\":").append(context.dataDir().getUsableSpace())
             .append(",\"diskTotalBytes\":").append(context.dataDir().getTotalSpace())
+            .append(",\"capacity\":")
+            .append(figures.capacity().json(NodeHeap.capacityMaxBytes(Runtime.getRuntime().maxMemory())))
             .append(",\"version\":").append(LogFormat.quote(NodeBuild.version()))
             .append(",\"lastError\":").append(LogFormat.quote(errors.lastError()))
             .append(",\"orders\":").append(figures.results().orders())

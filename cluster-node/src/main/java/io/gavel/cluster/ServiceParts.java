@@ -22,6 +22,7 @@ record ServiceParts(
     EventPeers peers,
     NodeFormat format,
     Strictness strictness,
+    NodeRoom room,
     long logEnd)
 {
 }

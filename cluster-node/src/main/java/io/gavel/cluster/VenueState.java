@@ -3,9 +3,11 @@ package io.gavel.cluster;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.storage.SnapshotConsumer;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.participant.Participants;
 import io.gavel.schema.Role;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
@@ -19,6 +21,7 @@ final class VenueState implements SnapshotConsumer
 
     private final ServiceOutput output;
     private final Exchange exchange;
+    private Consumer<Capacity> capacityCheck;
     private long logPosition = NOWHERE;
     private long eventSeq;
     private long eventPosition;
@@ -85,6 +88,16 @@ final class VenueState implements SnapshotConsumer
             refusal = e;
         }
         loadNs += System.nanoTime() - startNs;
+        if (null != capacityCheck)
+        {
+            capacityCheck.accept(exchange.venue().capacity());
+        }
+    }
+
+    /** Has the capacity checked while a snapshot is loaded. It comes before the tables, which might not fit. */
+    void checkCapacityBy(final Consumer<Capacity> check)
+    {
+        capacityCheck = check;
     }
 
     /** The snapshot was read to its end, and is whole. */

@@ -27,6 +27,12 @@ public final class ClOrdId
     // The seven characters of the first word, "exitOf:", from the last to the first.
     private static final long EXIT_PREFIX = 0x3A_66_4F_74_69_78_65L;
 
+    // A counter at the end of an id: three to seven decimal digits, or else up to three digits and letters.
+    private static final int DECIMALS_MIN = 3;
+    private static final int DECIMALS_MAX = 7;
+    private static final int LETTERS_MAX = 3;
+    private static final int NO_LETTERS = 0x100;
+
     private final long[] words = new long[WORDS_MAX];
     private boolean isValid = true;
     private long hash;
@@ -123,6 +129,49 @@ public final class ClOrdId
     public long hash()
     {
         return hash;
+    }
+
+    /**
+     * What a participant's used ids are told apart by: the number that the id ends with, added to a hash of the rest.
+     * So ids that count up have keys that count up.
+     */
+    public long key(final long salt)
+    {
+        final int length = (int)(words[0] & LENGTH_MASK);
+        int firstLetter = NO_LETTERS;
+        for (int at = length; at > Math.max(0, length - DECIMALS_MIN) && NO_LETTERS == firstLetter; at--)
+        {
+            final int character = character(at);
+            firstLetter = character >= 'a' ? 'a' : character < '0' || character > '9' ? 'A' : NO_LETTERS;
+        }
+        final int radix = NO_LETTERS == firstLetter ? 10 : Character.MAX_RADIX;
+        final int endMin = Math.max(0, length - (NO_LETTERS == firstLetter ? DECIMALS_MAX : LETTERS_MAX));
+        long number = 0;
+        int end = length;
+        for (long weight = 1; end > endMin && digit(character(end), firstLetter) >= 0; weight *= radix)
+        {
+            number += weight * digit(character(end--), firstLetter);
+        }
+        // The first word has the length, and no character is zero: no two ids have the same rest and number.
+        long mixed = firstLetter;
+        for (int i = 0; i <= end / Long.BYTES; i++)
+        {
+            final int keptBytes = Math.min(Long.BYTES, end + 1 - i * Long.BYTES);
+            mixed = SaltedHash.mix(words[i] & -1L >>> (Long.BYTES - keptBytes) * Byte.SIZE, salt + mixed);
+        }
+        return mixed + number;
+    }
+
+    // The first is at 1.
+    private int character(final int at)
+    {
+        return (int)(words[at / Long.BYTES] >>> at * Byte.SIZE) & 0xFF;
+    }
+
+    private static int digit(final int character, final int firstLetter)
+    {
+        return character >= '0' && character <= '9' ? character - '0' :
+            character >= firstLetter && character <= firstLetter + 'z' - 'a' ? character - firstLetter + 10 : -1;
     }
 
     public int encodedLength()

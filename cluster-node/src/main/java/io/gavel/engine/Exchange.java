@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.admin.AdminAdapter;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.engine.calendar.DayRoll;
+import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.market.Calendars;
@@ -112,6 +113,11 @@ public final class Exchange
             onTimer(venue.timers().id(Timers.CALENDAR), nowNs);
         }
         venue.advanceTime(nowNs);
+        if (NodeNotice.isNotice(buffer, offset, length) && venue.behaviour().version() >= Behaviour.FIFTH)
+        {
+            NodeNotice.decode(buffer, offset).applyTo(venue.capacity());
+            return;
+        }
         frame.wrap(buffer, offset, length, venue.behaviour().schema());
         final boolean isWhole = RejectReason.NONE == frame.reason();
         final Session session = venue.sessions().get(sessionId);

@@ -114,11 +114,12 @@ public abstract class RowTable
         {
             return found;
         }
-        if (rowCount == buckets.length && roomFor(1))
+        final boolean isNew = roomFor(1) && (rowCount < buckets.length || !hasManyIdleRows());
+        if (isNew && rowCount == buckets.length)
         {
             grow();
         }
-        final int row = roomFor(1) ? rowCount++ : reuse();
+        final int row = isNew ? rowCount++ : reuse();
         cells[row << rowShift] = key(owner, item);
         link(row);
         onRow(row);
@@ -129,6 +130,12 @@ public abstract class RowTable
     protected int idleRow()
     {
         return NIL;
+    }
+
+    /** Whether rows are better used again than the table doubled. */
+    protected boolean hasManyIdleRows()
+    {
+        return false;
     }
 
     /** A row was made. */

@@ -4,6 +4,7 @@ import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.market.Markets;
@@ -31,6 +32,7 @@ public record Venue(
     /** Time and numbers. */
     static final class Counts
     {
+        private final Capacity capacity = new Capacity();
         private long timeNs;
         private long previousTimeNs;
         private long eventSeq;
@@ -51,6 +53,12 @@ public record Venue(
             new LimitTable(), new Exposures(), new Exposures(), new KillSwitches(), new FeeSchedule(),
             new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage,
             new Counts());
+    }
+
+    /** The memory that the state may take, and takes. */
+    public Capacity capacity()
+    {
+        return counts.capacity;
     }
 
     /** Whether a slot has an order, which between commands means that it is in a book: else it is free or retired. */
@@ -93,10 +101,8 @@ public record Venue(
     /** The client order ids that were used until now are free again. */
     public void beginClOrdIds()
     {
-        for (int id = 0; id < participants.count(); id++)
-        {
-            participants.get(id).clOrdIds().beginDay();
-        }
+        participants.beginDay(behaviour.version() >= Behaviour.FIFTH);
+        capacity().recount(this);
     }
 
     /** Puts the day back as a snapshot has it, before what belongs to it. */
@@ -120,11 +126,12 @@ public record Venue(
         return counts.previousTimeNs;
     }
 
-    /** Time moves on; one that is earlier than what was seen is ignored. */
+    /** An input begins. Time moves on; one that is earlier than what was seen is ignored. */
     void advanceTime(final long nowNs)
     {
         counts.previousTimeNs = counts.timeNs;
         counts.timeNs = Math.max(counts.timeNs, nowNs);
+        counts.capacity.beginInput(this);
     }
 
     /** The last event's number: 0 before the first. */

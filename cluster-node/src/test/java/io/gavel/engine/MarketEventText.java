@@ -9,6 +9,7 @@ import io.gavel.schema.AuctionIndicativeDecoder;
 import io.gavel.schema.AuctionUncrossedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.CalendarSetDecoder;
+import io.gavel.schema.CapacitySetDecoder;
 import io.gavel.schema.CollarSetDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
@@ -290,6 +291,8 @@ final class MarketEventText
                 " RoleSet" + of + " " + new RoleSetDecoder().wrapAndApplyHeader(buffer, offset, header).role();
             case ApiKeyResealedDecoder.TEMPLATE_ID -> " ApiKeyResealed" + of + " " +
                 new ApiKeyResealedDecoder().wrapAndApplyHeader(buffer, offset, header).keyId();
+            case CapacitySetDecoder.TEMPLATE_ID ->
+                " CapacitySet " + new CapacitySetDecoder().wrapAndApplyHeader(buffer, offset, header).capacityBytes();
             case EpochBeganDecoder.TEMPLATE_ID ->
                 " EpochBegan " + new EpochBeganDecoder().wrapAndApplyHeader(buffer, offset, header).epoch();
             default -> throw new IllegalStateException("unknown event template " + header.templateId());

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.MessageHeaderEncoder;
@@ -104,6 +105,20 @@ final class RandomFlow
             send(OPERATOR, new AdminEncoder(encoder).activateBehaviour(seq(OPERATOR), version, version));
         }
         encoder.conditions = Conditions.NONE;
+    }
+
+    /** Activates the rules up to capacity, and gives the venue one so small that orders are refused for it. */
+    void activateCapacity()
+    {
+        input.onNewTerm(nowNs, Behaviour.FIFTH);
+        for (int version = exchange.venue().behaviour().version() + 1; version <= Behaviour.FIFTH; version++)
+        {
+            send(OPERATOR, new AdminEncoder(encoder).activateBehaviour(seq(OPERATOR), version, version));
+        }
+        exchange.venue().capacity().measure(exchange.venue());
+        final long bytes = exchange.venue().capacity().usedBytes() * 32 / 31 + 20_000 + random.nextInt(100_000);
+        final DirectBuffer notice = new NodeNotice(bytes, bytes, false).encode();
+        input.onMessage(0, notice, notice.capacity(), nowNs);
     }
 
     // Assets 1 to 6; the third and the fourth instrument share what they trade, and EUR is money here and goods there.

@@ -203,7 +203,7 @@ class RandomFlowTest
     private static VenueChecks flow(final long seed)
     {
         final RecordedOutput output = new RecordedOutput();
-        final Exchange exchange = new Exchange(output, Conditions.BEHAVIOUR);
+        final Exchange exchange = new Exchange(output, Behaviour.FIFTH);
         final VenueChecks checks = new VenueChecks(exchange);
         final Deque<String> last = new ArrayDeque<>();
         output.consumer = null == Long.getLong("flow.seed") ? checks::onEvent :
@@ -226,6 +226,10 @@ class RandomFlowTest
         int messageBytes = 0;
         for (int i = 0; i < STEPS; i++)
         {
+            if (0 == seed % 6 && STEPS / 2 == i)
+            {
+                flow.activateCapacity();
+            }
             step(flow, i, last);
             if (0 == i % 500)
             {
@@ -241,7 +245,7 @@ class RandomFlowTest
         }
 
         final RecordedOutput replayed = new RecordedOutput();
-        final Exchange second = new Exchange(replayed, Conditions.BEHAVIOUR);
+        final Exchange second = new Exchange(replayed, Behaviour.FIFTH);
         log.entries.forEach((entry) -> entry.apply(second));
         compare(exchange, output, second, replayed, 0, 0);
 

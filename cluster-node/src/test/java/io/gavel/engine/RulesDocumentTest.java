@@ -37,7 +37,8 @@ class RulesDocumentTest
 
     // They need more orders, levels or rows than a script can have; BoundsTest and its like show them.
     private static final Set<String> WITHOUT_SCRIPT = Set.of(
-        "ORDERS_FULL", "PRICE_LEVELS_FULL", "TOO_MANY_OPEN_ORDERS", "CL_ORD_IDS_FULL", "TOO_MANY", "NO_ROOM");
+        "ORDERS_FULL", "PRICE_LEVELS_FULL", "TOO_MANY_OPEN_ORDERS", "CL_ORD_IDS_FULL", "TOO_MANY", "NO_ROOM",
+        "DISK_FULL", "INVALID_CAPACITY");
 
     private static final List<String> PAGES = new ArrayList<>();
 

@@ -9,6 +9,8 @@ import io.gavel.ops.backup.ConsumerCommand;
 import io.gavel.ops.backup.PurgeCommand;
 import io.gavel.ops.backup.RebuildNodeCommand;
 import io.gavel.ops.backup.RestoreCommand;
+import io.gavel.ops.capacity.CapacityCommand;
+import io.gavel.ops.capacity.PlanCommand;
 import io.gavel.ops.carry.UpgradeCommand;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CompletionCommand;
@@ -126,6 +128,8 @@ import java.time.Instant;
         BackupCommand.class,
         ActivateCommand.class,
         StrictCommand.class,
+        CapacityCommand.class,
+        PlanCommand.class,
         UpgradeCommand.class,
         RestoreCommand.class,
         RebuildNodeCommand.class,

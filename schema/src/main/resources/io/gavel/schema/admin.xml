@@ -273,6 +273,19 @@
         <field name="why" id="3" type="Why"/>
     </sbe:message>
 
+    <sbe:message name="SetCapacity" id="35" sinceVersion="6" description="How much memory the state may take on each node">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="capacityBytes" id="2" type="int64"/>
+        <field name="why" id="3" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="NodeNotice" id="36" sinceVersion="6" description="What the leader says of its machine; it puts this into the log under any session, drops a client&apos;s, and nothing answers it">
+        <field name="clientSeq" id="1" type="int64" description="-1"/>
+        <field name="capacityMaxBytes" id="2" type="int64" description="the most that its heap can hold"/>
+        <field name="firstCapacityBytes" id="3" type="int64" description="for a venue that has no capacity yet"/>
+        <field name="diskFull" id="4" type="uint8" description="1 while its disk is nearly full"/>
+    </sbe:message>
+
     <sbe:message name="SetPassword" id="30" sinceVersion="3" description="One&apos;s own, or anybody&apos;s by an operator; ends the participant&apos;s other sessions">
         <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
         <field name="participantId" id="2" type="int32"/>

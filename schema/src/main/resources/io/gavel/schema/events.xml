@@ -431,6 +431,12 @@
         <field name="strict" id="3" type="uint8" description="1 where callers that do not prove who they are get refused"/>
     </sbe:message>
 
+    <sbe:message name="CapacitySet" id="80" sinceVersion="6" description="Private">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="capacityBytes" id="3" type="int64"/>
+    </sbe:message>
+
     <sbe:message name="PasswordSet" id="74" sinceVersion="3" description="Private">
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>

@@ -168,6 +168,7 @@
         <validValue name="MAX_OPEN_ORDERS">6</validValue>
         <validValue name="ORDER_RATE">7</validValue>
         <validValue name="RESTRICTED">8</validValue>
+        <validValue name="CL_ORD_ID_WINDOW">9</validValue>
     </enum>
     <enum name="Liquidity" encodingType="uint8" description="FIX tag 851: who paid which fee; null where nothing traded">
         <validValue name="MAKER">1</validValue>
@@ -201,11 +202,11 @@
         <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total of a replace is not above what is filled.">31</validValue>
         <validValue name="NOTIONAL_OVERFLOW" description="Price times quantity, with the highest fee, does not fit in 63 bits, alone or with what else is open.">32</validValue>
         <validValue name="INSUFFICIENT_BALANCE" description="Less of the asset is available than would be held, moved or given back.">33</validValue>
-        <validValue name="ORDERS_FULL" description="The venue has as many open orders as it may.">35</validValue>
+        <validValue name="ORDERS_FULL" description="The venue's capacity has no room for another order of this participant.">35</validValue>
         <validValue name="PRICE_LEVELS_FULL" description="There is no room for another price level.">36</validValue>
         <validValue name="TOO_MANY_OPEN_ORDERS" description="The participant has as many open orders as it may, and this one could rest.">37</validValue>
         <validValue name="WATCHED_ORDERS_FULL" description="The instrument, or the participant in it, has as many trailing stops and ONE_CANCELS_OTHER orders as it may.">39</validValue>
-        <validValue name="CL_ORD_IDS_FULL" description="The participant has used as many clOrdIds today as it may.">38</validValue>
+        <validValue name="CL_ORD_IDS_FULL" description="The venue's capacity has no room for another clOrdId of this participant today.">38</validValue>
         <validValue name="MARKET_KILLED" description="The market's kill switch is engaged.">70</validValue>
         <validValue name="PARTICIPANT_KILLED" description="The kill switch of the participant, or of the gateway that sends for it, is engaged.">71</validValue>
         <validValue name="ACCOUNT_KILLED" description="The account's kill switch is engaged.">72</validValue>
@@ -270,5 +271,7 @@
         <validValue name="LAST_OPERATOR" description="No other operator is enabled and not killed.">120</validValue>
         <validValue name="DEADLINE_PASSED" description="The log's time is after the command's deadline.">121</validValue>
         <validValue name="ORDER_MISMATCH" description="The order that a cancel names is not as the cancel describes it.">122</validValue>
+        <validValue name="DISK_FULL" description="The leader's disk is nearly full. Cancels and reductions still work.">123</validValue>
+        <validValue name="INVALID_CAPACITY" description="The capacity is more than the leader's heap holds, or is lowered below what the state needs.">124</validValue>
     </enum>
 </types>

@@ -110,6 +110,29 @@ final class LoadLoop
         return new StepStats(0, answers, lost, lastAnswerNs - startNs, latencyNs);
     }
 
+    /** Sends so many messages with a window, and takes all answers. */
+    void count(final int window, final long messages)
+    {
+        lastAnswerNs = System.nanoTime();
+        long left = messages;
+        while (left > 0)
+        {
+            final long nowNs = System.nanoTime();
+            int burst = 0;
+            while (burst < Math.min(BURST, left) && load.unanswered() < window && load.send(nowNs))
+            {
+                burst++;
+            }
+            left -= burst;
+            if (0 == burst + poll())
+            {
+                LockSupport.parkNanos(PAUSE_NS);
+                checkStall(System.nanoTime());
+            }
+        }
+        drain();
+    }
+
     private int poll()
     {
         final int count = load.poll(latencyNs);

@@ -1,5 +1,6 @@
 package io.gavel.benchmarks.engine;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
@@ -20,6 +21,8 @@ public final class VenueCommands
     private static final int CURRENCY = 1;
     private static final int CURRENCY_DECIMALS = 4;
     private static final long TICK_SIZE_PER_MINOR = 100_000_000;
+    // Counted as on a node, and never reached.
+    private static final long CAPACITY_BYTES = 1L << 40;
     private static final String WHY = "benchmark";
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
@@ -41,7 +44,9 @@ public final class VenueCommands
     /** An empty venue in which the operator and so many participants have their sessions. */
     public static Exchange withSessions(final EngineOutput output, final int participants)
     {
-        final Exchange exchange = new Exchange(output);
+        final Exchange exchange = new Exchange(output, NodeBuild.newestBehaviour());
+        exchange.onNewLeadershipTerm(1, NodeBuild.newestBehaviour());
+        exchange.venue().capacity().bytes(CAPACITY_BYTES);
         for (int participant = 0; participant <= participants; participant++)
         {
             exchange.onSessionOpened(OPERATOR_SESSION + participant, participant, 1);

@@ -2,6 +2,7 @@ package io.gavel.benchmarks.recovery;
 
 import io.gavel.benchmarks.engine.CommandTape;
 import io.gavel.benchmarks.engine.VenueCommands;
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.ops.cli.CommandFailure;
@@ -48,7 +49,7 @@ final class EngineRecovery
         final CommandTape snapshot = new CommandTape();
         exchange.writeSnapshot((buffer, offset, length) -> snapshot.add(0, 0, buffer, offset, length));
         exchange = null;
-        final Exchange loaded = new Exchange(EngineOutput.NONE);
+        final Exchange loaded = new Exchange(EngineOutput.NONE, NodeBuild.newestBehaviour());
         startNs = System.nanoTime();
         snapshot.forEach(loaded::onSnapshotRecord);
         final long loadNs = System.nanoTime() - startNs;

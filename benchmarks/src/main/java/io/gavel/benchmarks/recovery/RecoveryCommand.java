@@ -25,7 +25,7 @@ public final class RecoveryCommand extends Benchmark
         description = "Accounts with money and shares (default: ${DEFAULT-VALUE}).")
     private int accounts;
 
-    @Option(names = "--heap", defaultValue = "1g", paramLabel = "SIZE",
+    @Option(names = "--heap", defaultValue = "3g", paramLabel = "SIZE",
         description = "Heap of each node, as -Xmx takes it (default: ${DEFAULT-VALUE}).")
     private String heap;
 

@@ -35,6 +35,7 @@ import io.gavel.venue.Members;
 import io.gavel.venue.ReceiveBuffers;
 import io.gavel.venue.Sleeper;
 import io.gavel.venue.SteadyClock;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -98,13 +99,13 @@ public final class NodeContexts
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
         final Hops hops)
     {
-        return launch(authenticator, credentials, strictness, hops, null);
+        return launch(authenticator, credentials, strictness, hops, () -> null, null);
     }
 
     /** The same, with what the node answers in place of its archive. */
     public ClusteredMediaDriver launch(
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
-        final Hops hops, final ArchiveAdditions additions)
+        final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions)
     {
         final MediaDriver.Context driver = ReceiveBuffers.widen(driver())
             .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
@@ -124,7 +125,8 @@ public final class NodeContexts
         consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
         final LongSupplier ledTermId = () -> Cluster.Role.LEADER.code() == consensus.clusterNodeRoleCounter().get() ?
             consensus.leadershipTermIdCounter().get() : -1;
-        return ConsensusModulePatch.launchGuarded((module) -> new IngressGuard(module, authenticator, ledTermId),
+        return ConsensusModulePatch.launchGuarded(
+            (module) -> new IngressGuard(module, authenticator, ledTermId, notices),
             () -> ClusteredMediaDriver.launch(driver, archive, consensus));
     }
 

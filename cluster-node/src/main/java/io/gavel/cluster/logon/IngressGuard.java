@@ -15,14 +15,17 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.logon.Senders.Sender;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.SessionKeys;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -48,6 +51,8 @@ public final class IngressGuard implements ControlledFragmentHandler
     private final ControlledFragmentHandler module;
     private final VenueAuthenticator logons;
     private final LongSupplier ledTermId;
+    private final Supplier<DirectBuffer> notices;
+    private final ExpandableArrayBuffer notice = new ExpandableArrayBuffer();
     // Of the frame that is being handled.
     private long termId;
     private long sessionId;
@@ -60,6 +65,19 @@ public final class IngressGuard implements ControlledFragmentHandler
     public IngressGuard(
         final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId)
     {
+        this(module, logons, ledTermId, () -> null);
+    }
+
+    /**
+     * A guard that also logs what its node has to say.
+     *
+     * @param notices gives each {@link NodeNotice} once, and else null.
+     */
+    public IngressGuard(
+        final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId,
+        final Supplier<DirectBuffer> notices)
+    {
+        this.notices = notices;
         this.module = module;
         this.logons = logons;
         this.ledTermId = ledTermId;
@@ -140,6 +158,7 @@ public final class IngressGuard implements ControlledFragmentHandler
         }
         sender.counter = counter;
         sender.resumeAt = 0;
+        logNotice(frame);
         final int end = length - Envelope.MAC_LENGTH;
         if (Envelope.CLOSE == templateId || Envelope.HEADER_LENGTH == end)
         {
@@ -156,7 +175,8 @@ public final class IngressGuard implements ControlledFragmentHandler
         {
             final int length = copy.getInt(at, LITTLE_ENDIAN);
             final int body = at + Integer.BYTES;
-            if (length < 0 || length > end - body || sender.mayOnlyAsk && !isQuery(body, length))
+            if (length < 0 || length > end - body || sender.mayOnlyAsk && !isQuery(body, length) ||
+                NodeNotice.isNotice(copy, body, length))
             {
                 return refuse();
             }
@@ -181,11 +201,29 @@ public final class IngressGuard implements ControlledFragmentHandler
     private Action handOn(
         final int templateId, final int offset, final int headerLength, final int bodyLength, final Header frame)
     {
-        plainHeader.wrap(copy, offset).blockLength(headerLength - HEADER).templateId(templateId)
-            .schemaId(MessageHeaderDecoder.SCHEMA_ID).version(MessageHeaderDecoder.SCHEMA_VERSION);
-        copy.putLong(offset + Envelope.TERM_OFFSET, termId, LITTLE_ENDIAN);
-        copy.putLong(offset + Envelope.SESSION_OFFSET, sessionId, LITTLE_ENDIAN);
+        putHeader(copy, templateId, offset, headerLength);
         return module.onFragment(copy, offset, headerLength + bodyLength, frame);
+    }
+
+    private void putHeader(final MutableDirectBuffer buffer, final int templateId, final int offset, final int length)
+    {
+        plainHeader.wrap(buffer, offset).blockLength(length - HEADER).templateId(templateId)
+            .schemaId(MessageHeaderDecoder.SCHEMA_ID).version(MessageHeaderDecoder.SCHEMA_VERSION);
+        buffer.putLong(offset + Envelope.TERM_OFFSET, termId, LITTLE_ENDIAN);
+        buffer.putLong(offset + Envelope.SESSION_OFFSET, sessionId, LITTLE_ENDIAN);
+    }
+
+    // Aeron logs messages of open sessions only, so it goes under the session at hand. If the log has no room now,
+    // the node finds it due again.
+    private void logNotice(final Header frame)
+    {
+        final DirectBuffer due = notices.get();
+        if (null != due)
+        {
+            putHeader(notice, SessionMessageHeaderDecoder.TEMPLATE_ID, 0, AeronCluster.SESSION_HEADER_LENGTH);
+            notice.putBytes(AeronCluster.SESSION_HEADER_LENGTH, due, 0, due.capacity());
+            module.onFragment(notice, 0, AeronCluster.SESSION_HEADER_LENGTH + due.capacity(), frame);
+        }
     }
 
     // A session that an earlier leader opened proves itself. Aeron's answer to the request tells the client so.
@@ -231,10 +269,12 @@ public final class IngressGuard implements ControlledFragmentHandler
             sender = logons.senders().put(
                 sessionId, new Sender(credential.participantId(), termId, null, imageId(frame), false));
         }
-        if (null == sender || null != sender.envelope || sender.imageId != imageId(frame))
+        if (null == sender || null != sender.envelope || sender.imageId != imageId(frame) || NodeNotice.isNotice(
+            buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH))
         {
             return refuse();
         }
+        logNotice(frame);
         if (SessionKeepAliveDecoder.TEMPLATE_ID == templateId)
         {
             logons.onOldSession(sender.participantId);

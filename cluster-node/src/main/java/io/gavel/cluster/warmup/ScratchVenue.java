@@ -1,5 +1,6 @@
 package io.gavel.cluster.warmup;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
@@ -16,6 +17,7 @@ import java.util.SplittableRandom;
 final class ScratchVenue
 {
     private static final long OPERATOR_SESSION = 1;
+    private static final long CAPACITY_BYTES = 1L << 30;
     private static final int TRADERS = 4;
     private static final int INSTRUMENTS = 8;
     private static final int ORDERS = 64;
@@ -52,7 +54,9 @@ final class ScratchVenue
     ScratchVenue(final EngineOutput output, final long seed)
     {
         random = new SplittableRandom(seed);
-        exchange = new Exchange(output);
+        exchange = new Exchange(output, Behaviour.FIFTH);
+        exchange.onNewLeadershipTerm(timeNs, Behaviour.FIFTH);
+        exchange.venue().capacity().bytes(CAPACITY_BYTES);
         exchange.onSessionOpened(OPERATOR_SESSION, 0, timeNs);
         resume(OPERATOR_SESSION);
         addAsset("USD", DECIMALS);

@@ -1,5 +1,6 @@
 package io.gavel.cluster.warmup;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
@@ -49,7 +50,7 @@ public final class SnapshotRehearsal
                 records.bytes.putBytes(records.length + Integer.BYTES, buffer, offset, length);
                 records.length += Integer.BYTES + length;
             });
-            final Exchange loaded = new Exchange(EngineOutput.NONE);
+            final Exchange loaded = new Exchange(EngineOutput.NONE, Behaviour.FIFTH);
             records.load(loaded);
             if (loaded.stateHash() != hash)
             {

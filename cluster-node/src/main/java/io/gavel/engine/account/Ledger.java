@@ -4,6 +4,7 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
 import java.util.Arrays;
+import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongCounterMap;
@@ -29,6 +30,7 @@ public final class Ledger extends RowTable
     // Invariant: 0 <= held <= balance of each row, and the balances of an asset add up to totals[asset].
     private final long[] totals = new long[Limits.ASSETS_MAX + 1];
     private int[] firstOfAccount = {};
+    private final Int2IntCounterMap rowsByParticipant = new Int2IntCounterMap(0);
     private final IntHashSet counted = new IntHashSet();
     private final Long2LongCounterMap positions = new Long2LongCounterMap(0);
 
@@ -133,6 +135,12 @@ public final class Ledger extends RowTable
         return positions.get(key(participantId, asset));
     }
 
+    /** How many balances a participant has in all of its accounts. */
+    public int rowCountOf(final int participantId)
+    {
+        return rowsByParticipant.get(participantId);
+    }
+
     /** All balances of an asset together: deposits less withdrawals. */
     public long total(final int asset)
     {
@@ -180,6 +188,7 @@ public final class Ledger extends RowTable
     protected void onRow(final int row)
     {
         final int accountId = accountId(row);
+        rowsByParticipant.incrementAndGet(accounts.participantId(accountId));
         final int length = firstOfAccount.length;
         if (accountId >= length)
         {

@@ -38,6 +38,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.DayRollSetEncoder;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetCapacityDecoder;
 import io.gavel.schema.SetStrictDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.schema.StrictSetEncoder;
@@ -69,6 +70,7 @@ public final class AdminAdapter
     private final LedgerCommands ledger;
     private final KeyCommands keys;
     private final ListingCommands listings;
+    final CapacityCommands capacity;
     private final ParticipantCommands participants;
     // The command that is being executed.
     private InboundMessage frame;
@@ -94,6 +96,7 @@ public final class AdminAdapter
         ledger = new LedgerCommands(this);
         keys = new KeyCommands(this);
         listings = new ListingCommands(this, phases, massCancels);
+        capacity = new CapacityCommands(this);
         participants = new ParticipantCommands(this, output, connections, keys, massCancels);
     }
 
@@ -122,9 +125,15 @@ public final class AdminAdapter
             if (SetPasswordDecoder.TEMPLATE_ID != message.templateId() && participants.isBarred(participant))
             {
                 answer(0, PARTICIPANT_KILLED);
-                return;
             }
-            execute();
+            else if (capacity.hasRoomFor(message.templateId()))
+            {
+                execute();
+            }
+            else
+            {
+                answer(0, TOO_MANY);
+            }
         }
     }
 
@@ -200,6 +209,7 @@ public final class AdminAdapter
             case ResealApiKeyDecoder.TEMPLATE_ID -> keys.onResealApiKey(frame.decode(new ResealApiKeyDecoder()));
             case ActivateBehaviourDecoder.TEMPLATE_ID ->
                 onActivateBehaviour(frame.decode(new ActivateBehaviourDecoder()));
+            case SetCapacityDecoder.TEMPLATE_ID -> capacity.onSetCapacity(frame.decode(new SetCapacityDecoder()));
             case SetStrictDecoder.TEMPLATE_ID -> onSetStrict(frame.decode(new SetStrictDecoder()));
             case HashStateDecoder.TEMPLATE_ID ->
             {
@@ -241,6 +251,10 @@ public final class AdminAdapter
             // A build that is too old stops here, before it has answered anything.
             behaviour.activate(next);
             venue.lineage().name(venue.timeNs());
+            if (Behaviour.FIFTH == next)
+            {
+                venue.capacity().begin(venue);
+            }
         }
         if (answer(next, reason))
         {
@@ -521,8 +535,8 @@ public final class AdminAdapter
         final RejectReason reason =
             0 != instrumentId && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             NONE != owner ? owner :
-            !isLimit(type, value, burst, instrumentId) ? INVALID_LIMIT :
-            !limits.canSet(ownerId, instrumentId, type) ? TOO_MANY : NONE;
+            !isLimit(scope, type, value, burst, instrumentId) ? INVALID_LIMIT :
+            !limits.canSet(ownerId, instrumentId, type) || value >= 0 && !capacity.hasRoomForLimit() ? TOO_MANY : NONE;
         if (answer(0, reason))
         {
             if (Scope.PARTICIPANT == scope && LimitType.MAX_POSITION_LOTS == type)
@@ -536,7 +550,8 @@ public final class AdminAdapter
         }
     }
 
-    private static boolean isLimit(final LimitType type, final long value, final int burst, final int instrumentId)
+    private boolean isLimit(
+        final Scope scope, final LimitType type, final long value, final int burst, final int instrumentId)
     {
         return value >= -1 && switch (type)
         {
@@ -544,6 +559,8 @@ public final class AdminAdapter
             case ORDER_RATE -> 0 == instrumentId &&
                 (value < 0 || value <= RATE_MAX && burst >= 1 && burst <= RATE_MAX);
             case RESTRICTED -> value <= 1;
+            case CL_ORD_ID_WINDOW -> venue.behaviour().version() >= Behaviour.FIFTH && Scope.PARTICIPANT == scope &&
+                0 == instrumentId && 0 != value;
             case NULL_VAL -> false;
             default -> true;
         };

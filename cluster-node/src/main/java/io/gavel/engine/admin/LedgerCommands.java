@@ -8,6 +8,7 @@ import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.capacity.Table;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Exposures;
@@ -69,7 +70,7 @@ final class LedgerCommands
             delta < -ledger.available(row) ? INSUFFICIENT_BALANCE :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
             delta > 0 && !ledger.canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
-            !ledger.canObtain((int)accountId, assetId) ? TOO_MANY : NONE;
+            !hasRoomFor((int)accountId, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? delta : ledger.balance(row) + delta;
         if (admin.answer(balance, reason))
         {
@@ -98,7 +99,7 @@ final class LedgerCommands
             NONE != account ? account :
             amount <= 0 || from == to || requestKey < 0 ? INVALID_AMOUNT :
             amount > ledger.available(row) ? INSUFFICIENT_BALANCE :
-            !ledger.canObtain((int)to, assetId) ? TOO_MANY : NONE;
+            !hasRoomFor((int)to, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? 0 : ledger.balance(row) - amount;
         if (admin.answer(balance, reason))
         {
@@ -109,6 +110,20 @@ final class LedgerCommands
             admin.events.begin(new TransferredEncoder()).fromAccountId(from).toAccountId(to).amountMinor(amount)
                 .fromBalanceMinor(balance).toBalanceMinor(ledger.balance(toRow)).assetId(assetId);
         }
+    }
+
+    private boolean hasRoomFor(final int accountId, final int assetId)
+    {
+        return ledger.canObtain(accountId, assetId) &&
+            (Ledger.NIL != ledger.find(accountId, assetId) ||
+            admin.capacity.hasRoomFor(Table.BALANCES, Table.BALANCE_BYTES)) &&
+            (!addsRequestKey() || admin.capacity.hasRoomFor(Table.REFERENCE_DATA, Table.REQUEST_KEY_BYTES));
+    }
+
+    // The operators' keys are few enough not to be counted.
+    private boolean addsRequestKey()
+    {
+        return requestKey > 0 && admin.isOfTrader() && requestKeys.count() < RequestKeys.TRADER_KEYS_MAX;
     }
 
     private RejectReason check(final long accountId, final int assetId)
@@ -153,6 +168,10 @@ final class LedgerCommands
 
     private void remember(final long resultId)
     {
+        if (addsRequestKey())
+        {
+            venue.capacity().onRequestKeyKept();
+        }
         if (requestKey > 0)
         {
             requestKeys.add(requestKey, digest, resultId);

@@ -78,6 +78,9 @@ class Nodes
     /** Places in the tables of pages that were enlarged, of all books: see {@link PageTable}. */
     int pagePlaces;
 
+    /** The most pages that there were. */
+    int pagesPeak;
+
     final int ordersMax;
     private final int pagesMax;
     private int orderCapacity;
@@ -221,7 +224,7 @@ class Nodes
             ensurePages(pagesUsed + 1);
             page = NO_PAGE - ++pagesUsed * PAGE_UNITS;
         }
-        pageCount++;
+        pagesPeak = Math.max(pagesPeak, ++pageCount);
         clearPage(page, firstKey, parent);
         return page;
     }

@@ -37,7 +37,13 @@ public final class OrderBook
      */
     public boolean canRest(final Side side, final long priceTicks)
     {
-        return pool.hasRoomForAnyLevel || pool.hasLevel(sides, PriceTree.at(side), PriceTree.key(side, priceTicks));
+        return pool.hasRoomForAnyLevel && pool.hasBytesForLevel() || hasLevel(side, priceTicks);
+    }
+
+    /** Whether orders rest at a price. */
+    public boolean hasLevel(final Side side, final long priceTicks)
+    {
+        return pool.hasLevel(sides, PriceTree.at(side), PriceTree.key(side, priceTicks));
     }
 
     /**

@@ -22,6 +22,13 @@ public final class OrderPool extends PriceTree
     /** The generations of a slot come in so many blocks. Each epoch of a venue has a block of its own. */
     public static final int BLOCKS = 256;
 
+    // What capacity counts, with the spare half of arrays that double.
+    private static final int PAGE_BYTES = 352;
+    private static final int TREE_NODE_BYTES = 536;
+
+    /** The most that a new price level adds to {@link #levelBytes()}. */
+    public static final int LEVEL_BYTES_MAX = PAGE_BYTES + HEIGHT_MAX * TREE_NODE_BYTES;
+
     private static final int BLOCK_BITS = 23;
     private static final int TREE_NODES_MIN = 1 << 20;
 
@@ -35,6 +42,7 @@ public final class OrderPool extends PriceTree
     private int freeOrder = NIL;
     private int allocatedCount;
     private int block;
+    private long levelBytesMax = Long.MAX_VALUE;
     // A slot is retired after the generation that has all of these bits.
     private int lastGeneration = Integer.MAX_VALUE;
 
@@ -71,6 +79,52 @@ public final class OrderPool extends PriceTree
     {
         ensurePages(Math.min(levels, ordersMax) / 2);
         ensureOrders(Math.min(orders, ordersMax));
+    }
+
+    /** What the price levels of all books take, as capacity counts it. */
+    public long levelBytes()
+    {
+        return levelBytes(pageCount(), charge);
+    }
+
+    /** The same with the pages and tree nodes that are kept for use again. */
+    public long levelPeakBytes()
+    {
+        return levelBytes(pagesPeak, chargePeak);
+    }
+
+    private static long levelBytes(final long pages, final long treeNodes)
+    {
+        return pages * PAGE_BYTES + treeNodes * TREE_NODE_BYTES;
+    }
+
+    /** No new level may raise {@link #levelPeakBytes()} above this. */
+    public void limitLevels(final long peakBytesMax)
+    {
+        levelBytesMax = peakBytesMax;
+    }
+
+    boolean hasBytesForLevel()
+    {
+        final long after = levelBytes(Math.max(pagesPeak, pageCount() + 1), Math.max(chargePeak, charge + HEIGHT_MAX));
+        return after <= levelBytesMax || after == levelPeakBytes();
+    }
+
+    public int pagesPeak()
+    {
+        return pagesPeak;
+    }
+
+    public int treeNodesPeak()
+    {
+        return chargePeak;
+    }
+
+    /** Sets the peaks, but not below what there is. */
+    public void restorePeaks(final int pages, final int treeNodes)
+    {
+        pagesPeak = Math.max(pages, pageCount());
+        chargePeak = Math.max(treeNodes, charge);
     }
 
     /** Whether {@link #allocate()} would give nothing. */

@@ -66,6 +66,9 @@ class PriceTree extends Nodes
      */
     boolean hasRoomForAnyLevel = true;
 
+    /** The highest charge that there was. */
+    int chargePeak;
+
     private final int chargeMax;
     private int used = 1;
     private int freeNode = NONE;
@@ -258,6 +261,7 @@ class PriceTree extends Nodes
     private void charge(final int nodes)
     {
         charge += nodes;
+        chargePeak = Math.max(chargePeak, charge);
         hasRoomForAnyLevel = charge + HEIGHT_MAX <= chargeMax;
         if (charge > chargeMax)
         {

@@ -2,9 +2,9 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
-import io.gavel.engine.SaltedHash;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Collar;
@@ -33,6 +33,8 @@ public final class OrderEntry
     private final MassCancels massCancels;
     private final PreTradeRisk risk;
     private final OrderRows rows;
+    private final Admission admission;
+    private final ClOrdIdUse idUse;
     private final OrderForm commandForm = new OrderForm();
     private final UnsafeBuffer exitId = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
     private final ClOrdId clOrdId = new ClOrdId();
@@ -57,6 +59,8 @@ public final class OrderEntry
         this.massCancels = massCancels;
         risk = new PreTradeRisk(venue);
         rows = new OrderRows(venue);
+        admission = new Admission(venue);
+        idUse = new ClOrdIdUse(venue, admission);
     }
 
     /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
@@ -76,7 +80,7 @@ public final class OrderEntry
             return;
         }
         // After this point the order must be accepted.
-        participant.clOrdIds().add(historyKey(participant));
+        idUse.use(participant);
         final int slot = accept(participant, connection, command.clientSeq());
         answer.set(venue.pool().orderId(slot), venue.eventSeq(), NONE);
         matcher.enter(slot, instrument);
@@ -165,7 +169,7 @@ public final class OrderEntry
             return RejectReason.RATE_EXCEEDED;
         }
         RejectReason reason =
-            clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : checkClOrdId(participant, historyKey(participant));
+            clOrdId.isEmpty() ? RejectReason.INVALID_CL_ORD_ID : idUse.check(participant, clOrdId, form.reusedOrderId);
         reason = NONE != reason ? reason : isLate ? RejectReason.DEADLINE_PASSED :
             null == instrument || instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
@@ -175,7 +179,29 @@ public final class OrderEntry
         reason = NONE != reason ? reason : askMarket((int)account, participantId);
         reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(form.awaitsRise());
         reason = NONE != reason || !form.areFundsRequired ? reason : checkFunds((int)account, participantId);
-        return NONE != reason ? reason : checkMeansAndRoom((int)account, participant);
+        reason = NONE != reason ? reason : checkMeansAndRoom((int)account, participant);
+        return NONE != reason ? reason : checkCapacity(participant);
+    }
+
+    // An exit is not asked: it takes the room that its entry leaves.
+    private RejectReason checkCapacity(final Participant participant)
+    {
+        if (venue.capacity().isDiskFull())
+        {
+            return RejectReason.DISK_FULL;
+        }
+        return admission.isRoomy() ? NONE : admission.checkOrder(participant, mayStay(),
+            mayStay() && needsLevel(form.isStop(), form.side), rows.needsExposure(), rows.needsBalance());
+    }
+
+    private boolean mayStay()
+    {
+        return form.mayRest() || form.isStop() || form.isForAuction() || instrument.trading().isCollecting();
+    }
+
+    private boolean needsLevel(final boolean isStop, final Side side)
+    {
+        return isStop || !instrument.book().hasLevel(side, priceTicks);
     }
 
     private RejectReason checkMeansAndRoom(final int accountId, final Participant participant)
@@ -183,20 +209,6 @@ public final class OrderEntry
         rows.find(accountId, participant.participantId(), instrument);
         final RejectReason reason = checkMeans(Orders.NIL, form.side, Math.max(priceTicks, form.stopLimitTicks));
         return NONE != reason ? reason : checkRoom(participant);
-    }
-
-    // An id that is used again counts together with the order that had it before. So that too is accepted once.
-    private long historyKey(final Participant participant)
-    {
-        return 0 == form.reusedOrderId || !participant.clOrdIds().contains(clOrdId.hash()) ? clOrdId.hash() :
-            SaltedHash.mix(form.reusedOrderId, clOrdId.hash());
-    }
-
-    private RejectReason checkClOrdId(final Participant participant, final long historyKey)
-    {
-        return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID : participant.clOrdIds().contains(historyKey) ||
-            Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
-            RejectReason.DUPLICATE_CL_ORD_ID : participant.clOrdIds().isFull() ? RejectReason.CL_ORD_IDS_FULL : NONE;
     }
 
     // What may be entered in the phase and within the collars, and at which price.
@@ -344,7 +356,7 @@ public final class OrderEntry
     private RejectReason checkRoom(final Participant participant)
     {
         final TradingState trading = instrument.trading();
-        final boolean mayStay = form.mayRest() || form.isStop() || form.isForAuction() || trading.isCollecting();
+        final boolean mayStay = mayStay();
         final int place = form.isStop() ? Orders.PLACE_STOPS : TimeInForce.AT_THE_CLOSE == form.timeInForce &&
             TradingPhase.CLOSING_AUCTION != trading.phase() ? Orders.PLACE_AT_CLOSE : Orders.PLACE_BOOK;
         return venue.pool().isFull() ? RejectReason.ORDERS_FULL :
@@ -409,7 +421,7 @@ public final class OrderEntry
         }
         if (!clOrdId.isEmpty())
         {
-            participant.clOrdIds().add(clOrdId.hash());
+            idUse.use(participant);
             orders.rename(slot, clOrdId);
         }
         orders.terms(slot, priceTicks, (int)form.lots);
@@ -456,7 +468,7 @@ public final class OrderEntry
             return RejectReason.RATE_EXCEEDED;
         }
         RejectReason reason = !clOrdId.isValid() ? RejectReason.INVALID_CL_ORD_ID :
-            clOrdId.isEmpty() ? NONE : checkClOrdId(participant, clOrdId.hash());
+            clOrdId.isEmpty() ? NONE : idUse.check(participant, clOrdId, 0);
         reason = NONE != reason ? reason : Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
             checkUnits(command, connection, slot);
         reason = NONE != reason ? reason : form.amend(command, orders, slot, venue.timeNs());
@@ -480,6 +492,12 @@ public final class OrderEntry
         {
             rows.take(slot, instrument);
             reason = checkMeans(slot, orders.side(slot), orders.heldTicks(slot, priceTicks));
+        }
+        if (NONE == reason && !isReduction)
+        {
+            reason = venue.capacity().isDiskFull() ? RejectReason.DISK_FULL :
+                admission.isRoomy() || !needsLevel(Orders.PLACE_STOPS == orders.place(slot), orders.side(slot)) ||
+                admission.hasRoomForLevel(participant) ? NONE : RejectReason.PRICE_LEVELS_FULL;
         }
         return NONE != reason ||
             hasLevel(orders.place(slot), orders.isWatched(slot), orders.side(slot), orders.awaitsRise(slot)) ?

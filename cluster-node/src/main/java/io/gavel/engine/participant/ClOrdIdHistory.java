@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * The client order ids that a participant has used today, as salted hashes. Up to sixteen that were likely used one
- * after the other share a record: their hashes differ in the lowest four bits alone. The table that finds the records
- * grows by one bucket with each, so that no order has to wait until many others have been moved.
+ * The client order ids that a participant has used today under behaviour 1 to 4, as salted hashes; later ones are
+ * {@link UsedIds}. Up to sixteen that were likely used one after the other share a record: their hashes differ in the
+ * lowest four bits alone. The table that finds the records grows by one bucket with each, so that no order has to wait
+ * until many others have been moved.
  */
 public final class ClOrdIdHistory
 {
@@ -64,6 +65,19 @@ public final class ClOrdIdHistory
     {
         recordCount = 0;
         count = 0;
+    }
+
+    /** Begins a day on which none will be added. */
+    void release()
+    {
+        beginDay();
+        Arrays.fill(chunks, null);
+    }
+
+    /** What the records take. */
+    public long bytes()
+    {
+        return (long)recordCount * Integer.BYTES << RECORD_SHIFT;
     }
 
     public int count()

@@ -17,7 +17,7 @@ import org.agrona.collections.MutableInteger;
 public record Participant(
     int participantId, Access access, long hashSalt, Connection[] connections,
     ClOrdIdHistory clOrdIds, IntArrayList accountIds, MutableInteger openOrderCount, RequestKeys requestKeys,
-    ConnectionTimer deadMansTimer)
+    ConnectionTimer deadMansTimer, UsedIds usedIds)
 {
     /** Of one that reads nobody's executions. */
     public static final int NOBODY = -1;
@@ -32,11 +32,12 @@ public record Participant(
         public boolean isDisabled;
     }
 
-    Participant(final int participantId, final long hashSalt)
+    Participant(final int participantId, final long hashSalt, final IdBlocks idBlocks)
     {
         this(participantId, new Access(), hashSalt, new Connection[Limits.CONNECTIONS_PER_PARTICIPANT_MAX],
             new ClOrdIdHistory(), new IntArrayList(), new MutableInteger(),
-            new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt), new ConnectionTimer());
+            new RequestKeys(RequestKeys.TRADER_KEYS_MAX, hashSalt), new ConnectionTimer(),
+            new UsedIds(idBlocks, hashSalt));
     }
 
     public ParticipantCredential credential()

@@ -27,6 +27,7 @@ public final class Participants
     private final ObjectHashSet<String> lowerCaseNames = new ObjectHashSet<>();
     private final List<Participant> participants = new ArrayList<>();
     private final ApiKeys apiKeys = new ApiKeys();
+    private final IdBlocks idBlocks = new IdBlocks();
     // Of the keys of all who were added so far, as they were then: it says nothing to who does not know each of them.
     private long saltChain;
 
@@ -74,7 +75,7 @@ public final class Participants
                 credential.participantId() + " " + credential.name());
         }
         saltChain = 0 != hashSalt ? hashSalt : mix(mix(saltChain, credential.storedKey()), credential.serverKey());
-        final Participant participant = new Participant(credential.participantId(), saltChain);
+        final Participant participant = new Participant(credential.participantId(), saltChain, idBlocks);
         participant.access().credential = credential;
         participant.access().role = role;
         participant.access().ofParticipantId = ofParticipantId;
@@ -95,6 +96,26 @@ public final class Participants
     {
         final Participant participant = get(participantId);
         return null != participant && (participant.isDisabled() || get(participant.seenParticipantId()).isDisabled());
+    }
+
+    /** Forgets all client order ids; also the memory of those of the older kind, where no more of them come. */
+    public void beginDay(final boolean hasUsedIds)
+    {
+        idBlocks.beginDay();
+        for (final Participant participant : participants)
+        {
+            participant.usedIds().beginDay();
+            participant.clOrdIds().beginDay();
+            if (hasUsedIds)
+            {
+                participant.clOrdIds().release();
+            }
+        }
+    }
+
+    public IdBlocks idBlocks()
+    {
+        return idBlocks;
     }
 
     public ApiKeys apiKeys()

@@ -25,7 +25,14 @@ public final class Exposures extends RowTable
     private static final int DAY_NOTIONAL = 6;
     private static final int BALANCES = 7;
 
+    // Below this, idle rows are not worth the search.
+    private static final int ROWS_KEPT = 1 << 16;
+
     private int day;
+    // Rows with open orders; those and the rows that have traded today; and the most of the latter that there were.
+    private int openRows;
+    private int liveRows;
+    private int peakRows;
     // Where the next idle row is looked for.
     private int hand;
 
@@ -57,6 +64,51 @@ public final class Exposures extends RowTable
             }
         }
         return NIL;
+    }
+
+    @Override
+    protected boolean hasManyIdleRows()
+    {
+        return rowCount() >= ROWS_KEPT && liveRows < rowCount() / 4 * 3;
+    }
+
+    /** Whether a row has no figures, or is not there: the two are the same to all that is decided. */
+    public boolean isIdle(final int row)
+    {
+        return !isOpen(row) && !hasTraded(row);
+    }
+
+    private boolean isOpen(final int row)
+    {
+        return 0 != (openBuyLots(row) | openSellLots(row) | openNotionalMinor(row));
+    }
+
+    private boolean hasTraded(final int row)
+    {
+        return 0 != (dayTradedLots(row) | dayTradedNotionalMinor(row));
+    }
+
+    /** Rows that are not idle. */
+    public int liveRows()
+    {
+        return liveRows;
+    }
+
+    /** The most rows that were not idle at one time. */
+    public int peakRows()
+    {
+        return peakRows;
+    }
+
+    public void restorePeak(final int rows)
+    {
+        peakRows = Math.max(rows, liveRows);
+    }
+
+    private void addLive(final int rows)
+    {
+        liveRows += rows;
+        peakRows = Math.max(peakRows, liveRows);
     }
 
     /** What is told of each row, for the snapshot. */
@@ -91,6 +143,7 @@ public final class Exposures extends RowTable
     public void beginDay(final int newDay)
     {
         day = newDay;
+        liveRows = openRows;
     }
 
     /** Begins a day in some instruments only, which takes a look at each row. */
@@ -129,16 +182,6 @@ public final class Exposures extends RowTable
         }
     }
 
-    private boolean hasTraded(final int row)
-    {
-        return 0 != (dayTradedLots(row) | dayTradedNotionalMinor(row));
-    }
-
-    private boolean isIdle(final int row)
-    {
-        return 0 == (openBuyLots(row) | openSellLots(row) | openNotionalMinor(row)) && !hasTraded(row);
-    }
-
     /** Adds open quantity, of an order that was accepted or grew; a sum that no long holds is an invariant violated. */
     public void addOpen(final int row, final Side side, final long lots, final long notionalMinor)
     {
@@ -162,8 +205,14 @@ public final class Exposures extends RowTable
         {
             throw violation(row, lots, notionalMinor);
         }
+        final boolean wasOpen = isOpen(row);
         set(row, cell, lotsAfter);
         set(row, OPEN_NOTIONAL, notionalAfter);
+        if (wasOpen != isOpen(row))
+        {
+            openRows += wasOpen ? -1 : 1;
+            addLive(hasTraded(row) ? 0 : wasOpen ? -1 : 1);
+        }
     }
 
     /** Counts a trade of today. What no long holds counts as the most that it does. */
@@ -185,9 +234,11 @@ public final class Exposures extends RowTable
     public void restoreDay(final int row, final long lots, final long notionalMinor)
     {
         requirePositive(row, lots, notionalMinor);
+        final int before = isIdle(row) ? 0 : 1;
         set(row, DAY, day);
         set(row, DAY_LOTS, lots);
         set(row, DAY_NOTIONAL, notionalMinor);
+        addLive((isIdle(row) ? 0 : 1) - before);
     }
 
     /** Where an account's balances of the instrument are, the base asset's row above that of the quote asset; or 0. */

@@ -62,6 +62,17 @@ public final class OrderRows
             (NIL != participantExposure || venue.participantExposures().hasRoom());
     }
 
+    public boolean needsBalance()
+    {
+        return NIL == quote || NIL == base;
+    }
+
+    public boolean needsExposure()
+    {
+        return venue.accountExposures().isIdle(accountExposure) ||
+            venue.participantExposures().isIdle(participantExposure);
+    }
+
     /** Makes those that are not there: whether they can be made must have been asked. */
     public void obtain()
     {

@@ -5,6 +5,7 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.Lineage;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.order.ExpiryQueue;
@@ -86,6 +87,10 @@ public final class Connections implements ExpiryQueue.Terms
             replies.resumeAck(sessionId, correlationId, participantId, connectionId, null, reason);
             return;
         }
+        if (null == participant.connection(connectionId))
+        {
+            venue.capacity().onConnectionMade();
+        }
         final Connection connection = participant.obtainConnection(connectionId);
         final Lineage lineage = venue.lineage();
         final boolean isSameVenue = resume.venueId() == lineage.venueId();
@@ -122,6 +127,8 @@ public final class Connections implements ExpiryQueue.Terms
             connectionId < 0 || connectionId >= Limits.CONNECTIONS_PER_PARTICIPANT_MAX ||
                 Session.NO_CONNECTION != session.connectionId() && connectionId != session.connectionId() ?
                 RejectReason.INVALID_CONNECTION :
+            null == participant.connection(connectionId) && !new Admission(venue).hasRoomForConnection(participant) ?
+            RejectReason.TOO_MANY :
             session.mayResume(venue.timeNs()) ? RejectReason.NONE : RejectReason.RATE_EXCEEDED;
     }
 

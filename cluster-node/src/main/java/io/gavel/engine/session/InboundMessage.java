@@ -6,6 +6,7 @@ import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.FeeQueryDecoder;
 import io.gavel.schema.FeeTableQueryDecoder;
 import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetCapacityDecoder;
 import io.gavel.schema.SetStrictDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.venue.SchemaVersion;
@@ -58,7 +59,7 @@ public final class InboundMessage
             new ActivateBehaviourDecoder(), new TakeSnapshotDecoder(), new AddApiKeyDecoder(),
             new RevokeApiKeyDecoder(), new SetStrictDecoder(), new SetPasswordDecoder(),
             new DisableParticipantDecoder(), new EnableParticipantDecoder(), new SetRoleDecoder(),
-            new ResealApiKeyDecoder());
+            new SetCapacityDecoder(), new ResealApiKeyDecoder());
     }
 
     private DirectBuffer buffer;

@@ -2,6 +2,7 @@ package io.gavel.engine.snapshot;
 
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotCapacityDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -29,7 +30,7 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotVenueDecoder.TEMPLATE_ID, SnapshotConnectionDecoder.TEMPLATE_ID,
                 SnapshotOutcomesDecoder.TEMPLATE_ID, SnapshotReportsDecoder.TEMPLATE_ID,
                 SnapshotSessionDecoder.TEMPLATE_ID, SnapshotTraderTimerDecoder.TEMPLATE_ID,
-                SnapshotEndDecoder.TEMPLATE_ID ->
+                SnapshotCapacityDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }
             default -> value = StateHash.hash(buffer, offset, length, value);

@@ -35,6 +35,9 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotDayRollDecoder;
+import io.gavel.schema.SnapshotCapacityDecoder;
+import io.gavel.schema.SnapshotIdCellsDecoder;
+import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -61,6 +64,7 @@ public final class SnapshotLoader
     private final UnsafeBuffer record = new UnsafeBuffer();
     private final SnapshotOrdersDecoder ordersRecord = new SnapshotOrdersDecoder();
     private final OrderRows orderRows;
+    private final UsedIdsLoader usedIds = new UsedIdsLoader();
     private final ClOrdId clOrdId = new ClOrdId();
     private final ClOrdId sellClOrdId = new ClOrdId();
     // Outcomes and reports that connections have, and that are not loaded yet.
@@ -153,6 +157,10 @@ public final class SnapshotLoader
                 BODY + SnapshotAssetDecoder.symbolEncodingOffset(), read(new SnapshotAssetDecoder()).decimals());
             case SnapshotParticipantDecoder.TEMPLATE_ID -> loadParticipant();
             case SnapshotClOrdIdsDecoder.TEMPLATE_ID -> loadClOrdIds();
+            case SnapshotIdTableDecoder.TEMPLATE_ID -> usedIds.onTable(read(new SnapshotIdTableDecoder()), venue);
+            case SnapshotIdCellsDecoder.TEMPLATE_ID -> usedIds.onCells(read(new SnapshotIdCellsDecoder()));
+            case SnapshotCapacityDecoder.TEMPLATE_ID ->
+                venue.capacity().restore(read(new SnapshotCapacityDecoder()), venue);
             case SnapshotConnectionDecoder.TEMPLATE_ID -> loadConnection();
             case SnapshotOutcomesDecoder.TEMPLATE_ID -> loadOutcomes();
             case SnapshotReportsDecoder.TEMPLATE_ID -> loadReports();
@@ -557,6 +565,7 @@ public final class SnapshotLoader
         require(0 == missing, "whole windows of outcomes and reports", missing);
         venue.pool().endRestore();
         checkHeld();
+        venue.capacity().recount(venue);
         for (int id = 1; id <= venue.instruments().count(); id++)
         {
             final Instrument instrument = venue.instruments().get(id);

@@ -1,5 +1,6 @@
 package io.gavel.engine.snapshot;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
@@ -25,6 +26,8 @@ import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
+import io.gavel.engine.participant.IdSet;
+import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
@@ -34,6 +37,9 @@ import io.gavel.engine.session.Session;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotDayRollEncoder;
+import io.gavel.schema.SnapshotCapacityEncoder;
+import io.gavel.schema.SnapshotIdCellsEncoder;
+import io.gavel.schema.SnapshotIdTableEncoder;
 import io.gavel.venue.Epochs;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -105,9 +111,14 @@ public final class SnapshotWriter
             .malformedCount(venue.malformedCount()).slotCount(venue.pool().slotCount())
             .venueId(venue.lineage().venueId()));
         writeEpochs();
+        if (venue.behaviour().version() >= Behaviour.FIFTH)
+        {
+            send(venue.capacity().write(begin(new SnapshotCapacityEncoder()), venue));
+        }
         writeAssets();
         writeParticipants();
         writeClOrdIds();
+        writeUsedIds();
         writeConnections();
         writeSessions();
         writeAccounts();
@@ -271,6 +282,28 @@ public final class SnapshotWriter
                 begin(record).participantId(participant.participantId()).idsCount(CL_ORD_IDS_PER_RECORD));
             participant.clOrdIds().forEach((hash) -> rows.group().next().hash(hash));
             rows.end();
+        }
+    }
+
+    private void writeUsedIds()
+    {
+        final SnapshotIdCellsEncoder record = new SnapshotIdCellsEncoder();
+        final Rows<SnapshotIdCellsEncoder.CellsEncoder> rows =
+            new Rows<>(record, CL_ORD_IDS_PER_RECORD, () -> begin(record).cellsCount(CL_ORD_IDS_PER_RECORD));
+        for (int id = 0; id < venue.participants().count(); id++)
+        {
+            for (short number = 0; number < UsedIdsLoader.TABLES; number++)
+            {
+                final IdSet set = venue.participants().get(id).usedIds().generation(number / 2);
+                final IdTable table = set.table(number % 2);
+                if (table.bucketCount() > 0)
+                {
+                    send(begin(new SnapshotIdTableEncoder()).idCount(set.count()).participantId(id)
+                        .bucketCount(table.bucketCount()).table(number));
+                    table.forEachCell((cell) -> rows.group().next().cell(cell));
+                    rows.end();
+                }
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.SessionKeys;
@@ -74,6 +75,17 @@ class IngressGuardTest
 
         assertEquals(sent, logged);
         assertEquals(frames.size(), strictness.refusedFrames());
+    }
+
+    @Test
+    void shouldHandOnNoNoticeOfAClient()
+    {
+        final DirectBuffer notice = new NodeNotice(1, 1, true).encode();
+        assertTrue(publisher.offer(notice, 0, notice.capacity()));
+        publisher.flush();
+        deliver(frames.get(0));
+        assertEquals(List.of(), logged);
+        assertEquals(1, strictness.refusedFrames());
     }
 
     @Test

@@ -51,6 +51,9 @@ public final class Examples
         diff /var/lib/gavel/node0 /var/lib/gavel/node1
         log /var/lib/gavel/node0 --from 2026-11-27T14:00:00-05:00 --limit 100
         backup --dir /var/backups/gavel
+        plan --orders-per-day 1e9 --symbols 100 --users 10000 --keep 30d
+        capacity show
+        capacity set 6g --why "the nodes have 10g of heap now"
         activate 2 --why "release 7"
         strict on --why "all brokers have upgraded"
         strict off --why "one broker went back"

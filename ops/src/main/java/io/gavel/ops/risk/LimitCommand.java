@@ -33,13 +33,13 @@ import java.math.BigDecimal;
 public final class LimitCommand extends CommandGroup
 {
     private static final String TYPES = "MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL, MAX_DAY_LOTS, MAX_DAY_NOTIONAL, " +
-        "MAX_POSITION_LOTS, MAX_OPEN_ORDERS, ORDER_RATE or RESTRICTED.";
+        "MAX_POSITION_LOTS, MAX_OPEN_ORDERS, ORDER_RATE, RESTRICTED or CL_ORD_ID_WINDOW.";
 
     /** What is bounded, as people write it. */
     enum Type
     {
         MAX_ORDER_LOTS, MAX_ORDER_NOTIONAL, MAX_DAY_LOTS, MAX_DAY_NOTIONAL, MAX_POSITION_LOTS, MAX_OPEN_ORDERS,
-        ORDER_RATE, RESTRICTED;
+        ORDER_RATE, RESTRICTED, CL_ORD_ID_WINDOW;
 
         private LimitType type()
         {
@@ -58,7 +58,7 @@ public final class LimitCommand extends CommandGroup
         private Type type;
 
         @Parameters(index = "3", arity = "0..1", paramLabel = "VALUE",
-            description = "Lots, orders, or orders a second; none for RESTRICTED. For a NOTIONAL money with " +
+            description = "Lots, orders, ids, or orders a second; none for RESTRICTED. For a NOTIONAL money with " +
                 "--symbol, else smallest units of what each instrument is paid in.")
         private BigDecimal value;
 

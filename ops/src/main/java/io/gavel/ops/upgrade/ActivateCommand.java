@@ -2,6 +2,10 @@ package io.gavel.ops.upgrade;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.cluster.config.NodeHeap;
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.ops.capacity.NodeCapacity;
 import io.gavel.ops.cli.AdminReports;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.OperatorCommand;
@@ -76,9 +80,24 @@ public final class ActivateCommand extends OperatorCommand
                     Math.max(1, node.behaviourVersionMax()) + ", not " + version +
                     ": restart it with a newer build first, nothing was changed");
             }
+            checkHeap(i, node);
             known = Math.min(known, node.behaviourVersionMax());
         }
         return known;
+    }
+
+    // Capacity comes from the leader's heap, and any node may lead by then.
+    private void checkHeap(final int nodeId, final NodeStatus node)
+    {
+        final NodeCapacity capacity = NodeCapacity.of(node);
+        final long wantedBytes = capacity.neededBytes() / Capacity.TIGHT_PERCENT * 100;
+        if (version >= Behaviour.FIFTH && node.behaviourVersion() < Behaviour.FIFTH &&
+            wantedBytes > NodeHeap.withMargin(capacity.nodeMaxBytes()))
+        {
+            throw new CommandFailure("behaviour " + Behaviour.FIFTH + " brings a capacity, and with the heap of node " +
+                nodeId + " the venue would refuse orders at once: restart the nodes one by one with at least " +
+                "GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(wantedBytes) + " first, nothing was changed");
+        }
     }
 
     private void awaitNodes() throws InterruptedException

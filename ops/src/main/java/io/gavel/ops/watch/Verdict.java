@@ -38,7 +38,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     static Verdict of(final Sample sample)
     {
         // In the order of their urgency.
-        final List<Verdict> findings = Stream.of(divergence(sample), leadership(sample), deadNodes(sample),
+        final List<Verdict> findings = Stream.of(divergence(sample), leadership(sample),
+            CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), consumers(sample),
             gateways(sample), masterKey(sample), errors(sample), builds(sample), strictness(sample))
             .flatMap(found -> found).toList();

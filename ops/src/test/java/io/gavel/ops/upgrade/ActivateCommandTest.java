@@ -83,6 +83,14 @@ class ActivateCommandTest
     }
 
     @Test
+    void shouldBringNoCapacityThatTheStateWouldFillAtOnce() throws IOException
+    {
+        node(4, ",\"behaviourVersionMax\":5,\"capacity\":{\"neededBytes\":600000000,\"nodeMaxBytes\":700000000}");
+        assertRefused("GAVEL_JAVA_OPTS=-Xmx1280m",
+            Run.against(venue, "activate", "5", "--why", "release 7", "--members", addresses.get(0)));
+    }
+
+    @Test
     void shouldSayToTheVenueWhatEveryNodeKnows() throws IOException
     {
         node(2, ",\"behaviourVersionMax\":7,\"build\":\"aa\"");

@@ -1,0 +1,55 @@
+package io.gavel.benchmarks.cluster;
+
+import io.gavel.ops.cli.CommandFailure;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a process or a directory really takes. */
+final class LiveSizes
+{
+    private static final Pattern HEAP_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+    // What the serial collector leaves in place of dead objects.
+    private static final Pattern FILLER = Pattern.compile("(\\d+) +\\[Ljdk.internal.vm.FillerElement;");
+    private static final Pattern DISK_TOTAL = Pattern.compile("(?m)^(\\d+)\\s");
+
+    private LiveSizes()
+    {
+    }
+
+    /** The objects that a JVM can reach. It stops that JVM for a full collection. */
+    static long heapBytes(final long pid) throws IOException, InterruptedException
+    {
+        final String histogram = run(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+            Long.toString(pid), "GC.class_histogram");
+        final Matcher filler = FILLER.matcher(histogram);
+        return number(HEAP_TOTAL, histogram) - (filler.find() ? Long.parseLong(filler.group(1)) : 0);
+    }
+
+    /** Allocated blocks, as a recording's files are sparse. A file that goes meanwhile is left out. */
+    static long diskBytes(final Path directory) throws IOException, InterruptedException
+    {
+        return number(DISK_TOTAL, run("du", "-sk", directory.toString())) << 10;
+    }
+
+    private static String run(final String... command) throws IOException, InterruptedException
+    {
+        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        process.waitFor();
+        return output;
+    }
+
+    private static long number(final Pattern pattern, final String output)
+    {
+        final Matcher matcher = pattern.matcher(output);
+        if (!matcher.find())
+        {
+            throw new CommandFailure("a size can't be measured: " + output.lines().findFirst().orElse("no output"));
+        }
+        return Long.parseLong(matcher.group(1));
+    }
+}

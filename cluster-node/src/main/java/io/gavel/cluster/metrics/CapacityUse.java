@@ -1,0 +1,93 @@
+package io.gavel.cluster.metrics;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.capacity.Table;
+import io.gavel.monitoring.Meters;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/** How much of the capacity is used, noted by the service's thread and read by any. */
+public final class CapacityUse
+{
+    private static final int PARTICIPANTS_PER_LOOK = 64;
+    private static final Table[] TABLES = Table.values();
+
+    private final AtomicLongArray liveBytes = new AtomicLongArray(TABLES.length);
+    private volatile long capacityBytes;
+    private volatile long usedBytes;
+    private volatile long neededBytes;
+    private volatile boolean isDiskFull;
+    private volatile int heaviestId;
+    private volatile long heaviestBytes;
+
+    private Admission admission;
+    private int nextParticipantId;
+    private int leadingId;
+    private long leadingBytes;
+
+    /** Notes the sizes of the one venue. Participants are looked at a few at a time. */
+    public void look(final Venue venue)
+    {
+        final Capacity capacity = venue.capacity();
+        capacity.measure(venue);
+        capacityBytes = capacity.bytes();
+        usedBytes = capacity.usedBytes();
+        neededBytes = capacity.neededBytes();
+        isDiskFull = capacity.isDiskFull();
+        for (final Table table : TABLES)
+        {
+            liveBytes.setRelease(table.ordinal(), capacity.liveBytes(table));
+        }
+
+        admission = null == admission ? new Admission(venue) : admission;
+        final int end = Math.min(venue.participants().count(), nextParticipantId + PARTICIPANTS_PER_LOOK);
+        for (; nextParticipantId < end; nextParticipantId++)
+        {
+            final long bytes = admission.ownBytes(venue.participants().get(nextParticipantId));
+            leadingId = bytes > leadingBytes ? nextParticipantId : leadingId;
+            leadingBytes = Math.max(bytes, leadingBytes);
+        }
+        if (end == venue.participants().count())
+        {
+            heaviestId = leadingId;
+            heaviestBytes = leadingBytes;
+            nextParticipantId = 0;
+            leadingBytes = 0;
+        }
+    }
+
+    /** One JSON object, for a node whose heap holds so much. */
+    public String json(final long nodeMaxBytes)
+    {
+        final StringBuilder json = new StringBuilder("{\"bytes\":").append(capacityBytes)
+            .append(",\"usedBytes\":").append(usedBytes).append(",\"neededBytes\":").append(neededBytes)
+            .append(",\"nodeMaxBytes\":").append(nodeMaxBytes).append(",\"diskFull\":").append(isDiskFull)
+            .append(",\"heaviestParticipantId\":").append(heaviestId)
+            .append(",\"heaviestBytes\":").append(heaviestBytes).append(",\"tables\":[");
+        for (final Table table : TABLES)
+        {
+            json.append(0 == table.ordinal() ? "" : ",").append("{\"table\":\"").append(Meters.label(table))
+                .append("\",\"usedBytes\":").append(liveBytes.get(table.ordinal()))
+                .append(",\"shareBytes\":").append(table.shareBytes(capacityBytes)).append('}');
+        }
+        return json.append("]}").toString();
+    }
+
+    public void register(final Meters meters)
+    {
+        meters.gauge("gavel_capacity_bytes", "Memory that the state may take; 0 below behaviour 5.",
+            () -> capacityBytes);
+        meters.gauge("gavel_capacity_used_bytes", "What all tables hold.", () -> usedBytes);
+        meters.gauge("gavel_capacity_needed_bytes", "The least capacity with each table within its share.",
+            () -> neededBytes);
+        meters.flag("gavel_capacity_disk_full", "1 while new orders are refused for the leader's disk.",
+            () -> isDiskFull);
+        for (final Table table : TABLES)
+        {
+            meters.gauge("gavel_capacity_table_used_bytes", "What a table's rows take.",
+                () -> liveBytes.get(table.ordinal()), "table", Meters.label(table));
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.capacity.Table;
+import io.gavel.engine.participant.Participant;
+import io.gavel.schema.AddAccountDecoder;
+import io.gavel.schema.AddApiKeyDecoder;
+import io.gavel.schema.AddAssetDecoder;
+import io.gavel.schema.AddInstrumentDecoder;
+import io.gavel.schema.AddParticipantDecoder;
+import io.gavel.schema.CapacitySetEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SetCapacityDecoder;
+import io.gavel.schema.SetTickAndLotDecoder;
+
+/** The command that sets the capacity, and what the capacity says to admin commands that add rows. */
+final class CapacityCommands
+{
+    // What limits may take beyond their table's share, as a divisor of the capacity.
+    private static final int LIMITS_PART = 64;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Admission admission;
+
+    CapacityCommands(final AdminAdapter admin)
+    {
+        this.admin = admin;
+        venue = admin.venue;
+        admission = new Admission(venue);
+    }
+
+    /** Emits AdminReport and CapacitySet. */
+    void onSetCapacity(final SetCapacityDecoder command)
+    {
+        final Capacity capacity = venue.capacity();
+        final long bytes = command.capacityBytes();
+        capacity.measure(venue);
+        final RejectReason reason =
+            bytes <= 0 || bytes > capacity.leaderMaxBytes() ||
+            bytes < Math.min(capacity.bytes(), capacity.neededBytes()) ? RejectReason.INVALID_CAPACITY :
+            bytes == capacity.bytes() ? RejectReason.ALREADY_SO : RejectReason.NONE;
+        if (admin.answer(bytes, reason))
+        {
+            capacity.bytes(bytes);
+            admin.events.begin(new CapacitySetEncoder()).capacityBytes(bytes);
+        }
+    }
+
+    /** False for a command that only adds reference data, where there is no room for that. */
+    boolean hasRoomFor(final int templateId)
+    {
+        final int bytes = switch (templateId)
+        {
+            case AddAssetDecoder.TEMPLATE_ID -> Table.ASSET_BYTES;
+            case AddInstrumentDecoder.TEMPLATE_ID, SetTickAndLotDecoder.TEMPLATE_ID -> Table.INSTRUMENT_BYTES;
+            case AddParticipantDecoder.TEMPLATE_ID -> Table.PARTICIPANT_BYTES;
+            case AddAccountDecoder.TEMPLATE_ID -> Table.ACCOUNT_BYTES;
+            case AddApiKeyDecoder.TEMPLATE_ID -> Table.API_KEY_BYTES;
+            default -> 0;
+        };
+        return 0 == bytes || hasRoomFor(Table.REFERENCE_DATA, bytes);
+    }
+
+    /** Limits may be what stops a flood, so they are set in a full venue too. */
+    boolean hasRoomForLimit()
+    {
+        final Capacity capacity = venue.capacity();
+        final long beyondShare = capacity.liveBytes(Table.REFERENCE_DATA) - capacity.shareBytes(Table.REFERENCE_DATA);
+        return admission.isRoomy() || beyondShare <= capacity.bytes() / LIMITS_PART;
+    }
+
+    /** Whether the sender of the command that is being executed may add so much. */
+    boolean hasRoomFor(final Table table, final int bytes)
+    {
+        final Participant sender = venue.participants().get(admin.participantId);
+        return admission.hasRoomFor(table, bytes, sender);
+    }
+}

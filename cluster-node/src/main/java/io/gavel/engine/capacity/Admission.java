@@ -1,0 +1,132 @@
+package io.gavel.engine.capacity;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.participant.IdTable;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.UsedIds;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+
+/**
+ * Who may add to a table. Below 80% everybody may. Above, a participant may hold 25 times the square of the share that
+ * is free: a quarter at 90%, and a hundredth at 98%. So the heaviest is refused first, and room is left for who comes
+ * later. The rule holds for each table within its share, and for the whole where a table has to grow.
+ */
+public final class Admission
+{
+    /** What only operators may fill, as a divisor of the capacity. */
+    private static final int OPERATORS_PART = 32;
+    private static final int ALLOWANCE_FACTOR = 25;
+    private static final int SCALE = 1_024;
+
+    private final Venue venue;
+    private final Capacity capacity;
+
+    public Admission(final Venue venue)
+    {
+        this.venue = venue;
+        capacity = venue.capacity();
+    }
+
+    /** Whether nothing has to be asked, as is usual. */
+    public boolean isRoomy()
+    {
+        return !capacity.isTight();
+    }
+
+    public boolean hasRoomForId(final Participant participant)
+    {
+        return isRoomy() || admits(Table.CL_ORD_IDS, IdTable.BUCKET_BYTES, participant);
+    }
+
+    /**
+     * Whether there is room for a new order.
+     *
+     * @param mayStay whether it may outlast its command. Any other order gives its slot back at once.
+     */
+    public RejectReason checkOrder(
+        final Participant participant, final boolean mayStay, final boolean needsLevel, final boolean needsExposure,
+        final boolean needsBalance)
+    {
+        return mayStay && !admits(Table.ORDERS, Table.ORDER_BYTES, participant) ? RejectReason.ORDERS_FULL :
+            needsLevel && !hasRoomForLevel(participant) ? RejectReason.PRICE_LEVELS_FULL :
+            needsExposure && !admits(Table.EXPOSURES, 2 * Table.EXPOSURE_BYTES, participant) ||
+            needsBalance && !admits(Table.BALANCES, 2 * Table.BALANCE_BYTES, participant) ?
+            RejectReason.TOO_MANY : RejectReason.NONE;
+    }
+
+    public boolean hasRoomForLevel(final Participant participant)
+    {
+        return admits(Table.PRICE_LEVELS, OrderPool.LEVEL_BYTES_MAX, participant);
+    }
+
+    /** Operators and risk officers can always come in. */
+    public boolean hasRoomForConnection(final Participant participant)
+    {
+        return Role.OPERATOR == participant.role() || Role.RISK_OFFICER == participant.role() ||
+            admits(Table.CONNECTIONS, Table.CONNECTION_BYTES, participant);
+    }
+
+    /** Whether an admin command may add so many bytes to a table. Only a trader is held to a fair part. */
+    public boolean hasRoomFor(final Table table, final long bytes, final Participant sender)
+    {
+        return isRoomy() || (Role.TRADER == sender.role() ? admits(table, bytes, sender) :
+            capacity.liveBytes(table) + bytes <= capacity.shareBytes(table) &&
+            capacity.usedBytes() + bytes <= capacity.bytes());
+    }
+
+    private boolean admits(final Table table, final long bytes, final Participant participant)
+    {
+        if (isRoomy())
+        {
+            return true;
+        }
+        final long live = capacity.liveBytes(table);
+        final long tradersBytes = capacity.bytes() - capacity.bytes() / OPERATORS_PART;
+        return isFair(ownBytes(table, participant), live + bytes, capacity.shareBytes(table)) &&
+            (live + bytes <= capacity.heldBytes(table) ||
+            isFair(ownBytes(participant), capacity.usedBytes() + bytes, tradersBytes));
+    }
+
+    private static boolean isFair(final long own, final long used, final long bound)
+    {
+        final long free = bound - used;
+        return free >= 0 &&
+            (!Capacity.isTight(used, bound) || own <= free * (free * ALLOWANCE_FACTOR * SCALE / bound) / SCALE);
+    }
+
+    /** What a participant is taken to hold of the capacity. */
+    public long ownBytes(final Participant participant)
+    {
+        return ownBytes(Table.ORDERS, participant) + ownBytes(Table.EXPOSURES, participant) +
+            ownBytes(Table.BALANCES, participant) + ownBytes(Table.CL_ORD_IDS, participant) +
+            ownBytes(Table.CONNECTIONS, participant) + ownBytes(Table.REFERENCE_DATA, participant);
+    }
+
+    // Levels are shared, so a participant's orders stand for them. Its balances stand for its exposures.
+    private long ownBytes(final Table table, final Participant participant)
+    {
+        final long balances = venue.accounts().balances().rowCountOf(participant.participantId());
+        return switch (table)
+        {
+            case ORDERS -> (long)participant.openOrders() * Table.ORDER_BYTES;
+            case PRICE_LEVELS ->
+                Math.min(capacity.liveBytes(table), (long)participant.openOrders() * OrderPool.LEVEL_BYTES_MAX);
+            case EXPOSURES -> Math.min(capacity.liveBytes(table), 2 * balances * Table.EXPOSURE_BYTES);
+            case BALANCES -> balances * Table.BALANCE_BYTES;
+            case CL_ORD_IDS -> idBytes(participant);
+            case CONNECTIONS -> (long)Capacity.connectionCount(participant) * Table.CONNECTION_BYTES;
+            case REFERENCE_DATA -> (long)participant.requestKeys().count() * Table.REQUEST_KEY_BYTES;
+        };
+    }
+
+    // Who has just been given a window must be able to go on, as only new ids push the old ones out.
+    private long idBytes(final Participant participant)
+    {
+        final long bytes = participant.usedIds().bytes() + participant.clOrdIds().bytes();
+        final long window = venue.participantLimits().limit(participant.participantId(), 0, LimitType.CL_ORD_ID_WINDOW);
+        return window > 0 && window < bytes ? Math.min(bytes, 2 * window * UsedIds.ID_BYTES_MAX) : bytes;
+    }
+}

@@ -1,0 +1,224 @@
+package io.gavel.engine.capacity;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.Participant;
+import io.gavel.schema.SnapshotCapacityDecoder;
+import io.gavel.schema.SnapshotCapacityEncoder;
+
+/**
+ * The memory that the state may take, and what it takes. Both are replicated state, and never read from a heap. Most
+ * tables keep the memory of their fullest moment, so they count with their peak.
+ */
+public final class Capacity
+{
+    /** From this share on a table, or the whole, warns, and its heaviest users may be refused. */
+    public static final int TIGHT_PERCENT = 80;
+
+    private static final Table[] TABLES = Table.values();
+
+    private final long[] shareBytes = new long[TABLES.length];
+    private final long[] liveBytes = new long[TABLES.length];
+    private final long[] heldBytes = new long[TABLES.length];
+
+    private long bytes;
+    private long leaderMaxBytes;
+    private boolean isDiskFull;
+
+    // These follow from the state.
+    private long connections;
+    private long requestKeys;
+    private long olderIdBytes;
+    private long usedBytes;
+    private boolean isTight;
+
+    /** The capacity; 0 where there is none yet, and nothing is refused for it. */
+    public long bytes()
+    {
+        return bytes;
+    }
+
+    public void bytes(final long capacityBytes)
+    {
+        bytes = capacityBytes;
+        for (final Table table : TABLES)
+        {
+            shareBytes[table.ordinal()] = table.shareBytes(capacityBytes);
+        }
+    }
+
+    /** The most that the leader's heap holds, as the log says. */
+    public long leaderMaxBytes()
+    {
+        return leaderMaxBytes;
+    }
+
+    /** Whether the leader's disk is nearly full, as the log says. */
+    public boolean isDiskFull()
+    {
+        return isDiskFull;
+    }
+
+    void onLeader(final long maxBytes, final boolean isLeadersDiskFull)
+    {
+        leaderMaxBytes = maxBytes;
+        isDiskFull = isLeadersDiskFull;
+    }
+
+    /** Behaviour 5 begins. No older snapshot has peaks, so all nodes count them from now. */
+    public void begin(final Venue venue)
+    {
+        venue.pool().restorePeaks(0, 0);
+        venue.accountExposures().restorePeak(0);
+        venue.participantExposures().restorePeak(0);
+        recount(venue);
+    }
+
+    /** Counts what lies with each participant, as it is after a snapshot was loaded or a day began. */
+    public void recount(final Venue venue)
+    {
+        connections = 0;
+        requestKeys = 0;
+        olderIdBytes = 0;
+        for (int id = 0; id < venue.participants().count(); id++)
+        {
+            final Participant participant = venue.participants().get(id);
+            connections += connectionCount(participant);
+            requestKeys += participant.requestKeys().count();
+            olderIdBytes += participant.clOrdIds().bytes();
+        }
+    }
+
+    static int connectionCount(final Participant participant)
+    {
+        int count = 0;
+        for (final Connection connection : participant.connections())
+        {
+            count += null == connection ? 0 : 1;
+        }
+        return count;
+    }
+
+    public void onConnectionMade()
+    {
+        connections++;
+    }
+
+    /** A trader has one request key more. */
+    public void onRequestKeyKept()
+    {
+        requestKeys++;
+    }
+
+    /** Before each input: notes what the tables take, and tells the books how far their levels may grow. */
+    public void beginInput(final Venue venue)
+    {
+        if (0 != bytes)
+        {
+            measure(venue);
+            venue.pool().limitLevels(Math.min(
+                shareBytes(Table.PRICE_LEVELS), heldBytes(Table.PRICE_LEVELS) + bytes - usedBytes));
+        }
+    }
+
+    /** Notes what the tables take now, for the methods below. It changes no state. */
+    public void measure(final Venue venue)
+    {
+        usedBytes = 0;
+        isTight = false;
+        note(Table.ORDERS, (long)venue.pool().allocatedCount() * Table.ORDER_BYTES,
+            (long)venue.pool().slotCount() * Table.ORDER_BYTES);
+        note(Table.PRICE_LEVELS, venue.pool().levelBytes(), venue.pool().levelPeakBytes());
+        final long liveExposures = venue.accountExposures().liveRows() + venue.participantExposures().liveRows();
+        final long peakExposures = venue.accountExposures().peakRows() + venue.participantExposures().peakRows();
+        note(Table.EXPOSURES, liveExposures * Table.EXPOSURE_BYTES, peakExposures * Table.EXPOSURE_BYTES);
+        note(Table.CL_ORD_IDS, olderIdBytes + venue.participants().idBlocks().bytes(),
+            olderIdBytes + venue.participants().idBlocks().peakBytes());
+        note(Table.BALANCES, (long)venue.accounts().balances().rowCount() * Table.BALANCE_BYTES, 0);
+        note(Table.CONNECTIONS, connections * Table.CONNECTION_BYTES, 0);
+        note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
+        isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));
+    }
+
+    private long referenceBytes(final Venue venue)
+    {
+        return (long)venue.assets().count() * Table.ASSET_BYTES +
+            (long)venue.instruments().count() * Table.INSTRUMENT_BYTES +
+            (long)venue.participants().count() * Table.PARTICIPANT_BYTES +
+            (long)venue.accounts().count() * Table.ACCOUNT_BYTES +
+            ((long)venue.accountLimits().rowCount() + venue.participantLimits().rowCount()) * Table.LIMIT_BYTES +
+            (long)venue.participants().apiKeys().count() * Table.API_KEY_BYTES + requestKeys * Table.REQUEST_KEY_BYTES;
+    }
+
+    private void note(final Table table, final long live, final long peak)
+    {
+        liveBytes[table.ordinal()] = live;
+        heldBytes[table.ordinal()] = Math.max(live, peak);
+        usedBytes += Math.max(live, peak);
+        isTight |= isTight(live, shareBytes(table));
+    }
+
+    static boolean isTight(final long used, final long bound)
+    {
+        return used * 100 >= bound * TIGHT_PERCENT;
+    }
+
+    /** Whether a table or the whole is so full that somebody may have to be refused. */
+    boolean isTight()
+    {
+        return isTight;
+    }
+
+    /** What all tables hold together. */
+    public long usedBytes()
+    {
+        return usedBytes;
+    }
+
+    /** What the rows of a table take that are in use. */
+    public long liveBytes(final Table table)
+    {
+        return liveBytes[table.ordinal()];
+    }
+
+    /** What a table holds, with the rows that it keeps for use again. */
+    public long heldBytes(final Table table)
+    {
+        return heldBytes[table.ordinal()];
+    }
+
+    public long shareBytes(final Table table)
+    {
+        return shareBytes[table.ordinal()];
+    }
+
+    /** The least capacity that holds the state, with each table within its share. */
+    public long neededBytes()
+    {
+        long needed = usedBytes;
+        for (final Table table : TABLES)
+        {
+            needed = Math.max(needed, table.capacityFor(liveBytes(table)));
+        }
+        return needed;
+    }
+
+    public SnapshotCapacityEncoder write(final SnapshotCapacityEncoder record, final Venue venue)
+    {
+        return record.capacityBytes(bytes).leaderMaxBytes(leaderMaxBytes).diskFull((short)(isDiskFull ? 1 : 0))
+            .clOrdIdPeakBytes(venue.participants().idBlocks().peakBytes()).pagesPeak(venue.pool().pagesPeak())
+            .treeNodesPeak(venue.pool().treeNodesPeak()).accountExposuresPeak(venue.accountExposures().peakRows())
+            .participantExposuresPeak(venue.participantExposures().peakRows());
+    }
+
+    /** Puts back what a snapshot has, before the tables are loaded. */
+    public void restore(final SnapshotCapacityDecoder record, final Venue venue)
+    {
+        bytes(record.capacityBytes());
+        onLeader(record.leaderMaxBytes(), 0 != record.diskFull());
+        venue.participants().idBlocks().restorePeak(record.clOrdIdPeakBytes());
+        venue.pool().restorePeaks(record.pagesPeak(), record.treeNodesPeak());
+        venue.accountExposures().restorePeak(record.accountExposuresPeak());
+        venue.participantExposures().restorePeak(record.participantExposuresPeak());
+    }
+}

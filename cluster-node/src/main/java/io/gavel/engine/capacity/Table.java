@@ -1,0 +1,60 @@
+package io.gavel.engine.capacity;
+
+import io.gavel.engine.participant.IdTable;
+
+/**
+ * What counts against the capacity. The bytes of a row are the most that it can take, with the spare half of arrays
+ * that double. They are behaviour: every build must count alike. No table may take more than its share. The shares add
+ * up to more than the whole, as venues differ in what they have most of.
+ */
+public enum Table
+{
+    /** Slots of open orders. */
+    ORDERS(50),
+    /** Pages of price levels, and the trees that find them. */
+    PRICE_LEVELS(20),
+    /** What accounts and participants have open, or have traded today, in each instrument. */
+    EXPOSURES(30),
+    /** Balances, by account and asset. */
+    BALANCES(40),
+    /** Client order ids of today. */
+    CL_ORD_IDS(75),
+    /** Connections, with the outcomes and reports that they keep. */
+    CONNECTIONS(30),
+    /** Assets, instruments, participants, accounts, limits, API keys and request keys. */
+    REFERENCE_DATA(50);
+
+    public static final int ORDER_BYTES = 320;
+    public static final int EXPOSURE_BYTES = 216;
+    public static final int BALANCE_BYTES = 112;
+    public static final int CONNECTION_BYTES = 256 * 1024;
+    public static final int ASSET_BYTES = 128;
+    public static final int INSTRUMENT_BYTES = 2_048;
+    public static final int PARTICIPANT_BYTES = 2_560;
+    public static final int ACCOUNT_BYTES = 48;
+    public static final int LIMIT_BYTES = 320;
+    public static final int API_KEY_BYTES = 512;
+    public static final int REQUEST_KEY_BYTES = 112;
+
+    private static final int PERCENT = 100;
+
+    private final int sharePercent;
+
+    Table(final int sharePercent)
+    {
+        this.sharePercent = sharePercent;
+    }
+
+    /** The most that the table may take of a capacity. */
+    public long shareBytes(final long capacityBytes)
+    {
+        final long share = capacityBytes / PERCENT * sharePercent;
+        return CL_ORD_IDS == this ? Math.min(share, (long)IdTable.BUCKETS_MAX * IdTable.BUCKET_BYTES) : share;
+    }
+
+    /** The least capacity whose share is so many bytes. */
+    public long capacityFor(final long tableBytes)
+    {
+        return (tableBytes + sharePercent - 1) / sharePercent * PERCENT;
+    }
+}

@@ -1,0 +1,75 @@
+package io.gavel.engine.order;
+
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.ClOrdId;
+import io.gavel.engine.SaltedHash;
+import io.gavel.engine.Venue;
+import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.participant.Participant;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.RejectReason;
+
+/**
+ * Whether a command may use its client order id, and then its use. On the day that activates behaviour 5, the ids of
+ * the morning stay in the older table, and both tables are asked.
+ */
+final class ClOrdIdUse
+{
+    private final Venue venue;
+    private final Admission admission;
+
+    // Of the id that was checked last, in the older table and in the newer.
+    private long hash;
+    private long key;
+
+    ClOrdIdUse(final Venue venue, final Admission admission)
+    {
+        this.venue = venue;
+        this.admission = admission;
+    }
+
+    /**
+     * Checks an id that is not empty.
+     *
+     * @param reusedOrderId the order that had the id before, or 0. The id counts together with it, so that too is
+     *                      accepted once.
+     */
+    RejectReason check(final Participant participant, final ClOrdId clOrdId, final long reusedOrderId)
+    {
+        hash = clOrdId.hash();
+        key = hasUsedIds() ? clOrdId.key(participant.hashSalt()) : 0;
+        if (0 != reusedOrderId && isUsed(participant))
+        {
+            hash = SaltedHash.mix(reusedOrderId, hash);
+            key = SaltedHash.mix(reusedOrderId, key);
+        }
+        final boolean hasRoom = hasUsedIds() ? admission.hasRoomForId(participant) : !participant.clOrdIds().isFull();
+        return clOrdId.isOfExit() ? RejectReason.INVALID_CL_ORD_ID :
+            isUsed(participant) || Orders.NIL != venue.orders().find(participant.participantId(), clOrdId) ?
+            RejectReason.DUPLICATE_CL_ORD_ID : hasRoom ? RejectReason.NONE : RejectReason.CL_ORD_IDS_FULL;
+    }
+
+    /** Uses the id that was checked last. */
+    void use(final Participant participant)
+    {
+        if (hasUsedIds())
+        {
+            participant.usedIds().add(
+                key, venue.participantLimits().limit(participant.participantId(), 0, LimitType.CL_ORD_ID_WINDOW));
+        }
+        else
+        {
+            participant.clOrdIds().add(hash);
+        }
+    }
+
+    private boolean isUsed(final Participant participant)
+    {
+        return participant.clOrdIds().contains(hash) || participant.usedIds().contains(key);
+    }
+
+    private boolean hasUsedIds()
+    {
+        return venue.behaviour().version() >= Behaviour.FIFTH;
+    }
+}

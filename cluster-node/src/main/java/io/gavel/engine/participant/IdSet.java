@@ -1,0 +1,150 @@
+package io.gavel.engine.participant;
+
+import io.gavel.engine.SaltedHash;
+
+import static io.gavel.engine.participant.IdTable.LOW_BITS;
+import static io.gavel.engine.participant.IdTable.NONE;
+
+/**
+ * A set of 64-bit keys, in which neighbours cost little. Keys come in groups of 64. A key that is alone in its group is
+ * one long. Two or more share a bitmap. A group that is complete becomes one bit in the bitmap of 64 groups.
+ */
+public final class IdSet
+{
+    private static final long LOW_MASK = (1 << LOW_BITS) - 1;
+    private static final long COMPLETE = -1;
+
+    private final IdBlocks blocks;
+    private final IdTable singles;
+    private final IdTable bitmaps;
+    private final long salt;
+    private long count;
+
+    IdSet(final IdBlocks blocks, final long salt)
+    {
+        this.blocks = blocks;
+        this.salt = salt;
+        singles = new IdTable(blocks, 1);
+        bitmaps = new IdTable(blocks, 2);
+    }
+
+    boolean contains(final long key)
+    {
+        if (0 == count)
+        {
+            return false;
+        }
+        final long group = group(key);
+        final long bitmap = bitmaps.find(group);
+        if (NONE != bitmap)
+        {
+            return hasBit(bitmap, key);
+        }
+        final long single = singles.find(group);
+        if (NONE != single)
+        {
+            return blocks.get(single) == (group | key & LOW_MASK);
+        }
+        final long groups = bitmaps.isEmpty() ? NONE : bitmaps.find(groups(key));
+        return NONE != groups && hasBit(groups, key >>> LOW_BITS);
+    }
+
+    /** Adds a key that is not there. */
+    void add(final long key)
+    {
+        count++;
+        final long group = group(key);
+        final long bitmap = bitmaps.find(group);
+        if (NONE == bitmap)
+        {
+            addWithoutBitmap(group, key);
+        }
+        else if (COMPLETE == setBit(bitmap, key))
+        {
+            bitmaps.remove(bitmap);
+            final long groups = bitmaps.find(groups(key));
+            if (NONE == groups)
+            {
+                bitmaps.add(groups(key), 1L << (key >>> LOW_BITS));
+            }
+            else
+            {
+                setBit(groups, key >>> LOW_BITS);
+            }
+        }
+    }
+
+    private void addWithoutBitmap(final long group, final long key)
+    {
+        final long single = singles.find(group);
+        if (NONE == single)
+        {
+            singles.add(group | key & LOW_MASK, 0);
+        }
+        else
+        {
+            bitmaps.add(group, 1L << blocks.get(single) | 1L << key);
+            singles.remove(single);
+        }
+    }
+
+    // A shift takes the lowest six bits of its distance.
+    private boolean hasBit(final long entry, final long key)
+    {
+        return 0 != (blocks.get(entry + 1) & 1L << key);
+    }
+
+    private long setBit(final long entry, final long key)
+    {
+        final long bits = blocks.get(entry + 1) | 1L << key;
+        blocks.set(entry + 1, bits);
+        return bits;
+    }
+
+    private long group(final long key)
+    {
+        return SaltedHash.mix(key >>> LOW_BITS, salt) & ~LOW_MASK;
+    }
+
+    // Below zero, where no group is.
+    private long groups(final long key)
+    {
+        return SaltedHash.mix(~(key >>> 2 * LOW_BITS), salt) & ~LOW_MASK;
+    }
+
+    void clear()
+    {
+        singles.clear();
+        bitmaps.clear();
+        count = 0;
+    }
+
+    void beginDay()
+    {
+        singles.beginDay();
+        bitmaps.beginDay();
+        count = 0;
+    }
+
+    /** How many keys were added. */
+    public long count()
+    {
+        return count;
+    }
+
+    public void restoreCount(final long keys)
+    {
+        count = keys;
+    }
+
+    long bytes()
+    {
+        return ((long)singles.bucketCount() + bitmaps.bucketCount()) * IdTable.BUCKET_BYTES;
+    }
+
+    /** For a snapshot: 0 for the table of single keys, 1 for that of bitmaps. */
+    public IdTable table(final int number)
+    {
+        return 0 == number ? singles : bitmaps;
+    }
+}

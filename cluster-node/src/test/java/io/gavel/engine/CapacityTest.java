@@ -1,0 +1,192 @@
+package io.gavel.engine;
+
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.capacity.Table;
+import io.gavel.schema.OrdType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+import static io.gavel.engine.SmallVenue.OPERATOR;
+import static io.gavel.schema.RejectReason.CL_ORD_IDS_FULL;
+import static io.gavel.schema.RejectReason.DISK_FULL;
+import static io.gavel.schema.RejectReason.DUPLICATE_CL_ORD_ID;
+import static io.gavel.schema.RejectReason.INVALID_CAPACITY;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.ORDERS_FULL;
+import static io.gavel.schema.TimeInForce.GTC;
+import static io.gavel.schema.TimeInForce.IOC;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class CapacityTest
+{
+    private static final long CAPACITY = 16 << 20;
+
+    private final SmallVenue small = new SmallVenue(CAPACITY, 2 * CAPACITY);
+
+    private static int acceptedUntil(final RejectReason expected, final Supplier<RejectReason> command)
+    {
+        int count = 0;
+        RejectReason reason;
+        while (NONE == (reason = command.get()) && count < 5_000_000)
+        {
+            count++;
+        }
+        assertEquals(expected, reason);
+        return count;
+    }
+
+    @Test
+    void shouldRefuseTheHeaviestFirstAndLeaveRoomForWhoComesLater()
+    {
+        final int light = small.addTrader();
+        final long orders = Table.ORDERS.shareBytes(CAPACITY) / Table.ORDER_BYTES;
+        int before = Integer.MAX_VALUE;
+        for (int i = 0; i < 10; i++)
+        {
+            final int trader = small.addTrader();
+            final int accepted = acceptedUntil(ORDERS_FULL, () -> small.buy(trader, 100, GTC));
+            assertTrue(accepted > (0 == i ? orders * 0.8 : 20) && accepted < before, i + ": " + accepted);
+            before = accepted;
+            assertEquals(NONE, small.buy(light, 100, GTC));
+            assertEquals(NONE, small.buy(trader, 100, IOC), "it stays in no table");
+        }
+        assertTrue(small.venue().orders().openCount() <= orders);
+    }
+
+    @Test
+    void shouldTakeOrdersAgainAfterACancelOrARaise()
+    {
+        final int trader = small.addTrader();
+        assertEquals(NONE, small.buy(trader, 100, GTC, "first"));
+        acceptedUntil(ORDERS_FULL, () -> small.buy(trader, 100, GTC));
+        assertEquals(NONE, small.send(trader, small.encoder.cancel(small.seq(trader), 0, "first")));
+        assertEquals(1, acceptedUntil(ORDERS_FULL, () -> small.buy(trader, 100, GTC)));
+
+        assertEquals(RejectReason.NOT_PERMITTED, small.setCapacity(trader, 2 * CAPACITY));
+        assertEquals(INVALID_CAPACITY, small.setCapacity(OPERATOR, 2 * CAPACITY + 1), "more than the leader holds");
+        assertEquals(INVALID_CAPACITY, small.setCapacity(OPERATOR, CAPACITY / 2), "less than the state needs");
+        small.restart();
+        assertEquals(ORDERS_FULL, small.buy(trader, 100, GTC));
+        assertEquals(NONE, small.setCapacity(OPERATOR, 2 * CAPACITY));
+        assertEquals(NONE, small.buy(trader, 100, GTC));
+
+        small.notice(new NodeNotice(CAPACITY, CAPACITY, false));
+        assertEquals(2 * CAPACITY, small.venue().capacity().bytes(), "only the first leader sets it");
+    }
+
+    @Test
+    void shouldLetABrokerWithRandomIdsGoOnByAWindowOrTheNextDay()
+    {
+        final int counting = small.addTrader();
+        final int broker = small.addTrader();
+        final int accepted = acceptedUntil(CL_ORD_IDS_FULL, () -> small.buy(broker, 100, IOC, small.randomId()));
+        assertTrue(accepted > CAPACITY * 0.6 / 12, "accepted " + accepted);
+        assertEquals(NONE, small.buy(counting, 100, IOC));
+
+        assertEquals(NONE, small.window(broker, 1_000));
+        assertEquals(NONE, small.buy(broker, 100, IOC, "newest"));
+        small.restart();
+        assertEquals(DUPLICATE_CL_ORD_ID, small.buy(broker, 100, IOC, "newest"));
+        for (int i = 0; i < 3_000; i++)
+        {
+            assertEquals(NONE, small.buy(broker, 100, IOC, small.randomId()));
+        }
+        assertTrue(small.venue().participants().idBlocks().bytes() < 30_000);
+        assertEquals(NONE, small.buy(broker, 100, IOC, "newest"));
+
+        assertEquals(NONE, small.send(OPERATOR, small.encoder.closeDay(small.seq(OPERATOR))));
+        assertEquals(0, small.venue().participants().idBlocks().peakBytes());
+    }
+
+    @Test
+    void shouldKnowTheIdsOfTheMorningOnTheDayOfTheActivation()
+    {
+        final SmallVenue old = new SmallVenue(Behaviour.FIFTH - 1);
+        final int trader = old.addTrader();
+        assertEquals(NONE, old.buy(trader, 100, IOC, "morning1"));
+        assertEquals(RejectReason.INVALID_LIMIT, old.window(trader, 10));
+        old.notice(new NodeNotice(CAPACITY, CAPACITY, true));
+        assertEquals(0, old.venue().capacity().bytes());
+
+        old.exchange.onNewLeadershipTerm(1, Behaviour.FIFTH);
+        assertEquals(NONE, old.send(OPERATOR,
+            new AdminEncoder(old.encoder).activateBehaviour(old.seq(OPERATOR), Behaviour.FIFTH, Behaviour.FIFTH)));
+        assertEquals(NONE, old.buy(trader, 100, IOC, "noon1"));
+        old.restart();
+        assertEquals(DUPLICATE_CL_ORD_ID, old.buy(trader, 100, IOC, "morning1"));
+        assertEquals(DUPLICATE_CL_ORD_ID, old.buy(trader, 100, IOC, "noon1"));
+        assertEquals(NONE, old.send(OPERATOR, old.encoder.closeDay(old.seq(OPERATOR))));
+        assertEquals(NONE, old.buy(trader, 100, IOC, "morning1"));
+        assertEquals(NONE, old.buy(trader, 100, IOC, "noon1"));
+    }
+
+    @Test
+    void shouldTakeOnlyCancelsAndReductionsWhileTheDiskIsNearlyFull()
+    {
+        final int trader = small.addTrader();
+        small.order.lots = 5;
+        assertEquals(NONE, small.buy(trader, 100, GTC, "open"));
+        small.notice(new NodeNotice(CAPACITY, CAPACITY, true));
+        small.restart();
+
+        assertEquals(DISK_FULL, small.buy(trader, 100, IOC));
+        assertEquals(DISK_FULL, small.send(trader, small.encoder.replace(small.seq(trader), 0, "open", "", 5, 101)));
+        assertEquals(NONE, small.send(trader, small.encoder.replace(small.seq(trader), 0, "open", "", 4, 100)));
+        assertEquals(NONE, small.send(trader, small.encoder.cancel(small.seq(trader), 0, "open")));
+        small.notice(new NodeNotice(CAPACITY, CAPACITY, false));
+        assertEquals(NONE, small.buy(trader, 100, IOC));
+    }
+
+    @Test
+    void shouldBoundTheLevelsThatOneCascadeOfStopsMakes()
+    {
+        final int trader = small.addTrader();
+        small.send(OPERATOR, small.encoder.adjustBalance(small.seq(OPERATOR), small.order.account, 2, 1));
+        small.order.side = Side.SELL;
+        small.order.price = 1L << 36;
+        small.order.clOrdId = "ask";
+        assertEquals(NONE, small.send(trader, small.encoder.newOrder(small.seq(trader), small.order)));
+        small.order.type = OrdType.STOP_LIMIT;
+        small.order.stop = 1L << 36;
+        for (long i = 1; i <= 10_000; i++)
+        {
+            assertEquals(NONE, small.buy(trader, i << 20, GTC));
+        }
+        small.order.type = OrdType.LIMIT;
+        small.order.stop = 0;
+        assertEquals(NONE, small.buy(trader, 1L << 36, IOC));
+
+        final Capacity capacity = small.venue().capacity();
+        capacity.measure(small.venue());
+        assertTrue(capacity.heldBytes(Table.PRICE_LEVELS) <= capacity.shareBytes(Table.PRICE_LEVELS));
+        assertTrue(small.venue().orders().openCount() > 1_000 && small.venue().orders().openCount() < 10_000);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFillEachTableUnderACappedHeapAndRestartFromASnapshot(@TempDir final Path directory) throws Exception
+    {
+        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter((flag) -> flag.startsWith("--"))
+            .forEach(command::add);
+        command.addAll(List.of("-Xmx" + FullVenue.HEAP_MIB + "m", "-Xmn4m", "-XX:+UseSerialGC", "-cp",
+            System.getProperty("java.class.path"), FullVenue.class.getName(), directory.toString()));
+        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        System.out.print(output);
+        assertEquals(0, process.waitFor(), output);
+        assertEquals(Table.values().length + 1, output.lines().filter((line) -> line.endsWith("restarted")).count());
+    }
+}

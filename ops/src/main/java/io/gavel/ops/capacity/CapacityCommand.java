@@ -1,0 +1,121 @@
+package io.gavel.ops.capacity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.cluster.config.NodeHeap;
+import io.gavel.engine.Behaviour;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.OperatorCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Table;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.VenueStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static io.gavel.ops.capacity.NodeCapacity.text;
+
+/** Shows and sets the memory that the state may take. */
+@Command(name = "capacity", description = "Show and set how much memory the state may take on each node.",
+    subcommands = { CapacityCommand.Show.class, CapacityCommand.Set.class })
+public final class CapacityCommand extends CommandGroup
+{
+    private static NodeStatus leader(final VenueStatus status)
+    {
+        final NodeStatus leader = status.nodes().stream().flatMap(Optional::stream).filter(NodeStatus::isLeader)
+            .findFirst().orElseThrow(() -> new CommandFailure("no node leads: see ./gavel status"));
+        if (leader.behaviourVersion() < Behaviour.FIFTH)
+        {
+            throw new CommandFailure("the venue has behaviour " + leader.behaviourVersion() + ", and capacity comes " +
+                "with " + Behaviour.FIFTH + ": see ./gavel activate");
+        }
+        return leader;
+    }
+
+    private static long heapsHoldBytes(final VenueStatus status)
+    {
+        return status.nodes().stream().flatMap(Optional::stream)
+            .mapToLong(node -> NodeCapacity.of(node).nodeMaxBytes()).min().orElseThrow();
+    }
+
+    /** Shows it. */
+    @Command(name = "show", description = "Show the capacity, what each table takes, and the heaviest participant.")
+    static final class Show extends VenueCommand
+    {
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            final VenueStatus status = VenueStatus.ask(venue.members(output), null);
+            final NodeCapacity capacity = NodeCapacity.of(leader(status));
+            final Table table = new Table("TABLE", ">USED", ">AT MOST");
+            for (final JsonNode row : capacity.document().path("tables"))
+            {
+                table.row(row.path("table").asText(), text(row.path("usedBytes").asLong()),
+                    text(row.path("shareBytes").asLong()));
+            }
+            table.row("all, with rows kept for reuse", text(capacity.document().path("usedBytes").asLong()),
+                text(capacity.bytes()));
+            final ObjectNode document = capacity.document().deepCopy();
+            output.print(document.put("percent", capacity.percent()).put("heapsHoldBytes", heapsHoldBytes(status)),
+                capacity.bytes() == 0 ? "The capacity is set when the first client logs on." :
+                "The venue is " + capacity.percent() + "% full. The smallest node's heap would hold a capacity of " +
+                text(heapsHoldBytes(status)) + ".\n" + capacity.causes() + "\n\n" + table);
+            return 0;
+        }
+    }
+
+    /** Sets it. */
+    @Command(name = "set", description = "Raise or lower the capacity, within what every node's heap holds.")
+    static final class Set extends OperatorCommand
+    {
+        private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,6}) ?([mg])(ib)?");
+
+        @Parameters(index = "0", paramLabel = "SIZE",
+            description = "Such as 800m or 6g; auto gives what a new venue would get on the smallest node.")
+        private String size;
+
+        private long bytes;
+
+        @Override
+        protected void check() throws IOException, InterruptedException
+        {
+            final Matcher given = SIZE.matcher(size.toLowerCase(Locale.ROOT));
+            if (!given.matches() && !"auto".equals(size))
+            {
+                throw output.wrongArgument("SIZE " + size + ": expected whole MiB or GiB such as 800m or 6g, or auto");
+            }
+            final VenueStatus status = VenueStatus.ask(venue.members(output), null);
+            leader(status);
+            if (!status.unreachable().isEmpty())
+            {
+                throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
+                    ", whose heap may be too small: start it first, nothing was changed");
+            }
+            bytes = !given.matches() ? NodeHeap.withMargin(heapsHoldBytes(status)) :
+                Long.parseLong(given.group(1)) << ("m".equals(given.group(2)) ? 20 : 30);
+            if (bytes > heapsHoldBytes(status))
+            {
+                throw new CommandFailure("the smallest node's heap holds " + text(heapsHoldBytes(status)) +
+                    ": first restart the nodes one by one with GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(bytes));
+            }
+        }
+
+        @Override
+        protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+        {
+            AdminReports.resultOf(operator.setCapacity(bytes));
+            done(Output.object().put("capacityBytes", bytes), "the capacity is " + text(bytes));
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.gavel.ops.capacity;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The gateways that a demand needs. The rates were measured on two cores that also ran the nodes and the clients. */
+public record GatewayPlan(Demand demand)
+{
+    private static final long MIB = 1 << 20;
+    private static final int REST_ORDERS_PER_SECOND = 2_500;
+    private static final int FIX_ORDERS_PER_SECOND = 10_000;
+    private static final int RECORDED_ORDERS_PER_SECOND = 18_000;
+    private static final int NODE_ORDERS_PER_SECOND = 144_000;
+    private static final int STREAMS = 10_000;
+
+    private static final long IDLE_HEAP_BYTES = 12 * MIB;
+    private static final int SYMBOL_BYTES = 130_000;
+    private static final int ORDER_BYTES = 150;
+    private static final int STREAM_BYTES = 16_000;
+    private static final long HEAP_STEP_BYTES = 256 * MIB;
+
+    private static final int TRADE_ROW_BYTES = 37;
+    private static final int CANDLE_ROW_BYTES = 70;
+    private static final double MINUTES = 1_440;
+    private static final int REPORT_ROW_BYTES = 394;
+    // An order's answer, and both sides of each trade.
+    private static final double REPORTS_PER_ORDER = 1 + 2 * Demand.TRADES_PER_ORDER;
+    private static final long JOURNAL_BYTES = 66 * MIB;
+
+    /** Market data gateways, one of them spare. */
+    public long marketData()
+    {
+        return withSpare(demand.users(), STREAMS);
+    }
+
+    /** Client gateways if the peak comes by REST alone, one of them spare. */
+    public long rest()
+    {
+        return Math.max(withSpare(demand.peakOrdersPerSecond(), REST_ORDERS_PER_SECOND), marketData());
+    }
+
+    /** The same by FIX alone. */
+    public long fix()
+    {
+        return withSpare(demand.peakOrdersPerSecond(), FIX_ORDERS_PER_SECOND);
+    }
+
+    private static long withSpare(final double load, final int each)
+    {
+        return (long)Math.ceil(load / each) + 1;
+    }
+
+    /** A market data gateway's heap that is in use without clients. */
+    public long usedHeapBytes()
+    {
+        return IDLE_HEAP_BYTES + (long)demand.symbols() * SYMBOL_BYTES + demand.openOrders() * ORDER_BYTES;
+    }
+
+    /** For -Xmx: three times what is in use, for the young generation, clients and garbage. */
+    public long heapBytes()
+    {
+        final long bytes = 3 * (usedHeapBytes() + (long)Math.min(STREAMS, demand.users()) * STREAM_BYTES);
+        return (bytes / HEAP_STEP_BYTES + 1) * HEAP_STEP_BYTES;
+    }
+
+    /** The history of a market data gateway in SQLite, with its journal. */
+    public long historyBytes()
+    {
+        return JOURNAL_BYTES + historyRowsBytes();
+    }
+
+    /** Its trades and candles alone, as its setting counts them. */
+    public long historyRowsBytes()
+    {
+        final double candles = Math.min(demand.tradesPerDay(), demand.symbols() * MINUTES) * CANDLE_ROW_BYTES;
+        return Math.max(
+            16 * MIB, (long)((demand.tradesPerDay() * TRADE_ROW_BYTES + candles) * demand.keepDays()));
+    }
+
+    /** The records of a client gateway, in SQLite. */
+    public long recordsBytes()
+    {
+        return JOURNAL_BYTES + (long)(demand.ordersPerDay() * REPORTS_PER_ORDER * REPORT_ROW_BYTES * demand.keepDays());
+    }
+
+    /** Where the demand is beyond what was measured, and more gateways do not help. */
+    public List<String> warnings()
+    {
+        final List<String> warnings = new ArrayList<>();
+        if (demand.peakOrdersPerSecond() > NODE_ORDERS_PER_SECOND)
+        {
+            warnings.add(String.format(Locale.ROOT, "The peak is above the %,d orders a second that three nodes " +
+                "took on two shared cores. Run ./gavel bench cluster on your machines.", NODE_ORDERS_PER_SECOND));
+        }
+        if (demand.ordersPerSecond() > RECORDED_ORDERS_PER_SECOND)
+        {
+            warnings.add(String.format(Locale.ROOT, "Each client gateway records all of the venue's orders, about " +
+                "%,d a second. At this rate its records fall behind, however many there are.",
+                RECORDED_ORDERS_PER_SECOND));
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,76 @@
+package io.gavel.ops.capacity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.engine.capacity.Capacity;
+import io.gavel.ops.venue.NodeStatus;
+
+import java.util.Locale;
+
+/**
+ * What a node's status says of the capacity. All figures are 0 where its build has none.
+ *
+ * @param document the status's field {@code capacity}.
+ */
+public record NodeCapacity(JsonNode document)
+{
+    public static NodeCapacity of(final NodeStatus status)
+    {
+        return new NodeCapacity(status.document().path("capacity"));
+    }
+
+    /** Bytes for a person. */
+    public static String text(final long bytes)
+    {
+        final int unit = Math.min(4, (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes | 1)) / 10);
+        final double value = bytes / (double)(1L << 10 * unit);
+        return unit == 0 ? bytes + " B" :
+            String.format(Locale.ROOT, value < 100 ? "%.1f %ciB" : "%.0f %ciB", value, "KMGT".charAt(unit - 1));
+    }
+
+    /** The venue's capacity; 0 below behaviour 5, and until the first client has logged on. */
+    public long bytes()
+    {
+        return document.path("bytes").asLong();
+    }
+
+    /** The least capacity that holds the state. */
+    public long neededBytes()
+    {
+        return document.path("neededBytes").asLong();
+    }
+
+    /** The most that this node's heap holds. */
+    public long nodeMaxBytes()
+    {
+        return document.path("nodeMaxBytes").asLong();
+    }
+
+    public boolean isDiskFull()
+    {
+        return document.path("diskFull").asBoolean();
+    }
+
+    /** How full the fullest table is within its share, or the whole. */
+    public long percent()
+    {
+        return bytes() == 0 ? 0 : neededBytes() * 100 / bytes();
+    }
+
+    public boolean isTight()
+    {
+        return percent() >= Capacity.TIGHT_PERCENT;
+    }
+
+    /** Which table takes most, and which participant. */
+    public String causes()
+    {
+        JsonNode largest = document.path("tables").path(0);
+        for (final JsonNode table : document.path("tables"))
+        {
+            largest = table.path("usedBytes").asLong() > largest.path("usedBytes").asLong() ? table : largest;
+        }
+        return "The largest table is " + largest.path("table").asText() + " with " +
+            text(largest.path("usedBytes").asLong()) + ". The heaviest participant is " +
+            document.path("heaviestParticipantId") + " with " + text(document.path("heaviestBytes").asLong()) + ".";
+    }
+}

@@ -1,0 +1,101 @@
+package io.gavel.ops.capacity;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.GavelCommand;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+import static io.gavel.ops.capacity.NodeCapacity.text;
+
+/** Tells what a venue of some size needs. */
+@Command(name = "plan", description = "Work out rates, heap, disk, bandwidth and gateways for a venue of some size.")
+public final class PlanCommand extends GavelCommand
+{
+    private static final int FOLLOWERS = 2;
+    // Aeron's frames, and the proof of a session.
+    private static final double WIRE_FACTOR = 1.15;
+    private static final int REPORT_BYTES = 170;
+
+    @Mixin
+    private DemandOptions options;
+
+    private final ObjectNode document = Output.object();
+    private final Table table = new Table("WHAT", ">NEEDED", "NOTE");
+
+    @Override
+    public Integer call()
+    {
+        final Demand demand = options.demand(output);
+        final NodePlan node = new NodePlan(demand);
+        final GatewayPlan gateways = new GatewayPlan(demand);
+        count("ordersPerSecond", "orders a second", demand.ordersPerSecond(), "on average while the market is open");
+        count("peakOrdersPerSecond", "  at the peak", demand.peakOrdersPerSecond(), "five times that");
+        addNode(node);
+        addBandwidth(demand);
+        addGateways(gateways);
+
+        document.putObject("assumed").put("tradingDayMinutes", demand.tradingDay().toMinutes())
+            .put("openOrders", demand.openOrders()).put("positions", demand.positions())
+            .put("randomIds", demand.randomIds()).put("connections", demand.connections());
+        final ObjectNode settings = document.putObject("nodeSettings");
+        node.settings().forEach((setting, value) -> settings.put(setting.key(), value));
+        gateways.warnings().forEach(document.putArray("warnings")::add);
+        output.print(document, table + String.format(Locale.ROOT, "%n%nIt assumes a trading day of %d minutes, %,d " +
+            "open orders, %,d positions, %,d random ids a day, %d connections, and a trade for every tenth order." +
+            "%n%nThe nodes' settings for it, which ./gavel init writes if it gets the same flags:%n",
+            demand.tradingDay().toMinutes(), demand.openOrders(), demand.positions(), demand.randomIds(),
+            demand.connections()) +
+            settings.properties().stream().map(each -> "  " + each.getKey() + "=" + each.getValue().asText())
+            .collect(Collectors.joining("\n")) +
+            gateways.warnings().stream().map(warning -> "\n\n" + warning).collect(Collectors.joining()));
+        return 0;
+    }
+
+    private void addNode(final NodePlan node)
+    {
+        bytes("nodeHeapBytes", "heap of a node", node.heapBytes(), "-Xmx" + NodePlan.setting(node.heapBytes()));
+        bytes("nodeUsedHeapBytes", "  in use", node.usedHeapBytes(), "the capacity counts each row's worst case");
+        bytes("nodeDiskBytes", "disk of a node, or a backup", node.diskBytes(), "log " + text(node.logBytes()) +
+            ", events " + text(node.eventBytes()) + ", snapshots " + text(node.snapshotsBytes()));
+        bytes("nodeHoldBytes", "  and free beside that", 2 * node.holdBytes(), "for a dead node or a slow consumer");
+        bytes("coldBytes", "directory for old events", node.coldBytes(), "compressed; the nodes may share one");
+    }
+
+    private void addBandwidth(final Demand demand)
+    {
+        final double megabits = demand.peakOrdersPerSecond() * WIRE_FACTOR * Byte.SIZE / 1e6;
+        count("leaderMegabitsPerSecond", "Mbit/s out of the leader",
+            megabits * (FOLLOWERS * NodePlan.LOG_BYTES + REPORT_BYTES * (1 + 2 * Demand.TRADES_PER_ORDER)),
+            "at the peak: the log for two nodes, and reports");
+        count("feedMegabitsPerSecond", "Mbit/s for each feed", megabits * NodePlan.EVENT_BYTES,
+            "at the peak, from each node that a gateway or backup follows");
+    }
+
+    private void addGateways(final GatewayPlan gateways)
+    {
+        count("marketDataGateways", "market data gateways", gateways.marketData(), "with a stream for each user");
+        bytes("gatewayHeapBytes", "  heap of each", gateways.heapBytes(),
+            "-Xmx" + NodePlan.setting(gateways.heapBytes()));
+        bytes("historyBytes", "  disk of each", gateways.historyBytes(), "trades and candles");
+        count("restGateways", "client gateways", gateways.rest(), "if the whole peak comes by REST; one is spare");
+        count("fixGateways", "  or", gateways.fix(), "if it comes by FIX; the SDK needs none");
+        bytes("recordsBytes", "  disk of each", gateways.recordsBytes(), "orders and executions");
+    }
+
+    private void count(final String field, final String what, final double value, final String note)
+    {
+        document.put(field, (long)Math.ceil(value));
+        table.row(what, String.format(Locale.ROOT, "%,d", (long)Math.ceil(value)), note);
+    }
+
+    private void bytes(final String field, final String what, final long bytes, final String note)
+    {
+        document.put(field, bytes);
+        table.row(what, text(bytes), note);
+    }
+}

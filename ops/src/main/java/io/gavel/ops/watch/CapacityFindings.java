@@ -1,0 +1,49 @@
+package io.gavel.ops.watch;
+
+import io.gavel.cluster.config.NodeHeap;
+import io.gavel.ops.capacity.NodeCapacity;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import static io.gavel.ops.capacity.NodeCapacity.text;
+
+/** What a verdict says of a venue that runs out of memory or disk. */
+final class CapacityFindings
+{
+    private CapacityFindings()
+    {
+    }
+
+    static Stream<Verdict> refusals(final Sample sample)
+    {
+        return leader(sample).filter(NodeCapacity::isDiskFull).map(capacity -> new Verdict(Verdict.Level.CRITICAL,
+            "The venue refuses new orders, as the leader's disk is nearly full.", List.of("Cancels still work."),
+            "Free space on the nodes' disks, or shorten their retention. Orders go on by themselves then."));
+    }
+
+    static Stream<Verdict> warnings(final Sample sample)
+    {
+        return Stream.concat(
+            leader(sample).filter(NodeCapacity::isTight).map(capacity -> new Verdict(Verdict.Level.WARNING,
+                "The venue is " + capacity.percent() + "% full, and refuses its heaviest participants first.",
+                List.of(capacity.causes()),
+                "See ./gavel capacity show. Raise the capacity, or limit that participant.")),
+            sample.nodes().stream().filter(Sample.Node::isReachable).flatMap(CapacityFindings::heap));
+    }
+
+    private static Stream<Verdict> heap(final Sample.Node node)
+    {
+        final NodeCapacity capacity = NodeCapacity.of(node.status());
+        return capacity.bytes() <= capacity.nodeMaxBytes() ? Stream.empty() : Stream.of(new Verdict(
+            Verdict.Level.WARNING, "The heap of node " + node.nodeId() + " is too small for the venue's capacity.",
+            List.of("It holds " + text(capacity.nodeMaxBytes()) + " of " + text(capacity.bytes()) + "."),
+            "Restart it with GAVEL_JAVA_OPTS=" + NodeHeap.flagFor(capacity.bytes()) + "."));
+    }
+
+    private static Stream<NodeCapacity> leader(final Sample sample)
+    {
+        return sample.nodes().stream().filter(node -> node.isReachable() && node.status().isLeader())
+            .map(node -> NodeCapacity.of(node.status())).limit(1);
+    }
+}

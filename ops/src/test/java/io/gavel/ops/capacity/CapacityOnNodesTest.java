@@ -1,0 +1,85 @@
+package io.gavel.ops.capacity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
+import io.gavel.ops.Run;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.VenueContext;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What a real node makes of its heap and its disk. */
+@Tag("slow")
+class CapacityOnNodesTest
+{
+    private static final Duration BOUND = Duration.ofSeconds(60);
+
+    @TempDir
+    private Path directory;
+    private LocalVenue venue;
+
+    private Run gavel(final String... words)
+    {
+        return Run.of(Stream.concat(Stream.of(words), Stream.of("--venue", venue.venueFile().toString()))
+            .toArray(String[]::new));
+    }
+
+    private long capacityMib() throws IOException
+    {
+        final JsonNode shown = Output.JSON.readTree(gavel("capacity", "show", "--json").out());
+        return shown.path("bytes").asLong() >> 20;
+    }
+
+    @Test
+    void shouldTakeItsCapacityFromTheHeapAndRefuseOrdersOnAFullDiskAndRefuseToStartTooSmall() throws Exception
+    {
+        // Enough to start with, and less than twice that.
+        final long spaceMin = Files.getFileStore(directory).getUsableSpace() / 10 * 7;
+        final VenueContext context = new VenueContext().nodes(1).withGateway(false).directoryIn(directory)
+            .nodeHeap("512m").nodeProperty("gavel.data.space.min", Long.toString(spaceMin));
+        try (LocalVenue started = LocalVenue.start(context); GavelClient client = started.connectOperator())
+        {
+            venue = started;
+            final GavelOperator operator = client.operator().because("test");
+            operator.addAsset("USD", 2).join();
+            operator.addAsset("ACME", 0).join();
+            operator.addInstrument("ACME", "ACME", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
+            final long account = operator.addAccount(0).join().resultId();
+            operator.deposit(account, "USD", new BigDecimal("1000")).join();
+            await().atMost(BOUND).until(() -> gavel("status").out().contains("CRITICAL: The venue refuses new orders"));
+            assertEquals(RejectReason.DISK_FULL,
+                client.placeOrder(NewOrder.limit("ACME", Side.BUY, 1, "1.00").account(account)).join().rejectReason());
+
+            assertEquals(237, capacityMib(), 2);
+            final Run tooMuch = gavel("capacity", "set", "1g", "--why", "test");
+            assertTrue(tooMuch.status() == 1 && tooMuch.err().contains("-Xmx1792m"), tooMuch.err());
+            assertEquals(0, gavel("capacity", "set", "250m", "--why", "test").status());
+            await().atMost(BOUND).until(() -> capacityMib() == 250);
+            assertEquals(0, gavel("snapshot").status());
+
+            venue.killNode(0);
+            venue.placement(0).heap("256m");
+            venue.restartNode(0);
+            await().atMost(BOUND).until(() -> !venue.isNodeAlive(0));
+            final String log = Files.readString(venue.directory().resolve("node0.log"));
+            assertTrue(log.contains("too small for the venue's capacity of 250 MiB: start it with"), log);
+        }
+    }
+}
