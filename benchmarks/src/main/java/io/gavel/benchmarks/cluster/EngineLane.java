@@ -8,6 +8,7 @@ import io.gavel.schema.NewOrderSingleEncoder;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.OrderCancelReplaceRequestEncoder;
 import io.gavel.schema.OrderCancelRequestEncoder;
+import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.SchemaVersion;
@@ -72,7 +73,7 @@ final class EngineLane
                 .accountId(2L * index + 1 + flow.account()).instrumentId(index + 1).priceTicks(flow.priceTicks())
                 .quantityLots(flow.lots()).side(flow.isBuy() ? Side.BUY : Side.SELL).ordType(OrdType.LIMIT)
                 .timeInForce(MixedFlow.Kind.IMMEDIATE == flow.kind() ? TimeInForce.IOC : TimeInForce.DAY)
-                .putClOrdId(id, 0, idLength);
+                .selfTradeScope(SelfTradeScope.ACCOUNT).putClOrdId(id, 0, idLength);
         };
         return SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
     }

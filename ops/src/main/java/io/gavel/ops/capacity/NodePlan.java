@@ -37,6 +37,7 @@ public record NodePlan(Demand demand)
     private static final long HEAP_MIN_BYTES = 512 * MIB;
     private static final long KEEP_MIN_BYTES = 64 * MIB;
     private static final long SNAPSHOT_LOG_MAX_BYTES = 4_096 * MIB;
+    private static final long COLD_MIN_BYTES = 4_096 * MIB;
     private static final long SEGMENT_BYTES = 16 * MIB;
     private static final int LOG_DAYS = 1;
     private static final int HOT_DAYS = 2;
@@ -148,6 +149,7 @@ public record NodePlan(Demand demand)
         final String age = 0 == hours % 24 ? hours / 24 + "d" : hours + "h";
         settings.put(NodeSetting.EVENTS_KEEP_AGE, age);
         settings.put(NodeSetting.COLD_KEEP_AGE, age);
+        settings.put(NodeSetting.COLD_KEEP_SIZE, setting(Math.max(COLD_MIN_BYTES, 2 * coldBytes())));
         return settings;
     }
 

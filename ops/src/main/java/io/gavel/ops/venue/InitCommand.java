@@ -1,11 +1,17 @@
 package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.capacity.Demand;
+import io.gavel.ops.capacity.DemandOptions;
+import io.gavel.ops.capacity.GatewayPlan;
+import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.Members;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,6 +46,9 @@ public final class InitCommand extends GavelCommand
         "the usual ones, or on this machine free ones where those are taken).")
     private Integer port;
 
+    @Mixin
+    private DemandOptions demandOptions;
+
     @Override
     public Integer call() throws IOException
     {
@@ -65,7 +74,24 @@ public final class InitCommand extends GavelCommand
     /** The heap and the further settings of each process. */
     private NewVenue.Settings settings()
     {
-        return new NewVenue.Settings();
+        final NewVenue.Settings settings = new NewVenue.Settings();
+        if (demandOptions.isGiven())
+        {
+            final Demand demand = demandOptions.demand(output);
+            final NodePlan node = new NodePlan(demand);
+            final GatewayPlan gateways = new GatewayPlan(demand);
+            settings.nodeHeap = NodePlan.setting(node.heapBytes());
+            settings.gatewayHeap = NodePlan.setting(gateways.heapBytes());
+            node.settings().forEach((setting, value) -> settings.node.put(setting.key(), value));
+            // The age is what was asked for. The sizes are a guard, well above what is expected.
+            final String days = Long.toString((demand.keep().toHours() + 23) / 24);
+            settings.gateway.put(GatewayContext.HISTORY_DAYS, days);
+            settings.gateway.put(GatewayContext.HISTORY_SIZE, NodePlan.setting(2 * gateways.historyBytes()));
+            settings.clientGateway.put("--records-days", days);
+            settings.clientGateway.put("--records-size", NodePlan.setting(2 * gateways.recordsBytes()));
+            gateways.warnings().forEach(output::progress);
+        }
+        return settings;
     }
 
     private void check() throws IOException

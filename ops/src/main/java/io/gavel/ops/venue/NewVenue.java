@@ -38,8 +38,8 @@ public final class NewVenue
     /** What each process gets beyond its addresses and paths. Heaps are as {@code -Xmx} takes them. */
     public static final class Settings
     {
-        public String nodeHeap = "512m";
-        public String gatewayHeap = "512m";
+        public String nodeHeap = "2g";
+        public String gatewayHeap = "1g";
         public String clientGatewayHeap = "1g";
         public String consoleHeap = "256m";
         /** Keys of each node's file. */

@@ -29,7 +29,8 @@ class InitCommandTest
     void shouldWriteAFolderForEachMachine() throws IOException
     {
         final List<String> hosts = List.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
-        final Run run = Run.of("init", folder.toString(), "--hosts", String.join(",", hosts));
+        final Run run = Run.of("init", folder.toString(), "--hosts", String.join(",", hosts),
+            "--orders-per-day", "1e9", "--users", "10000", "--keep", "30d");
         assertEquals(0, run.status(), run.err());
 
         for (int id = 0; id < hosts.size(); id++)
@@ -42,6 +43,7 @@ class InitCommandTest
             {
                 Gavel.commandLine(Run.nowhere(), Run.nowhere()).parseArgs(process.command().toArray(String[]::new));
             }
+            assertEquals("2304m", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
             assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
             assertEquals(-1, Files.mismatch(
                 machine.resolve("secrets/master.key"), folder.resolve(hosts.get(0)).resolve("secrets/master.key")));
