@@ -175,8 +175,7 @@ public final class GavelOperator
      * @param quote    symbol of the asset that it is paid in.
      * @param tickSize smallest step of its price, &gt; 0.
      * @param lotSize  smallest quantity, &gt; 0.
-     * @return the report; its resultId is the instrumentId.
-     * @throws IllegalArgumentException where tick and lot do not fit the quote asset; it names some that do.
+     * @return the report; its resultId is the instrumentId. {@link Listing#checkSteps} explains INVALID_TICK_SIZE.
      */
     public CompletableFuture<AdminReport> addInstrument(
         final String symbol, final String base, final String quote, final BigDecimal tickSize, final BigDecimal lotSize)
@@ -187,7 +186,6 @@ public final class GavelOperator
         final long ticks = AdminChecks.tickSize(tickSize);
         final long lots = AdminChecks.lotSize(lotSize, baseAsset);
         final Asset quoteAsset = asset(quote);
-        Listing.checkSteps(quoteAsset, tickSize, lotSize);
         final CompletableFuture<AdminReport> answer = submit(message(new AddInstrumentEncoder())
             .tickSize(ticks).lotSize(lots).baseAssetId(baseAsset.assetId()).quoteAssetId(quoteAsset.assetId())
             .symbol(symbol).why(why));

@@ -7,6 +7,7 @@ import io.gavel.client.DayRoll;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Listing;
 
@@ -110,8 +111,13 @@ public final class MarketChanges
     {
         return new Change(symbol + " will be listed: lots of " + lot.toPlainString() + " " + base + ", in ticks of " +
             tick.toPlainString() + " " + quote + ".", List.of("It joins group 0."), actor ->
-            listed(actor.send(operator -> operator.addInstrument(symbol, base, quote, tick, lot)),
-                symbol, base, quote, tick, lot));
+            {
+                VenueOptions.await(actor.client().assets()).stream()
+                    .filter(asset -> asset.symbol().equals(quote) && tick.signum() > 0 && lot.signum() > 0)
+                    .forEach(asset -> Listing.checkSteps(asset, tick, lot));
+                return listed(actor.send(operator -> operator.addInstrument(symbol, base, quote, tick, lot)),
+                    symbol, base, quote, tick, lot);
+            });
     }
 
     /** The outcome of a new instrument. */
