@@ -8,12 +8,17 @@ import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
+import io.gavel.venue.NamedConsumer;
 import io.gavel.venue.Sleeper;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Reads the events of a running venue from its nodes' archives. It needs no quorum. */
@@ -23,6 +28,7 @@ public final class VenueEvents implements EventSource, AutoCloseable
 
     private final FeedDriver driver = new FeedDriver(DriverDirectory.create(), "gavel-events");
     private final Sleeper sleeper = driver.feeds(new Sleeper());
+    private final List<NamedConsumer> consumers = new CopyOnWriteArrayList<>();
     private final Members members;
     private final ArchiveCredentials credentials;
     private final EventSearch search;
@@ -79,6 +85,19 @@ public final class VenueEvents implements EventSource, AutoCloseable
         return listings;
     }
 
+    /**
+     * Has the nodes keep the events that this program has not stored, also after it has ended.
+     *
+     * @param stored the position that it would go on from after a crash, such as {@link Projection#position()}.
+     *               Another thread asks for it, until this is closed.
+     * @throws IllegalArgumentException where no consumer may have that name.
+     */
+    public void consumer(final String name, final LongSupplier stored)
+    {
+        consumers.add(
+            NamedConsumer.ofEvents(driver.aeron(), members, credentials, ConsumerPlace.checkName(name), stored));
+    }
+
     /** A feed that stops at a failure of its listener and at a restore, and waits at a gap. Give it a listener. */
     public EventFeed.Context feed()
     {
@@ -121,6 +140,7 @@ public final class VenueEvents implements EventSource, AutoCloseable
     @Override
     public void close()
     {
+        consumers.forEach(consumer -> undisturbed(consumer::close));
         undisturbed(driver::close);
     }
 

@@ -92,6 +92,9 @@ public final class NamedConsumer implements AutoCloseable
                 LockSupport.parkNanos(hasPlace ? INTERVAL_NS : INTERVAL_NS / 20);
             }
         }
+        // The last place, for those that are connected.
+        members.nodes().stream().filter((node) -> null != archives[node.nodeId()] && !aeron.isClosed())
+            .forEach(this::tell);
         CloseHelper.quietCloseAll(archives);
     }
 
@@ -100,7 +103,7 @@ public final class NamedConsumer implements AutoCloseable
         final int id = node.nodeId();
         try
         {
-            final ConsumerPlace place = isRunning ? stored.get() : null;
+            final ConsumerPlace place = isRunning || null != archives[id] ? stored.get() : null;
             hasPlace |= null != place;
             if (null != place && null == archives[id])
             {

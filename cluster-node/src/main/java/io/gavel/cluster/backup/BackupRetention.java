@@ -1,16 +1,20 @@
 package io.gavel.cluster.backup;
 
 import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
+import io.gavel.cluster.config.RetentionLimits;
 import io.gavel.cluster.retention.ArchivePurge;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.NamedConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Tells the nodes how far a backup is, and keeps its directory within its limits. */
@@ -18,12 +22,16 @@ final class BackupRetention implements Agent
 {
     // The archive may be amid a change of its catalog, or of the very recording.
     private static final int FAILURES_TOLERATED = 4;
+    private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final BackupContext context;
+    private final Aeron aeron;
     private final NodeFormat format;
     private final Supplier<BackupStatus> status;
     private final ArchivePurge purge;
     private final NamedConsumer consumer;
+    private long askNs = System.nanoTime();
     private int failures;
     private volatile long snapshotsFrom;
     private volatile String problem = "";
@@ -32,6 +40,7 @@ final class BackupRetention implements Agent
         final BackupContext context, final NodeFormat format, final Aeron aeron, final Supplier<BackupStatus> status)
     {
         this.context = context;
+        this.aeron = aeron;
         this.format = format;
         this.status = status;
         purge = new ArchivePurge(context.dir().toPath(), context.retention(), () -> aeron, context.out()::println);
@@ -60,7 +69,7 @@ final class BackupRetention implements Agent
     {
         try
         {
-            if (null != consumer && consumer.isNewVenue() && !format.isNewVenue())
+            if (!format.isNewVenue() && (null == consumer ? askForOrigin() : consumer.isNewVenue()))
             {
                 format.markNewVenue();
             }
@@ -77,6 +86,23 @@ final class BackupRetention implements Agent
             problem = ++failures > FAILURES_TOLERATED ? "nothing is deleted: " + e.getMessage() : "";
         }
         return 0;
+    }
+
+    // A named one learns it with each report.
+    private boolean askForOrigin()
+    {
+        final BackupStatus now = status.get();
+        if (RetentionLimits.Mode.AUTO != context.retention().mode() || now.eventsNode() < 0 ||
+            System.nanoTime() - askNs < 0)
+        {
+            return false;
+        }
+        askNs = System.nanoTime() + ASK_INTERVAL_NS;
+        try (AeronArchive archive = AeronArchive.connect(ConsumerCalls.context(aeron,
+            context.members().nodes().get(now.eventsNode()), context.host(), context.credentials(), TIMEOUT_NS)))
+        {
+            return ConsumerCalls.list(archive).isNewVenue();
+        }
     }
 
     boolean isOn()

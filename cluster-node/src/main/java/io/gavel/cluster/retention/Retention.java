@@ -179,13 +179,9 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
             snapshots.onSnapshot(found.newestSnapshot().logPosition(), ArchivePurge.timeMs(found.newestSnapshot()));
         }
         storage = found;
-        // An election cuts and replays the log.
-        if (null == found || !node.isElected.getAsBoolean())
-        {
-            return;
-        }
         learnOrigin();
-        if (!isOn())
+        // An election cuts and replays the log.
+        if (null == found || !node.isElected.getAsBoolean() || !isOn())
         {
             return;
         }

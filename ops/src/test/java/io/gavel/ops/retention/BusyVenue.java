@@ -139,11 +139,11 @@ final class BusyVenue implements AutoCloseable
         return Run.of(Run.words(line + " --members " + cluster.membersText() + " --password-file " + password));
     }
 
-    /** A backup that is a named consumer, and keeps as little as it may. */
-    Backup backup(final Path dir)
+    /** A backup that keeps as little as it may. */
+    Backup backup(final Path dir, final String name)
     {
         final Keep nothing = new Keep(Keep.UNLIMITED, 0);
-        return Backup.launch(new BackupContext().members(cluster.members()).dir(dir.toFile()).consumer("copy")
+        return Backup.launch(new BackupContext().members(cluster.members()).dir(dir.toFile()).consumer(name)
             .operatorPassword(cluster.operatorPassword()).queryInterval(Duration.ofSeconds(1))
             .retention(new RetentionLimits(RetentionLimits.Mode.AUTO, nothing, 0, nothing, 0)));
     }
@@ -157,10 +157,10 @@ final class BusyVenue implements AutoCloseable
             status.snapshotPositions().contains(figure(leader, "snapshotLogPosition")));
     }
 
-    /** Follows until every node knows a consumer that has stored nothing. */
+    /** Follows until every node knows a consumer that has stored next to nothing. */
     void register(final String name)
     {
-        follow(feed -> feed.consumer(name, () -> Checkpoint.BEGINNING), feed ->
+        follow(feed -> feed.consumer(name, () -> new Checkpoint(1, 32)), feed ->
             cluster.members().nodes().stream().allMatch(node -> cluster.status(node.nodeId()).contains(name)));
     }
 

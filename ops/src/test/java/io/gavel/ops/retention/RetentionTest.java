@@ -55,11 +55,12 @@ class RetentionTest
         final Path file = cold.resolve("events-000000/000000000000000000.events.gz");
         try (BusyVenue venue = new BusyVenue(1, Map.of(NodeSetting.COLD_DIR, cold.toString())).open())
         {
-            try (Backup backup = venue.backup(dir.resolve("backup")))
+            try (Backup backup = venue.backup(dir.resolve("backup"), "copy"))
             {
                 venue.tradeUntil(0, "snapshotLogPosition", 1);
                 venue.awaitCaughtUp(backup);
                 venue.awaitFigure(0, "storedLog", 0);
+                await().atMost(BusyVenue.PATIENCE).until(backup::isRetentionOn);
             }
             venue.tradeUntil(0, "snapshotLogPosition", FILE + FILE / 2);
             venue.awaitFigure(0, "eventsStart", FILE);
@@ -68,7 +69,7 @@ class RetentionTest
             assertSays("the backup has not got further", venue.run("purge --backup copy --dry-run"));
 
             assertEquals(venue.figure(0, "eventSeq"), venue.follow(feed -> feed).eventSeq());
-            try (VenueEvents events = venue.events(); Backup backup = venue.backup(dir.resolve("backup")))
+            try (VenueEvents events = venue.events(); Backup backup = venue.backup(dir.resolve("backup"), "copy"))
             {
                 assertEquals(0, events.before(1_000).position());
                 venue.awaitCaughtUp(backup);
@@ -88,7 +89,12 @@ class RetentionTest
             venue.start(0);
             assertThrows(PurgedEventsException.class, () -> venue.follow(EventFeed.Context::stopWhenPurged));
             venue.follow(EventFeed.Context::skipPurged);
-            assertSays("copy", venue.run("consumer list"));
+            try (VenueEvents events = venue.events())
+            {
+                events.consumer("reports", () -> FILE);
+                await().atMost(BusyVenue.PATIENCE).until(() -> venue.cluster.status(0).contains("reports"));
+            }
+            assertSays("(?s)copy.*reports", venue.run("consumer list"));
             checkWhoMayCall(venue);
             assertSays("forgotten by 1 of 1", venue.run("consumer forget copy"));
             assertEquals(1, venue.run("consumer forget copy").status());
@@ -178,7 +184,7 @@ class RetentionTest
         final Path copy = dir.resolve("backup");
         try (BusyVenue venue = new BusyVenue(1, Map.of()).open())
         {
-            try (Backup backup = venue.backup(copy))
+            try (Backup backup = venue.backup(copy, null))
             {
                 // A backup's log has files of 128 MiB.
                 venue.tradeUntil(0, "logStart", 9 * FILE);
