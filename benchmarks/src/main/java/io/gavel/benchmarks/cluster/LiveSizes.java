@@ -4,6 +4,7 @@ import io.gavel.ops.cli.CommandFailure;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,10 +38,17 @@ final class LiveSizes
 
     private static String run(final String... command) throws IOException, InterruptedException
     {
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return output;
+        // No pipe: a JVM that is asked for its own heap stands still, and would never read it.
+        final Path output = Files.createTempFile("gavel-size", ".txt");
+        try
+        {
+            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start().waitFor();
+            return Files.readString(output, StandardCharsets.ISO_8859_1);
+        }
+        finally
+        {
+            Files.delete(output);
+        }
     }
 
     private static long number(final Pattern pattern, final String output)
