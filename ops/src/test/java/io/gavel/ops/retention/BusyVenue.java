@@ -135,7 +135,8 @@ final class BusyVenue implements AutoCloseable
     /** Runs a command as the operator. */
     Run run(final String line) throws IOException
     {
-        final Path password = Files.writeString(cluster.dir().resolve("password"), TestCluster.OPERATOR_PASSWORD);
+        final Path password = Files.writeString(
+            Files.createTempFile(cluster.dir(), "operator", ".password"), TestCluster.OPERATOR_PASSWORD);
         return Run.of(Run.words(line + " --members " + cluster.membersText() + " --password-file " + password));
     }
 

@@ -14,6 +14,7 @@ import io.gavel.events.VenueEvents;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.ops.Run;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
@@ -29,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -231,6 +233,34 @@ class RetentionTest
 
             venue.awaitFigure(0, "logStart", FILE);
             venue.awaitFigure(0, "eventsStart", FILE);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldPurgeByTheUrlOfABackup() throws Exception
+    {
+        final int port = FreePorts.blocks(1);
+        try (BusyVenue venue = new BusyVenue(1, Map.of()).open())
+        {
+            final String backup = "backup --dir " + dir + " --metrics-port " + port;
+            assertTrue(venue.run(backup + " --keep-age 30").err().contains("expected an age such as"));
+            assertTrue(venue.run(backup + " --consumer a/b").err().contains("no consumer's name"));
+            final Thread thread = new Thread(new FutureTask<>(() -> venue.run(backup)));
+            thread.start();
+            try
+            {
+                await().atMost(BusyVenue.PATIENCE).until(
+                    () -> venue.run("purge --dry-run --backup http://127.0.0.1:" + port), run -> 0 == run.status());
+            }
+            finally
+            {
+                thread.interrupt();
+                thread.join();
+            }
+            assertEquals(2, venue.run("purge --dry-run --backup nobody").status());
+            assertEquals(2, venue.run("purge --dry-run --backup http://127.0.0.1:" +
+                venue.cluster.members().nodes().get(0).statusPort()).status());
         }
     }
 
