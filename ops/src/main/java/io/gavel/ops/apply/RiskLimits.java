@@ -109,6 +109,10 @@ final class RiskLimits implements Part
         plan.once(entry, "limit " + title);
         final RiskLimit now = limits.get(title);
         final long value = value(entry, type, symbol == null ? null : instruments.listing(symbol));
+        if (type == LimitType.CL_ORD_ID_WINDOW && (owner.scope != Scope.PARTICIPANT || symbol != null || value == 0))
+        {
+            throw entry.mistake("type", type + " is for a participant, without a symbol, and of 1 id or more");
+        }
         final boolean hasBurst = type == LimitType.ORDER_RATE && value != RiskLimit.NONE;
         if (hasBurst && now == null)
         {

@@ -65,6 +65,7 @@ class ApplyTest
         limits:
           - {participant: null, type: ORDER_RATE, value: 100, burst: 10}
           - {account: null/2, type: MAX_DAY_NOTIONAL, symbol: NO, value: 1000.50}
+          - {participant: null, type: CL_ORD_ID_WINDOW, value: 1000}
           - {account: null, type: RESTRICTED, symbol: ON}
         fixSessions:
           - {compId: NULL, participant: null, versions: FIX44, resetTime: 22:00, addresses: [10.1.0.0/16]}
@@ -78,7 +79,7 @@ class ApplyTest
     static void start() throws Exception
     {
         venue = blank();
-        final String planned = apply(MARKET, "--dry-run").out();
+        final String planned = ok(apply(MARKET, "--dry-run"));
         assertTrue(planned.contains("  list NO: tick 0.1 USD, lot 1 NO\n"), planned);
         assertEquals("no instruments", ok(gavel(venue, "instrument", "list")).strip());
         assertFalse(Files.exists(folder.resolve("secrets")));
@@ -223,6 +224,7 @@ class ApplyTest
         "limits: {type: RESTRICTED}; either participant or account",
         "limits: {account: house, type: ORDER_RATE, value: 1}; burst is missing",
         "limits: {account: house, type: MAX_DAY_LOTS, symbol: Z, value: 1}; Z is not listed",
+        "limits: {account: house, type: CL_ORD_ID_WINDOW, value: 9}; is for a participant",
         "fixSessions: {compId: R, participant: rita}; expected a TRADER",
         "fixSessions: {compId: R, participant: house, resetTime: noon}; reset time" })
     void shouldNameTheLineOfAMistakeAndChangeNothing(final String line, final String cause) throws IOException
