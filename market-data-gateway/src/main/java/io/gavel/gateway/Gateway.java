@@ -111,7 +111,7 @@ public final class Gateway implements Monitored, AutoCloseable
         }
         final EventFeed feed = new EventFeed(new EventFeed.Context()
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
-            .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES));
+            .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged());
         counters = feed.counters();
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
             () -> Math.min(checkpoints.position(), history.position()));

@@ -87,6 +87,12 @@ public final class GatewayRig implements AutoCloseable
         });
     }
 
+    /** The venue of one node. */
+    public Members members()
+    {
+        return members;
+    }
+
     /** Waits until the history has every event. */
     public void awaitHistory()
     {

@@ -119,7 +119,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         logonThreads = new ThreadPoolExecutor(0, LOGONS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
             new DefaultThreadFactory("drop-copy-logon", true));
         venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
-            .credentials(context.credentials()).stopOnFailure().onRestore(RestorePolicy.STOP), this::firstPlace);
+            .credentials(context.credentials()).stopOnFailure().stopWhenPurged().onRestore(RestorePolicy.STOP),
+            this::firstPlace);
         records = Records.launchReports(directory, context.retention(), venue.listings::instrument, venue);
         driver.feeds(records.sleeper());
         consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(),

@@ -56,7 +56,7 @@ final class RecordsWriter implements ProjectionWriter
     // Requests are sent again for minutes, and get their first answer from here. So these rows stay, whatever the size.
     private static final long KEPT_NS_MIN = TimeUnit.MINUTES.toNanos(5);
     // About what a row takes in PostgreSQL, with its indexes.
-    private static final int ROW_BYTES = 500;
+    private static final int ROW_BYTES = 600;
     private static final int MEASURED_ROWS = 250;
     private static final int FORGOTTEN_MIN = 1_000;
     private static final int CACHED_ORDERS_MAX = 50_000;

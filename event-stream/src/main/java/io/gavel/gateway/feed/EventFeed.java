@@ -71,6 +71,7 @@ public final class EventFeed implements Agent
         .on(new EpochBeganDecoder(), began -> onOrigin(began.venueId(), began.epoch()));
     private final RestorePolicy restorePolicy;
     private final boolean stopsWhenPurged;
+    private final boolean resumesWhenPurged;
     private final NamedConsumer consumer;
     private boolean stopsOnFailure;
     // Why it has stopped; else null.
@@ -108,6 +109,7 @@ public final class EventFeed implements Agent
         private RestorePolicy restorePolicy = RestorePolicy.BEGIN_ANEW;
         private boolean stopsOnFailure;
         private boolean stopsWhenPurged;
+        private boolean resumesWhenPurged;
         private Supplier<ConsumerPlace> stored;
 
         /**
@@ -193,6 +195,13 @@ public final class EventFeed implements Agent
             return this;
         }
 
+        /** Takes a snapshot, or skips purged events, also after it has been live. By default only its start does. */
+        public Context resumeWhenPurged()
+        {
+            this.resumesWhenPurged = true;
+            return this;
+        }
+
         /** Has {@link EventFeed#doWork()} throw a {@link PurgedEventsException} where it would wait for ever. */
         public Context stopWhenPurged()
         {
@@ -268,6 +277,7 @@ public final class EventFeed implements Agent
         this.restorePolicy = context.restorePolicy;
         this.stopsOnFailure = context.stopsOnFailure;
         this.stopsWhenPurged = context.stopsWhenPurged;
+        this.resumesWhenPurged = context.resumesWhenPurged;
         this.consumer = null == context.stored ? null :
             new NamedConsumer(context.aeron, members, context.credentials, context.stored);
         this.silentNs = SILENT_TIMEOUTS * context.messageTimeoutNs;
@@ -430,7 +440,7 @@ public final class EventFeed implements Agent
             {
                 followed |= 1L << source.nodeId();
             }
-            selector.wish(followed, leftNode, wasLive || followed > 0 ? null : missing);
+            selector.wish(followed, leftNode, wasLive && !resumesWhenPurged || followed > 0 ? null : missing);
         }
     }
 

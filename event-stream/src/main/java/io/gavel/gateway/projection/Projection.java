@@ -94,7 +94,7 @@ public abstract class Projection<R> implements AutoCloseable
             final Aeron aeron, final Members members, final ArchiveCredentials credentials)
         {
             return (from, listener) -> of(new EventFeed(new EventFeed.Context().credentials(credentials)
-                .aeron(aeron).members(members).listener(listener).from(from).skipPurged().nodesMax(1)
+                .aeron(aeron).members(members).listener(listener).from(from).skipPurged().stopWhenPurged().nodesMax(1)
                 .onRestore(RestorePolicy.STOP)));
         }
 
@@ -109,7 +109,7 @@ public abstract class Projection<R> implements AutoCloseable
                 of(aeron, members, credentials).apply(from, listener) :
                 of(new EventFeed(new EventFeed.Context().credentials(credentials).aeron(aeron).members(members)
                     .beginWithPrivateSnapshot(listener.takesSnapshot() ? replayMaxBytes : Long.MAX_VALUE)
-                    .listener(listener).from(from).nodesMax(1)
+                    .listener(listener).from(from).stopWhenPurged().nodesMax(1)
                     .onRestore(RestorePolicy.STOP)));
         }
 

@@ -8,7 +8,7 @@ import java.sql.Connection;
 /** A file that one gateway has for itself. */
 final class SqliteStore extends SqliteDatabase implements HistoryStore
 {
-    private static final int TRADE_BYTES = 40;
+    private static final int TRADE_BYTES = 36;
 
     SqliteStore(final Path file)
     {

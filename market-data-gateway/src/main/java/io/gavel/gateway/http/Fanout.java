@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * The clients of one event loop, and who of them is subscribed to what. What the feed's thread hands over at once is
@@ -61,8 +62,18 @@ final class Fanout implements StreamLoop
     @Override
     public void disconnectAll()
     {
-        execute(() -> audiences.stream().flatMap(audience -> audience.clients.stream()).toList()
-            .forEach(StreamHandler::onRestore));
+        endAll(StreamHandler::onRestore);
+    }
+
+    @Override
+    public void closeAll()
+    {
+        endAll(StreamHandler::onShutdown);
+    }
+
+    private void endAll(final Consumer<StreamHandler> ending)
+    {
+        execute(() -> audiences.stream().flatMap(audience -> audience.clients.stream()).toList().forEach(ending));
     }
 
     @Override

@@ -186,10 +186,15 @@ public final class Republisher implements EventListener, MarketListener
             new ApiException(503, "CLOSING", "the gateway is closing: try again later")));
     }
 
-    /** {@inheritDoc} */
+    /** A gateway that was live has fallen behind a purge. Its clients connect anew, as after a restart. */
     @Override
     public void onSnapshot(final VenueSnapshot snapshot)
     {
+        if (wasLive)
+        {
+            topics.clear(StreamLoop::closeAll);
+        }
+        wasLive = false;
         markets.read(snapshot);
     }
 
@@ -199,7 +204,7 @@ public final class Republisher implements EventListener, MarketListener
     {
         if (wasLive)
         {
-            topics.clear();
+            topics.clear(StreamLoop::disconnectAll);
         }
         wasLive = false;
         isRestored = 0 != lost.epoch();

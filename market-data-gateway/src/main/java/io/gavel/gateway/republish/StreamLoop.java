@@ -26,6 +26,11 @@ public interface StreamLoop
     /** Moves the subscribers of a topic to another one; with null, tells them that their subscription has ended. */
     void replace(Topic topic, StreamClient.Start next);
 
+    /** Ends the connections of all clients, as a gateway that ends does. */
+    default void closeAll()
+    {
+    }
+
     /** Whether the loop has not finished what was handed over. */
     boolean isBusy();
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * What the clients of the stream are told, and when: who asks for the same at the same interval shares a topic. For the
@@ -217,13 +218,13 @@ final class Topics
     }
 
     /** Forgets all topics, as their markets are made anew, and ends their clients' connections. */
-    void clear()
+    void clear(final Consumer<StreamLoop> ending)
     {
         byKey.values().forEach(Topic::close);
         byKey.clear();
         byMarket.clear();
         paces.forEach(pace -> pace.changed.clear());
-        loops.forEach(StreamLoop::disconnectAll);
+        loops.forEach(ending);
     }
 
     /** Tells all clients of a format. */
