@@ -86,7 +86,7 @@ public final class RestoredClients implements AutoCloseable
         http = new SignedHttp(gateway.url(), gateway.addKey(load.operator(), restBuyer.id));
         gateway.addFixSession(fixBuyer.name, fixBuyer.id, PASSWORD);
         gateway.awaitReady(GatewayTrader.PATIENCE);
-        stream = new ResumingStream(http, this::onStreamMessage);
+        stream = new ResumingStream(http, client.self().get(1, TimeUnit.MINUTES).eventSeq(), this::onStreamMessage);
         initiator = new FixInitiator(
             new FixInitiator.Logon(gateway.fixPort(), "FIX.4.4", fixBuyer.name, PASSWORD), true, this::onFixMessage);
         initiator.awaitLogon();
@@ -185,11 +185,26 @@ public final class RestoredClients implements AutoCloseable
         return faults;
     }
 
-    private void restFault(final List<String> faults) throws Exception
+    /** Where REST lists other open orders than the venue has. It may be asked after {@link #close()}. */
+    public List<String> openOrderFaults() throws Exception
+    {
+        final Map<Long, Long> listed = listedOpenOrders();
+        final Map<Long, Long> open = truth(restBuyer).openOrders();
+        return listed.equals(open) && !open.isEmpty() ? List.of() :
+            List.of("REST lists the open orders " + listed + ", the venue has " + open);
+    }
+
+    private Map<Long, Long> listedOpenOrders() throws Exception
     {
         final Map<Long, Long> open = new TreeMap<>();
         http.send("GET", "/v1/orders", "limit=500", "").body().path("orders")
             .forEach(order -> open.put(order.path("orderId").asLong(), order.path("leavesQty").asLong()));
+        return open;
+    }
+
+    private void restFault(final List<String> faults) throws Exception
+    {
+        final Map<Long, Long> open = listedOpenOrders();
         // The newest one's balance is the records' own sum.
         final Holdings listed = new Holdings(open, http.send("GET", "/v1/executions", "limit=1", "").body()
             .path("executions").path(0).path("baseBalance").asLong());

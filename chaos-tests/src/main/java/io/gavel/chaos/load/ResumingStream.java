@@ -30,12 +30,13 @@ final class ResumingStream implements AutoCloseable
 
     ResumingStream(final SignedHttp http)
     {
-        this(http, message -> {});
+        this(http, 0, message -> {});
     }
 
-    /** The listener gets every message too. */
-    ResumingStream(final SignedHttp http, final Consumer<JsonNode> listener)
+    /** Begins behind an event. The listener gets every message too. */
+    ResumingStream(final SignedHttp http, final long afterSeq, final Consumer<JsonNode> listener)
     {
+        seq = afterSeq;
         this.http = http;
         this.listener = listener;
         thread.setDaemon(true);

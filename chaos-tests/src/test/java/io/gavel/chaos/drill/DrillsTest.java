@@ -72,6 +72,13 @@ class DrillsTest
         return tests(Set.of("paused-writer", "many-feeds"));
     }
 
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> shouldRunUnattended()
+    {
+        return tests(Set.of("unattended"));
+    }
+
     private Stream<DynamicTest> tests(final Set<String> names)
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);

@@ -41,7 +41,8 @@ record PurgedLog(long olderSnapshot)
     /** Lets the log grow, has two snapshots taken, and purges. */
     static PurgedLog make(final DrillStage stage) throws Exception
     {
-        grow(stage);
+        // Behind that of an earlier round, which purged its own part.
+        growTo(stage, stage.status(stage.awaitLeader()).commitPosition() + SEGMENT + SEGMENT / 8);
         Snapshots.ask(stage).awaitOnEveryNode(stage);
         final long older = stage.status(0).snapshotLogPosition();
         stage.awaitAnswers(200);
@@ -58,8 +59,8 @@ record PurgedLog(long olderSnapshot)
         return new PurgedLog(older);
     }
 
-    // Orders are short and calendars long: these fill a file in seconds.
-    private static void grow(final DrillStage stage) throws Exception
+    /** Lets the log reach a position. Orders are short and calendars long: these fill a file in seconds. */
+    static void growTo(final DrillStage stage, final long longEnough) throws Exception
     {
         final TreeSet<LocalDate> holidays = new TreeSet<>();
         for (int i = 0; i < HOLIDAYS; i++)
@@ -69,9 +70,6 @@ record PurgedLog(long olderSnapshot)
         final TradingHours hours = new TradingHours(ZoneId.of("America/New_York"), TradingHours.Times.DEFAULT,
             EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY), holidays, new TreeMap<>());
         final DayDesk day = stage.load().operator().operator().because("drill").day();
-        int sent = 0;
-        // Behind that of an earlier round, which purged its own part.
-        final long longEnough = stage.status(stage.awaitLeader()).commitPosition() + SEGMENT + SEGMENT / 8;
         while (stage.status(stage.awaitLeader()).commitPosition() < longEnough)
         {
             final List<CompletableFuture<AdminReport>> batch = new ArrayList<>();
@@ -83,9 +81,7 @@ record PurgedLog(long olderSnapshot)
             {
                 VenueOptions.done(answer);
             }
-            sent += BATCH;
         }
-        stage.progress("the log is longer than a file, by " + sent + " calendars");
     }
 
     private static void checkFreed(final DrillStage stage, final int nodeId, final JsonNode purged) throws Exception

@@ -4,6 +4,7 @@ import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.load.RestoredClients;
+import io.gavel.chaos.load.TradingLoad;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
@@ -45,24 +46,39 @@ final class RestoreWithGateways
         try (RestoredClients clients = new RestoredClients(stage.venue(), stage.load(), "R"))
         {
             clients.trade(stage.random().nextInt(4, 12));
-            for (int restores = 1; restores <= 2; restores++)
-            {
-                final List<Integer> voidedBefore = clients.voided();
-                // The other brokers rest: they have no restore listener, and go on only as they lose nothing.
-                stage.check(stage.load().rest(PATIENCE), "the brokers did not come to rest");
-                final Path backup = backUp(stage, stage.venue().directory().resolve("backup" + restores));
-                clients.trade(stage.random().nextInt(4, 12));
-                clients.faults().forEach(fault -> stage.check(false, fault));
-                restore(stage, backup, restores == 2);
-                clients.awaitRestores(restores);
-                clients.trade(stage.random().nextInt(4, 24));
-                clients.faults().forEach(fault -> stage.check(false, fault));
-                final List<Integer> voided = clients.voided();
-                stage.check(IntStream.range(0, voided.size()).allMatch(i -> voided.get(i) > voidedBefore.get(i)),
-                    "expected each client to lose reports, actual " + voidedBefore + " and then " + voided);
-                stage.progress("SDK, stream and FIX have taken back " + voided + " reports, and agree with the venue");
-            }
+            loseAndRestore(stage, clients, 1, false);
+            loseAndRestore(stage, clients, 2, false);
         }
+    }
+
+    /**
+     * Takes a backup, trades on, and restores it. The second restore also kills the gateways.
+     *
+     * @param losesInstrument whether it loses a listing too, which records can't take back.
+     */
+    static void loseAndRestore(
+        final DrillStage stage, final RestoredClients clients, final int restores, final boolean losesInstrument)
+        throws Exception
+    {
+        final List<Integer> voidedBefore = clients.voided();
+        // The other brokers rest: they have no restore listener, and go on only as they lose nothing.
+        stage.check(stage.load().rest(PATIENCE), "the brokers did not come to rest");
+        final Path backup = backUp(stage, stage.venue().directory().resolve("backup" + restores));
+        if (losesInstrument)
+        {
+            OperatorCommand.run(stage, "instrument", "add", "LOST", "--base", TradingLoad.SYMBOLS.get(0),
+                "--venue", stage.venue().venueFile().toString());
+        }
+        clients.trade(stage.random().nextInt(4, 12));
+        clients.faults().forEach(fault -> stage.check(false, fault));
+        restore(stage, backup, restores == 2);
+        clients.awaitRestores(restores);
+        clients.trade(stage.random().nextInt(4, 24));
+        clients.faults().forEach(fault -> stage.check(false, fault));
+        final List<Integer> voided = clients.voided();
+        stage.check(IntStream.range(0, voided.size()).allMatch(i -> voided.get(i) > voidedBefore.get(i)),
+            "expected each client to lose reports, actual " + voidedBefore + " and then " + voided);
+        stage.progress("SDK, stream and FIX have taken back " + voided + " reports, and agree with the venue");
     }
 
     private static Path backUp(final DrillStage stage, final Path directory) throws Exception
