@@ -112,6 +112,7 @@ final class RestoreWithGateways
         }
         Restore.run(backup, nodes, Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
         stage.startAllNodes();
+        stage.awaitLeader();
         stage.load().trade();
         stage.awaitNewAnswer();
         if (killsGateways)
