@@ -66,6 +66,25 @@ class CapacityTest
     }
 
     @Test
+    void shouldLetTheHeaviestLogOnAndReduceInAFullVenue()
+    {
+        final int heavy = small.addTrader();
+        final int other = small.addTrader();
+        small.order.lots = 5;
+        assertEquals(NONE, small.buy(heavy, 100, GTC, "first"));
+        acceptedUntil(ORDERS_FULL, () -> small.buy(heavy, 100, GTC));
+        acceptedUntil(CL_ORD_IDS_FULL, () -> small.buy(other, 100, IOC, small.randomId()));
+        acceptedUntil(CL_ORD_IDS_FULL, () -> small.buy(heavy, 100, IOC, small.randomId()));
+
+        assertEquals(CL_ORD_IDS_FULL,
+            small.send(heavy, small.encoder.replace(small.seq(heavy), 0, "first", "more", 6, 100)));
+        assertEquals(NONE, small.send(heavy, small.encoder.replace(small.seq(heavy), 0, "first", "less", 4, 100)));
+        small.exchange.onSessionOpened(-1, heavy, 1);
+        small.send(-1, small.encoder.resume(0, 1));
+        assertEquals(-1, small.venue().participants().get(heavy).connection(1).ownerSessionId());
+    }
+
+    @Test
     void shouldTakeOrdersAgainAfterACancelOrARaise()
     {
         final int trader = small.addTrader();

@@ -62,11 +62,18 @@ public final class Admission
         return admits(Table.PRICE_LEVELS, OrderPool.LEVEL_BYTES_MAX, participant);
     }
 
-    /** Operators and risk officers can always come in. */
+    /** For the new id of a replace that only reduces an order: what else the participant holds does not count. */
+    public boolean hasRoomForIdOfReduction(final Participant participant)
+    {
+        return 0 != capacity.bytes() &&
+            admits(Table.CL_ORD_IDS, IdTable.BUCKET_BYTES, participant, ownBytes(Table.CL_ORD_IDS, participant));
+    }
+
+    /** Operators and risk officers can always come in. Nobody's orders count, as he may have come to cancel them. */
     public boolean hasRoomForConnection(final Participant participant)
     {
         return Role.OPERATOR == participant.role() || Role.RISK_OFFICER == participant.role() ||
-            admits(Table.CONNECTIONS, Table.CONNECTION_BYTES, participant);
+            admits(Table.CONNECTIONS, Table.CONNECTION_BYTES, participant, ownBytes(Table.CONNECTIONS, participant));
     }
 
     /** Whether an admin command may add so many bytes to a table. Only a trader is held to a fair part. */
@@ -79,6 +86,11 @@ public final class Admission
 
     private boolean admits(final Table table, final long bytes, final Participant participant)
     {
+        return isRoomy() || admits(table, bytes, participant, ownBytes(participant));
+    }
+
+    private boolean admits(final Table table, final long bytes, final Participant participant, final long ownOfWhole)
+    {
         if (isRoomy())
         {
             return true;
@@ -87,7 +99,7 @@ public final class Admission
         final long tradersBytes = capacity.bytes() - capacity.bytes() / OPERATORS_PART;
         return isFair(ownBytes(table, participant), live + bytes, capacity.shareBytes(table)) &&
             (live + bytes <= capacity.heldBytes(table) ||
-            isFair(ownBytes(participant), capacity.usedBytes() + bytes, tradersBytes));
+            isFair(ownOfWhole, capacity.usedBytes() + bytes, tradersBytes));
     }
 
     private static boolean isFair(final long own, final long used, final long bound)

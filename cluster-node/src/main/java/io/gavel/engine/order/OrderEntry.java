@@ -469,7 +469,9 @@ public final class OrderEntry
         }
         RejectReason reason = !clOrdId.isValid() ? RejectReason.INVALID_CL_ORD_ID :
             clOrdId.isEmpty() ? NONE : idUse.check(participant, clOrdId, 0);
-        reason = NONE != reason ? reason : Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
+        final boolean mayOnlyReduce =
+            RejectReason.CL_ORD_IDS_FULL == reason && admission.hasRoomForIdOfReduction(participant);
+        reason = NONE != reason && !mayOnlyReduce ? reason : Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
             checkUnits(command, connection, slot);
         reason = NONE != reason ? reason : form.amend(command, orders, slot, venue.timeNs());
         if (NONE != reason)
@@ -495,7 +497,8 @@ public final class OrderEntry
         }
         if (NONE == reason && !isReduction)
         {
-            reason = venue.capacity().isDiskFull() ? RejectReason.DISK_FULL :
+            reason = mayOnlyReduce ? RejectReason.CL_ORD_IDS_FULL :
+                venue.capacity().isDiskFull() ? RejectReason.DISK_FULL :
                 admission.isRoomy() || !needsLevel(Orders.PLACE_STOPS == orders.place(slot), orders.side(slot)) ||
                 admission.hasRoomForLevel(participant) ? NONE : RejectReason.PRICE_LEVELS_FULL;
         }

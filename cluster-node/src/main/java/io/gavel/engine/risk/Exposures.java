@@ -139,11 +139,11 @@ public final class Exposures extends RowTable
         }
     }
 
-    /** Begins a day that never was before: nothing was traded on it. */
+    /** Begins a day that never was before, on which nothing was traded. The current day just goes on. */
     public void beginDay(final int newDay)
     {
+        liveRows = newDay == day ? liveRows : openRows;
         day = newDay;
-        liveRows = openRows;
     }
 
     /** Begins a day in some instruments only, which takes a look at each row. */

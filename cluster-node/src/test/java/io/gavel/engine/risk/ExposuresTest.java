@@ -12,6 +12,20 @@ import org.junit.jupiter.api.Test;
 
 class ExposuresTest
 {
+    @Test
+    void shouldCountTheRowsOfInstrumentsWhoseDayGoesOn()
+    {
+        final Exposures rows = new Exposures();
+        rows.beginDay(1);
+        rows.onTrade(rows.obtain(1, 1), 5, 500);
+        rows.onTrade(rows.obtain(1, 2), 5, 500);
+        rows.beginDay(1);
+        rows.forgetTraded((instrumentId) -> 2 == instrumentId);
+        assertEquals(1, rows.liveRows());
+        rows.beginDay(2);
+        assertEquals(0, rows.liveRows());
+    }
+
     private final Exposures exposures = new Exposures();
 
     @BeforeEach
