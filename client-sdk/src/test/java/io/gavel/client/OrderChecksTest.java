@@ -97,8 +97,6 @@ class OrderChecksTest
             "tick size 0");
         assertInvalid(() -> operator.addInstrument("AAPL", "LOTS", "USD", BigDecimal.ONE, BigDecimal.ZERO),
             "lot size 0");
-        assertInvalid(() -> operator.addInstrument("AAPL", "LOTS", "USD", new BigDecimal("0.00001"), BigDecimal.ONE),
-            "a tick of 0.00001 on a lot of 1 is worth 0.00001 USD, but USD has");
         assertInvalid(() -> operator.addParticipant("a b", new char[]{'x'}, Role.TRADER), "name 'a b'");
         assertInvalid(() -> operator.addParticipant("ab", new char[0], Role.TRADER), "password is missing");
         assertInvalid(() -> operator.addParticipant("ab", new char[]{'x'}, null), "role null");

@@ -49,8 +49,10 @@ class SnapshotRefusalTest
         final Exchange loaded = RecordedOutput.restore(records, output);
         assertEquals(exchange.stateHash(), loaded.stateHash());
         assertEquals(exchange.eventSeq(), loaded.eventSeq());
-        assertEquals(exchange.venue().participants().count() - 1, output.credentials.size());
-        assertEquals("trader1", output.credentials.get(0).name());
+        // The first operator's is among them from behaviour 2 on.
+        final int first = exchange.venue().behaviour().version() >= Behaviour.SECOND ? 0 : 1;
+        assertEquals(exchange.venue().participants().count() - first, output.credentials.size());
+        assertEquals("trader1", output.credentials.get(1 - first).name());
     }
 
     @Test

@@ -54,7 +54,7 @@ class UsedIdsTest
     {
         assertTrue(bytesEach((i) -> Integer.toString(i)) < 0.02);
         assertTrue(bytesEach((i) -> "ORD-20261226-" + (9_900_000 + i)) < 0.02);
-        assertTrue(bytesEach((i) -> "C" + Long.toString(64_000_000_000_000L + i, 36)) < 0.1, "the SDK's");
+        assertTrue(bytesEach((i) -> "c0" + Long.toString(64_000_000_000_000L + i, 36)) < 0.1, "the SDK's");
         assertTrue(bytesEach((i) -> "F" + (i + i / 3)) < 0.6, "with gaps");
         assertTrue(bytesEach((i) -> String.format("%08X", i)) < 1, "hexadecimal");
     }

@@ -41,6 +41,7 @@ public record NodePlan(Demand demand)
     private static final long SEGMENT_BYTES = 16 * MIB;
     private static final int LOG_DAYS = 1;
     private static final int HOT_DAYS = 2;
+    // Uniform events shrank to a fifth. Mixed ones are taken to shrink less.
     private static final double COLD_SHARE = 0.35;
 
     /** The heap that is in use at the end of a day, without garbage. */
