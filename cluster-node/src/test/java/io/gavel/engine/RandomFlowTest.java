@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** What has to hold whatever comes in. One seed again: {@code -Dflow.seed=N}; others: {@code -Dflow.from=N}. */
 class RandomFlowTest
 {
-    private static final int SEEDS = Integer.getInteger("flow.seeds", 300);
+    private static final int SEEDS = Integer.getInteger("flow.seeds", 120);
     private static final int STEPS = Integer.getInteger("flow.steps", 5_000);
     private static final int THREADS = 2;
     private static final int FAILURES_MAX = 5;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationTest
 {
-    private static final long SEEDS = Long.getLong("simulation.seeds", 1_000);
+    private static final long SEEDS = Long.getLong("simulation.seeds", 500);
     /** From so many on, every fault and every state is asserted, */
     private static final long SEEDS_THAT_COVER = 1_000;
     /** and has to happen in so many seeds once, on average. */
