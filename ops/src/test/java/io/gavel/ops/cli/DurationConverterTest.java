@@ -23,7 +23,7 @@ class DurationConverterTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "60", "s", "-1s", "1.5s", "0s", "9999999999s", "1 s", "1d"})
+    @ValueSource(strings = {"", "60", "s", "-1s", "1.5s", "0s", "9999999999s", "1 s", "1w"})
     void shouldRefuseWhatIsNoDuration(final String text)
     {
         assertThrows(TypeConversionException.class, () -> converter.convert(text));
