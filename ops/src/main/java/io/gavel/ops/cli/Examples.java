@@ -161,6 +161,7 @@ public final class Examples
         drill simulation --rounds 1000
         bench alerts
         bench cluster
+        bench day --engine 1e8 --cluster 1e7
         bench durability --dir /var/lib/gavel
         bench engine --only gavel
         bench failover --rounds 20
