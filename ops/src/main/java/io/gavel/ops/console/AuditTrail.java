@@ -33,6 +33,10 @@ final class AuditTrail implements AutoCloseable
 
     // Strangers must not fill the disk, nor push out what people did.
     private static final int ROWS_OF_NOBODY_MAX = 10_000;
+    // Nor must a trader: these are the rows that he can cause, and so many of them are as safe as any other.
+    private static final String IS_ANYBODYS = "(outcome = 'REFUSED' OR action IN " +
+        "('Kill', 'Release', 'Transfer', 'Add api key', 'Revoke api key', 'Set password'))";
+    private static final int ROWS_OF_SENDER_KEPT = 1_000;
     private static final int TEXT_LENGTH_MAX = 500;
     private static final Progress REACHED = new Progress("reached", true);
     private static final List<Migration> STEPS = List.of(Migration.additive(REACHED.definition(),
@@ -43,7 +47,8 @@ final class AuditTrail implements AutoCloseable
         "CREATE UNIQUE INDEX IF NOT EXISTS audit_event ON audit (event_seq, time_ns) WHERE event_seq > 0",
         "CREATE INDEX IF NOT EXISTS audit_time ON audit (time_ns)",
         "CREATE INDEX IF NOT EXISTS audit_who ON audit (who)"), REACHED.epochStep(),
-        Migration.additive("CREATE TABLE audit_kept AS SELECT NOT EXISTS (SELECT 1 FROM audit) AS is_new"));
+        Migration.additive("CREATE TABLE audit_kept AS SELECT NOT EXISTS (SELECT 1 FROM audit) AS is_new",
+        "CREATE INDEX audit_anybodys ON audit (who, time_ns) WHERE " + IS_ANYBODYS));
     // Seven years.
     private static final Retention NEW_TRAIL = new Retention(2_557, 1L << 30);
     private static final int DELETED_ROWS_MIN = 1_000;
@@ -141,6 +146,10 @@ final class AuditTrail implements AutoCloseable
     private void trim(final long nowNs, final int count) throws SQLException
     {
         final boolean isTooLarge = limits.bytes() != 0 && database.usedBytes(connection, "audit", 0) > limits.bytes();
+        if (isTooLarge && trimBusiestSender(count))
+        {
+            return;
+        }
         final long beforeNs =
             isTooLarge ? Long.MAX_VALUE : limits.days() == 0 ? 0 : nowNs - TimeUnit.DAYS.toNanos(limits.days());
         final String oldest =
@@ -151,6 +160,31 @@ final class AuditTrail implements AutoCloseable
             update("REPLACE INTO audit (id, time_ns, who, source, action, detail, why, outcome, result, event_seq) " +
                 "VALUES (0, ?, '', 'console', 'Retention', '', '', 'DONE', 'Earlier entries are deleted.', 0)", lastNs);
         }
+    }
+
+    /** Gives false where no sender has too many rows. Row -1 says whose went last, and up to when. */
+    private boolean trimBusiestSender(final int count) throws SQLException
+    {
+        final String who;
+        final long spare;
+        try (PreparedStatement query = prepare(
+            "SELECT who, COUNT(*) FROM audit WHERE " + IS_ANYBODYS + " GROUP BY who ORDER BY 2 DESC LIMIT 1");
+            ResultSet row = query.executeQuery())
+        {
+            if (!row.next() || row.getLong(2) <= ROWS_OF_SENDER_KEPT)
+            {
+                return false;
+            }
+            who = row.getString(1);
+            spare = Math.min(count, row.getLong(2) - ROWS_OF_SENDER_KEPT);
+        }
+        final String oldest =
+            " FROM (SELECT id, time_ns FROM audit WHERE who = ? AND " + IS_ANYBODYS + " ORDER BY time_ns LIMIT ?)";
+        update("REPLACE INTO audit (id, time_ns, who, source, action, detail, why, outcome, result, event_seq) " +
+            "SELECT -1, MAX(time_ns), '', 'console', 'Retention', '', '', 'DONE', ?, 0" + oldest,
+            "Some earlier entries of the busiest senders are deleted, last of " + who + ".", who, spare);
+        update("DELETE FROM audit WHERE id IN (SELECT id" + oldest + ")", who, spare);
+        return true;
     }
 
     /** Marks what was done behind an event and before a restore, which has lost it. Gives how many rows that is. */

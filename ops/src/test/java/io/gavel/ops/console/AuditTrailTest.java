@@ -24,6 +24,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -74,6 +75,26 @@ class AuditTrailTest
             }
             assertEquals(List.of("day 15", "day 8", "Earlier entries are deleted."),
                 trail.find("", 0, 10).stream().map(AuditTrail.Entry::result).toList());
+        }
+    }
+
+    @Test
+    void shouldNotLetATraderPushOutWhatOthersDid(@TempDir final Path directory) throws IOException
+    {
+        try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), new Retention(0, 1 << 20)))
+        {
+            trail.add(List.of(new AuditTrail.Entry(1, "ann", "", "Kill", "", "", AuditTrail.Outcome.DONE, "", 1)),
+                Checkpoint.BEGINNING);
+            for (long from = 2; from < 12_000; from += 500)
+            {
+                trail.add(LongStream.range(from, from + 500).mapToObj(seq -> new AuditTrail.Entry(seq, "tom", "",
+                    seq % 2 == 0 ? "Halt" : "Transfer", "", "x".repeat(200),
+                    seq % 2 == 0 ? AuditTrail.Outcome.REFUSED : AuditTrail.Outcome.DONE, "", seq)).toList(),
+                    Checkpoint.BEGINNING);
+            }
+            assertEquals(1, trail.find("ann", 0, 10).size());
+            assertEquals(1, trail.find("deleted, last of tom", 0, 10).size());
+            assertEquals(List.of(), trail.find("tom", 4_000, 1));
         }
     }
 
