@@ -278,12 +278,15 @@ final class SourceSelector implements Runnable, AutoCloseable
     {
         final List<Integer> nodes = IntStream.range(0, attempts.length).filter(id -> Attempt.PURGED == attempts[id])
             .boxed().sorted(Comparator.comparingLong(id -> firstPositions[id])).toList();
+        final boolean isGone =
+            nodes.size() + Stream.of(attempts).filter(Attempt.BEHIND::equals).count() > attempts.length / 2;
         if (null != wanted.missing())
         {
-            return nodes.stream().anyMatch(id -> Attempt.FOLLOWED == tryNode(wanted, id, true));
+            // Nodes that are out of reach may have the events.
+            return (isGone || 0 == place.eventSeq()) &&
+                nodes.stream().anyMatch(id -> Attempt.FOLLOWED == tryNode(wanted, id, true));
         }
-        final long lacking = nodes.size() + Stream.of(attempts).filter(Attempt.BEHIND::equals).count();
-        if (lacking > attempts.length / 2 && !place.equals(toldPurged))
+        if (isGone && !place.equals(toldPurged))
         {
             toldPurged = place;
             purged.set(new PurgedEventsException(place, firstPositions[nodes.get(0)]));

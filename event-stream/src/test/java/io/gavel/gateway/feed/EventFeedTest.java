@@ -513,6 +513,18 @@ class EventFeedTest
     }
 
     @Test
+    void shouldSkipNothingOnTheWordOfAMinority()
+    {
+        final long position = purged();
+        first.snapshot(snapshot(10, position));
+        second.close();
+        follow(new EventFeed.Context().from(new Checkpoint(6, 64 * 6, 6)).beginWithSnapshot(Long.MAX_VALUE)
+            .messageTimeoutNs(TimeUnit.SECONDS.toNanos(2)));
+        workUntil(() -> FeedState.DISCONNECTED == feed.counters().state() || !delivered.isEmpty());
+        assertEquals(List.of(), delivered);
+    }
+
+    @Test
     void shouldBeginWithTheFirstEventThatIsRecorded()
     {
         purged();
