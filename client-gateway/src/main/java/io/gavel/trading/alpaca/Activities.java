@@ -128,7 +128,7 @@ final class Activities
     {
         final ExecutionReport report = trade.report();
         final long execId = trade.eventId();
-        final OrderGroup.Fill fill = history.group(OrderGroup.rootOf(trade.order())).fill(trade.eventSeq());
+        final OrderGroup.Fill fill = history.fill(trade);
         final ObjectNode json = object().put("order_id", fill.order().id.toString()).put("symbol", report.symbol())
             .put("currency", report.instrument().quote().symbol());
         if (ExecType.TRADE != report.execType())

@@ -54,6 +54,21 @@ final class History
         });
     }
 
+    /** A trade from before a gap in the records has outlived the other reports of its order. */
+    OrderGroup.Fill fill(final Execution trade)
+    {
+        final OrderGroup.Fill known = group(OrderGroup.rootOf(trade.order())).fill(trade.eventSeq());
+        if (null != known)
+        {
+            return known;
+        }
+        final OrderGroup alone = new OrderGroup();
+        alone.apply(trade);
+        final OrderGroup.Fill fill = alone.fill(trade.eventSeq());
+        return new OrderGroup.Fill(
+            fill.order(), fill.qty(), fill.value(), trade.report().cumQty(), fill.cash(), fill.cashChange());
+    }
+
     AlpacaOrder order(final String id)
     {
         return AlpacaId.parse(id).map(known -> group(known.number()).order(known))

@@ -75,7 +75,7 @@ final class OrderList
 
     private List<ObjectNode> page()
     {
-        history.requireKept(isOpenOnly ? 0 : afterNs + 1);
+        history.requireKept(isOpenOnly ? 0 : afterNs >= 0 ? afterNs + 1 : untilNs - 1);
         final List<AlpacaOrder> found = new ArrayList<>();
         final List<OrderRecord> open = !isOpenOnly ? null : history.scan(RecordsReader::orders,
             query().open(true).limit(RecordsQuery.LIMIT_MAX)).limit(RecordsQuery.LIMIT_MAX).toList();

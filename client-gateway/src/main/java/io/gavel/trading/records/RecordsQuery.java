@@ -145,10 +145,10 @@ public final class RecordsQuery
         return 0 == fromNs && !Boolean.TRUE.equals(isOpen);
     }
 
-    /** The time from which it asks for what may be deleted; 0 where it names none. An order goes as a whole. */
+    /** The earliest time that it names, if it asks for what may be deleted. An order goes as a whole. */
     long closedFromNs()
     {
-        return Boolean.TRUE.equals(isOpen) || 0 != orderId ? 0 : fromNs;
+        return Boolean.TRUE.equals(isOpen) || 0 != orderId ? 0 : 0 != fromNs ? fromNs : toNs - 1;
     }
 
     /** The first time that rows can have: behind a page that of its last row. */

@@ -124,7 +124,25 @@ public final class RecordsReader
     public Page<Execution> trades(final RecordsQuery wanted)
     {
         requireKept(wanted.closedFromNs());
-        return page(this::execution, "body", Tables.IS_TRADE, wanted);
+        final Page<Execution> page = page(this::execution, "body", Tables.IS_TRADE, wanted);
+        completeFrom().ifPresent(time ->
+        {
+            if (wanted.fromMatchId > 1 && !isKeptFrom(wanted.fromMatchId) ||
+                0 != wanted.orderId && page.rows().isEmpty() && order(wanted.participantId, wanted.orderId).isEmpty())
+            {
+                throw new IllegalArgumentException("the records are complete from " + time + " on only: " +
+                    "ask for a later id, or name none to get what is kept");
+            }
+        });
+        return page;
+    }
+
+    // The venue numbers all its trades in one row. Those behind the forgotten events are whole.
+    private boolean isKeptFrom(final long matchId)
+    {
+        final long firstKept = sql.number("SELECT match_id FROM updates WHERE id > ? AND +match_id > 0 " +
+            "ORDER BY id LIMIT 1", Tables.lastId(extent().forgottenSeq()));
+        return 0 != firstKept && matchId >= firstKept;
     }
 
     /** Lists deposits, withdrawals and transfers. */
@@ -152,9 +170,12 @@ public final class RecordsReader
     public Optional<ExecutionReport> standing(final ExecutionReport trade)
     {
         final boolean isUntouched = order(trade.participantId(), trade.orderId())
-            .map(order -> Reversed.NOTHING.equals(order.reversed())).orElse(true);
+            .map(order -> Reversed.NOTHING.equals(order.reversed())).orElse(true) &&
+            0 == sql.number("SELECT 1 FROM updates WHERE order_id = ? LIMIT 1", Tables.detached(trade.orderId()));
         return isUntouched ? Optional.of(trade) :
             sql.first(this::execution, Tables.NEWEST_OF_TRADE, trade.orderId(), trade.matchId())
+            .or(() -> sql.first(
+                this::execution, Tables.NEWEST_OF_TRADE, Tables.detached(trade.orderId()), trade.matchId()))
             .map(Execution::report).filter(newest -> ExecType.TRADE_CANCEL != newest.execType());
     }
 
@@ -259,7 +280,11 @@ public final class RecordsReader
             }
         };
         whereSet.accept("account_id = ?", wanted.accountId);
-        whereSet.accept("order_id = ?", wanted.orderId);
+        if (0 != wanted.orderId)
+        {
+            query.append(" AND order_id IN (?, ?)");
+            values.addAll(List.of(wanted.orderId, Tables.detached(wanted.orderId)));
+        }
         if (wanted.instrumentIds.length > 0)
         {
             query.append(IntStream.of(wanted.instrumentIds).mapToObj(Integer::toString)

@@ -200,7 +200,7 @@ final class RecordsWriter implements ProjectionWriter
         return !keepsReportsOnly;
     }
 
-    /** The snapshot replaces open orders and holdings. Orders that have ended stay, unless a restore lost some. */
+    /** The snapshot replaces open orders and holdings. Trades and ended orders stay, unless a restore lost some. */
     @Override
     public void onSnapshot(final VenueSnapshot snapshot)
     {
@@ -213,7 +213,12 @@ final class RecordsWriter implements ProjectionWriter
         writeRows();
         endTransaction();
         orders.clear();
-        sql.update("DELETE FROM updates WHERE order_id IN (SELECT order_id FROM updates WHERE " + Tables.IS_OPEN + ")");
+        final List<Long> open = sql.list(row -> row.getLong(1), "SELECT order_id FROM updates WHERE " + Tables.IS_OPEN);
+        sql.updateEach("UPDATE updates SET order_id = ?, is_open = NULL, cl_ord_id = NULL, parent_id = 0 " +
+            "WHERE order_id = ? AND +match_id > 0", open, id -> new Object[]{Tables.detached(id), id});
+        sql.updateEach("DELETE FROM updates WHERE order_id = ?", open, id -> new Object[]{id});
+        lookedAtId = 0;
+        nextNs = 0;
         skipTo(snapshot.place().eventSeq());
         epoch = snapshot.place().epoch();
         newestNs = 0;

@@ -37,6 +37,12 @@ final class Tables
     {
     }
 
+    /** The order_id of an order's trades from before a gap. They stay, and no longer tell where the order stands. */
+    static long detached(final long orderId)
+    {
+        return orderId | Long.MIN_VALUE;
+    }
+
     /** The id of an event's row. The second half of a transfer has the next one. */
     static long id(final long eventSeq)
     {

@@ -446,10 +446,37 @@ class RecordsTest
     }
 
     @Test
+    void shouldRefuseToListTradesThatAreDeleted()
+    {
+        final ReportedOrders.Order old = orders.place(0, 0, 1, "old", 2);
+        orders.trade(old, 1, 100);
+        orders.trade(old, 1, 100);
+        orders.at(ReportedOrders.FIRST_NS + 3 * DAY_NS);
+        orders.trade(orders.place(0, 0, 1, "new", 5), 1, 100);
+        happen();
+        try (Records records = launch(1))
+        {
+            final long kept = read(records, reader -> reader.trades(new RecordsQuery(0, 0).fromMatchId(1)))
+                .rows().get(0).report().matchId();
+            assertEquals(1,
+                read(records, reader -> reader.trades(new RecordsQuery(0, 0).fromMatchId(kept))).rows().size());
+            for (final RecordsQuery gone : List.of(new RecordsQuery(0, 0).fromMatchId(kept - 1),
+                new RecordsQuery(0, 0).order(old.orderId), new RecordsQuery(0, 0).between(0, ReportedOrders.FIRST_NS)))
+            {
+                assertTrue(assertThrows(CompletionException.class, () -> read(records, reader -> reader.trades(gone)))
+                    .getMessage().contains("complete from"));
+            }
+        }
+    }
+
+    @Test
     void shouldReplaceItsOpenOrdersByThoseOfASnapshotBehindAPurge() throws SQLException
     {
         orders.cancel(orders.place(0, 0, 1, "closed", 5));
-        orders.place(0, 0, 1, "ended-unseen", 5);
+        final ReportedOrders.Order unseen = orders.place(0, 0, 1, "ended-unseen", 5);
+        orders.trade(unseen, 1, 100);
+        orders.trade(unseen, 1, 100);
+        orders.bust(orders.trades.get(0));
         happen();
         try (Records records = launch(0))
         {
@@ -467,6 +494,11 @@ class RecordsTest
             assertEquals(List.of("closed"),
                 reader.orders(new RecordsQuery(0, 0)).rows().stream().map(order -> order.last().clOrdId()).toList());
             assertEquals(Instant.EPOCH.plusNanos(1 - place.timeNs()), reader.completeFrom().orElseThrow());
+            assertTrue(reader.order(0, unseen.orderId).isEmpty());
+            final List<Execution> trades = reader.trades(new RecordsQuery(0, 0).oldestFirst()).rows();
+            assertEquals(3, trades.size());
+            assertEquals(3, reader.trades(new RecordsQuery(0, 0).order(unseen.orderId)).rows().size());
+            assertEquals(1, trades.stream().limit(2).flatMap(each -> reader.standing(each.report()).stream()).count());
         }
     }
 
