@@ -107,6 +107,7 @@ public final class Backup implements AutoCloseable
                 "directory", e);
         }
         format.mark(Behaviour.FIRST);
+        format.openOriginIfBlank();
         final CrashRecovery recovery = new CrashRecovery(directory, context.out());
         recovery.removeTraces();
         driverDirectory = DriverDirectory.create();

@@ -23,6 +23,8 @@ final class BackupRetention implements Agent
     // The archive may be amid a change of its catalog, or of the very recording.
     private static final int FAILURES_TOLERATED = 4;
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    // A node that came late has to learn the origin itself.
+    private static final long ORIGIN_PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final BackupContext context;
@@ -32,6 +34,7 @@ final class BackupRetention implements Agent
     private final ArchivePurge purge;
     private final NamedConsumer consumer;
     private long askNs = System.nanoTime();
+    private long emptyNs = System.nanoTime();
     private int failures;
     private volatile long snapshotsFrom;
     private volatile String problem = "";
@@ -69,9 +72,9 @@ final class BackupRetention implements Agent
     {
         try
         {
-            if (!format.isNewVenue() && (null == consumer ? askForOrigin() : consumer.isNewVenue()))
+            if (format.isOriginOpen())
             {
-                format.markNewVenue();
+                learnOrigin();
             }
             if (isOn())
             {
@@ -86,6 +89,23 @@ final class BackupRetention implements Agent
             problem = ++failures > FAILURES_TOLERATED ? "nothing is deleted: " + e.getMessage() : "";
         }
         return 0;
+    }
+
+    private void learnOrigin()
+    {
+        final BackupStatus now = status.get();
+        if (null == consumer ? askForOrigin() : consumer.isNewVenue())
+        {
+            format.markNewVenue();
+        }
+        else if (now.eventsNode() < 0 || now.eventPosition() <= 0)
+        {
+            emptyNs = System.nanoTime();
+        }
+        else if (System.nanoTime() - emptyNs > ORIGIN_PATIENCE_NS)
+        {
+            format.closeOrigin();
+        }
     }
 
     // A named one learns it with each report.

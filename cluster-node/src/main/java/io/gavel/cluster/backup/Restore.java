@@ -127,6 +127,10 @@ public final class Restore
             {
                 format.markNewVenue();
             }
+            else if (!beginsEpoch)
+            {
+                format.openOrigin();
+            }
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
         }
         return result;

@@ -124,7 +124,9 @@ public final class NodeContext
     {
         concludeSettings();
         DataDirectory.check(dataDir, dataSpaceMinBytes);
-        if (null != retention.coldDir())
+        // One that is out of reach is no mistake: the node starts, and tries on.
+        if (null != retention.coldDir() && retention.coldDir().toFile().exists() &&
+            !retention.coldDir().toFile().isDirectory())
         {
             DataDirectory.checkWritable(NodeSetting.COLD_DIR, retention.coldDir().toFile());
         }

@@ -8,9 +8,9 @@ import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.Recording;
-import io.gavel.cluster.storage.StorageException;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +44,7 @@ final class ColdEvents implements AutoCloseable
     private volatile Wish wish;
     private volatile long savedTo;
     private volatile long wanted;
+    private volatile boolean isOpen;
     private volatile boolean isClosed;
     private long tendNs = System.nanoTime();
 
@@ -61,12 +62,25 @@ final class ColdEvents implements AutoCloseable
         directory = new ColdDirectory(context.retention().coldDir());
         try
         {
-            directory.scan();
+            open();
         }
-        catch (final IOException e)
+        catch (final IOException | UncheckedIOException e)
         {
-            throw new StorageException(NodeSetting.COLD_DIR.key() + " cannot be read: " + e, e);
+            warnings.accept(NodeSetting.COLD_DIR.key() + " cannot be read: " + e + "; trying on");
         }
+    }
+
+    private void open() throws IOException
+    {
+        Files.createDirectories(context.retention().coldDir());
+        directory.scan();
+        isOpen = true;
+    }
+
+    /** From where events can be replayed. An unread directory may have all, so followers wait and skip nothing. */
+    long firstPosition(final long recordingStart)
+    {
+        return isOpen ? directory.startBefore(recordingStart) : 0;
     }
 
     /** Asks for the events before a position to be copied, and returns up to where they are. */
@@ -79,6 +93,10 @@ final class ColdEvents implements AutoCloseable
     /** Copies what is asked for, and deletes what is past the limits and not needed. For one thread. */
     void poll(final LongSupplier needed) throws IOException
     {
+        if (!isOpen)
+        {
+            open();
+        }
         final Wish asked = wish;
         if (null != asked)
         {
@@ -127,9 +145,9 @@ final class ColdEvents implements AutoCloseable
         final ColdReplay replay = new ColdReplay(request, directory,
             archive.resolve(request.recordingId() + "-" + request.recordingStart() + ".rec"), aeron, this::onDamage);
         replays.values().removeIf((thread) -> !thread.isAlive());
-        if (replays.size() >= REPLAYS_MAX || isClosed)
+        if (replays.size() >= REPLAYS_MAX || isClosed || !isOpen)
         {
-            replay.id().completeExceptionally(new ArchiveException(
+            replay.id().completeExceptionally(new ArchiveException(!isOpen ? "the cold directory cannot be read" :
                 "the node replays cold events to " + REPLAYS_MAX + " followers already", ArchiveException.GENERIC));
             replay.end();
             return replay;

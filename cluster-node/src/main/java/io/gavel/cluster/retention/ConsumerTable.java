@@ -25,6 +25,9 @@ final class ConsumerTable
     /** Names at one time. All rows fit into one answer of the archive. */
     static final int CONSUMERS_MAX = 64;
 
+    /** Of those, so many are left to operators, as whom backups log on. */
+    static final int RESERVED = 4;
+
     private static final long SAVE_INTERVAL_MS = 10_000;
     private static final String FORGOTTEN = "forgotten";
 
@@ -94,6 +97,21 @@ final class ConsumerTable
     synchronized boolean report(final ConsumerPlace place, final long nowMs)
     {
         return put(new Row(place.name(), place, after(place.name(), nowMs)));
+    }
+
+    /**
+     * The same for a caller who is no operator, and so must neither speak for a backup nor take its room.
+     *
+     * @throws IllegalArgumentException where it would speak for one.
+     */
+    synchronized boolean reportAsFollower(final ConsumerPlace place, final long nowMs)
+    {
+        final ConsumerPlace old = rows.containsKey(place.name()) ? rows.get(place.name()).place : null;
+        if (ConsumerPlace.NO_LOG != place.logPosition() || null != old && ConsumerPlace.NO_LOG != old.logPosition())
+        {
+            throw new IllegalArgumentException("only an operator may report for a backup: take another name");
+        }
+        return (null != old || consumers().size() < CONSUMERS_MAX - RESERVED) && report(place, nowMs);
     }
 
     /** Drops a name, also where only a peer knows it. */

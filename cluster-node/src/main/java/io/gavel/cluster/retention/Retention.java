@@ -93,6 +93,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         this.format = format;
         this.warnings = warnings;
         settings = context.retention();
+        format.openOriginIfBlank();
         isNewVenue = format.isNewVenue();
         consumers = new ConsumerTable(context.dataDir().toPath().resolve("consumers"));
         hadConsumers = !consumers.consumers().isEmpty();
@@ -234,10 +235,17 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         {
             askPeers(ASK_ORIGIN_INTERVAL_NS);
         }
-        if (!isNewVenue && peers.isNewVenue())
+        if (!isNewVenue && format.isOriginOpen())
         {
-            format.markNewVenue();
-            isNewVenue = true;
+            if (peers.isNewVenue())
+            {
+                format.markNewVenue();
+                isNewVenue = true;
+            }
+            else if (peers.haveAllAnswered() && node.eventsRecorded.getAsLong() > 0)
+            {
+                format.closeOrigin();
+            }
         }
         if (!isOn() && !isIdleTold && !settings.idleKeys().isEmpty() && peers.haveAllAnswered() &&
             node.module.commitPositionCounter().get() > 0 && node.eventsRecorded.getAsLong() > 0)
@@ -312,10 +320,11 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         final String origin = isNewVenue ? ConsumerCalls.NEW_VENUE : "upgraded";
         if (4 == words.length && ConsumerCalls.REPORT.equals(words[0]))
         {
-            if (!consumers.report(new ConsumerPlace(words[1], Long.parseLong(words[2]), Long.parseLong(words[3])),
-                System.currentTimeMillis()))
+            final ConsumerPlace place = new ConsumerPlace(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]));
+            final long nowMs = System.currentTimeMillis();
+            if (!(isOperator ? consumers.report(place, nowMs) : consumers.reportAsFollower(place, nowMs)))
             {
-                throw new IllegalArgumentException("it has " + ConsumerTable.CONSUMERS_MAX +
+                throw new IllegalArgumentException("it has " + consumers.consumers().size() +
                     " consumers already: drop one by ./gavel consumer forget");
             }
             return origin;
@@ -339,7 +348,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     @Override
     public long firstEventPosition(final long recordingStart)
     {
-        return null == cold ? recordingStart : cold.directory().startBefore(recordingStart);
+        return null == cold ? recordingStart : cold.firstPosition(recordingStart);
     }
 
     @Override

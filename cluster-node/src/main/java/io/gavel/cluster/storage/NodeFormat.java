@@ -23,6 +23,7 @@ public final class NodeFormat
     private final NodeFiles files;
     private final VersionFile mark;
     private final VersionFile origin;
+    private final VersionFile openOrigin;
     private int markedBehaviour;
 
     /** For a build that executes rules up to a version. */
@@ -31,6 +32,7 @@ public final class NodeFormat
         files = NodeFiles.ofLocked(dir);
         mark = new VersionFile(STORE, dir.resolve("format"), SchemaVersion.numberOf(behaviourVersionMax));
         origin = new VersionFile("mark of a new venue", dir.resolve("new-venue"), 1);
+        openOrigin = new VersionFile("mark of an open origin", dir.resolve("origin-open"), 1);
     }
 
     /**
@@ -90,13 +92,56 @@ public final class NodeFormat
     /** Notes that a release with retention began the venue. */
     public void markNewVenue()
     {
+        write(origin);
+        closeOrigin();
+    }
+
+    /**
+     * Whether the directory may still learn from the nodes that its venue is new. Any other must not believe them: they
+     * may have begun another venue, and it may be the only copy of the old one.
+     */
+    public boolean isOriginOpen()
+    {
+        return Files.exists(openOrigin.file());
+    }
+
+    /** Notes that the directory is yet to learn its origin, if it holds nothing. */
+    public void openOriginIfBlank()
+    {
+        if (!Files.exists(files.catalog()) && !Files.exists(files.recordingLog()))
+        {
+            openOrigin();
+        }
+    }
+
+    /** Notes that the directory is yet to learn its origin. */
+    public void openOrigin()
+    {
+        write(openOrigin);
+    }
+
+    /** Notes that the origin is known. */
+    public void closeOrigin()
+    {
         try
         {
-            origin.mark();
+            Files.deleteIfExists(openOrigin.file());
         }
         catch (final IOException e)
         {
-            throw new StorageException(origin.file() + " cannot be written: " + e, e);
+            throw new StorageException(openOrigin.file() + " cannot be deleted: " + e, e);
+        }
+    }
+
+    private static void write(final VersionFile note)
+    {
+        try
+        {
+            note.mark();
+        }
+        catch (final IOException e)
+        {
+            throw new StorageException(note.file() + " cannot be written: " + e, e);
         }
     }
 

@@ -14,12 +14,30 @@ import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ConsumerTableTest
 {
     @TempDir
     private Path dir;
+
+    @Test
+    void shouldLetNoFollowerSpeakForABackupOrTakeItsRoom()
+    {
+        final ConsumerTable table = table("a");
+        table.report(new ConsumerPlace("backup", 96, 32), 1);
+        assertThrows(IllegalArgumentException.class, () -> table.reportAsFollower(place("backup"), 2));
+        assertThrows(IllegalArgumentException.class, () -> table.reportAsFollower(new ConsumerPlace("x", 0, 64), 2));
+        for (int i = 1; i < ConsumerTable.CONSUMERS_MAX; i++)
+        {
+            assertEquals(i < 60, table.reportAsFollower(place("f" + i), 2));
+        }
+
+        assertTrue(table.reportAsFollower(place("f1"), 3));
+        assertTrue(table.report(new ConsumerPlace("second", 96, 64), 3));
+        assertEquals(32, table.needed(ConsumerPlace::logPosition));
+    }
 
     @Test
     void shouldKeepTheEarliestPlacesOverARestart() throws IOException
