@@ -43,8 +43,10 @@ services:
     environment:
       GAVEL_JAVA_OPTS: -Xmx1g -Dgavel.node.id=2
     volumes: ["node2:/var/lib/gavel"]
+  # Followers name themselves to the nodes after their host, so that must outlast a container.
   gateway:
     <<: *gavel
+    hostname: gateway
     command: gateway --config /gateway
     configs: [gateway]
     environment: &follower
@@ -53,6 +55,7 @@ services:
     volumes: ["gateway:/var/lib/gavel"]
   client-gateway:
     <<: *gavel
+    hostname: client-gateway
     command: >-
       client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/
       --participant door --password-file /run/secrets/door --master-key-file /run/secrets/master-key
@@ -68,6 +71,7 @@ services:
     volumes: ["console:/var/lib/gavel"]
   backup:
     <<: *gavel
+    hostname: backup
     command: backup --dir data --password-file /run/secrets/operator
     secrets: [operator]
     volumes: ["backup:/var/lib/gavel"]
