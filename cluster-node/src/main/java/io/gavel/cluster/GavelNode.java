@@ -163,8 +163,8 @@ public final class GavelNode implements AutoCloseable
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
-        retention.start(new Retention.Node(driver.consensusModule().context(), status::isElected,
-            figures::eventRecordedPosition, status::onSnapshotsDropped));
+        retention.start(new Retention.Node(driver.mediaDriver().context(), driver.consensusModule().context(),
+            status::isElected, figures::eventRecordedPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs,
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors).serve();

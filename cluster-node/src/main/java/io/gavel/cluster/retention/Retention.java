@@ -2,6 +2,7 @@ package io.gavel.cluster.retention;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeRetention;
@@ -15,6 +16,8 @@ import io.gavel.monitoring.Meters;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.AtomicBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,8 +48,8 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private static final int FAILURES_TOLERATED = 8;
 
     /** What retention reads of its node, and tells it. */
-    public record Node(ConsensusModule.Context module, BooleanSupplier isElected, LongSupplier eventsRecorded,
-        Runnable onSnapshotsDropped)
+    public record Node(MediaDriver.Context driver, ConsensusModule.Context module, BooleanSupplier isElected,
+        LongSupplier eventsRecorded, Runnable onSnapshotsDropped)
     {
     }
 
@@ -74,6 +77,8 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
         thread.setDaemon(true);
         return thread;
     });
+    private AtomicCounter commitPosition;
+    private AtomicCounter controlToggle;
     private volatile Node node;
     private volatile NodeStorage storage;
     private volatile RetentionPlan plan = new RetentionPlan(0, 0, 0);
@@ -106,6 +111,10 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     /** Begins the duties. */
     public void start(final Node launched)
     {
+        // By the driver's memory: a consensus module that fails unmaps its own while these threads go on.
+        final AtomicBuffer counters = launched.driver.countersValuesBuffer();
+        commitPosition = new AtomicCounter(counters, launched.module.commitPositionCounter().id());
+        controlToggle = new AtomicCounter(counters, launched.module.controlToggleCounter().id());
         node = launched;
         // So that its first status does not show an empty log.
         storage = purge.readIfPossible();
@@ -165,7 +174,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     {
         if (null != storage && (isOn() || settings.namesSnapshots()))
         {
-            snapshots.poll(node.module.controlToggleCounter(), node.module.commitPositionCounter().get(),
+            snapshots.poll(controlToggle, commitPosition.get(),
                 System.currentTimeMillis());
         }
     }
@@ -191,7 +200,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
             consumers.expire(settings.holdAgeMs(), nowMs).forEach((name) ->
                 warnings.accept("consumer " + name + " is forgotten after " + NodeSetting.HOLD_AGE.key()));
         }
-        plan = purge.plan(node.module.commitPositionCounter().get(), node.eventsRecorded.getAsLong());
+        plan = purge.plan(commitPosition.get(), node.eventsRecorded.getAsLong());
         apply(found);
         warnOfConsumers();
     }
@@ -248,7 +257,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
             }
         }
         if (!isOn() && !isIdleTold && !settings.idleKeys().isEmpty() && peers.haveAllAnswered() &&
-            node.module.commitPositionCounter().get() > 0 && node.eventsRecorded.getAsLong() > 0)
+            commitPosition.get() > 0 && node.eventsRecorded.getAsLong() > 0)
         {
             isIdleTold = true;
             warnings.accept("nothing is deleted by " + String.join(", ", settings.idleKeys()) + " until " +
@@ -296,7 +305,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
                 events > 0 && events < first || log > 0 && log < logStart));
         }
         return new RetentionStatus(isOn, logStart,
-            Math.max(found.log().stopPosition(), node.module.commitPositionCounter().get()), eventsStart, first,
+            Math.max(found.log().stopPosition(), commitPosition.get()), eventsStart, first,
             null == cold ? 0 : cold.directory().bytes(),
             failures.values().stream().findFirst().orElse(null == cold ? "" : cold.damage()), readers);
     }
