@@ -83,7 +83,7 @@ final class TradeTally
         {
             complete(trade);
         }
-        final var kept = venue.trades().get(report.matchId());
+        final var kept = venue.trades().peek(report.matchId());
         assertEquals(kept.feeMinor(report.side()), report.feeMinor());
         assertEquals(FeeSchedule.feeMinor(minor(trade), kept.rate(report.side())), report.feeMinor());
         assertEquals(kept.orderId(report.side()), report.orderId());
@@ -92,7 +92,7 @@ final class TradeTally
     private void complete(final Trade trade)
     {
         told++;
-        final var kept = venue.trades().get(trades.size());
+        final var kept = venue.trades().peek(trades.size());
         trade.day = kept.day();
         assertEquals(trade.buyAccount, kept.accountId(Side.BUY));
         assertEquals(trade.sellAccount, kept.accountId(Side.SELL));

@@ -60,12 +60,23 @@ public final class TradeHistory
     /** A trade that is remembered. */
     public Trade get(final long matchId)
     {
+        return get(matchId, trade);
+    }
+
+    /** The same in a window of its own, for whoever looks while a command has the shared one. */
+    public Trade peek(final long matchId)
+    {
+        return get(matchId, new Trade());
+    }
+
+    private Trade get(final long matchId, final Trade window)
+    {
         if (!contains(matchId))
         {
             throw new InvariantViolation("trades: expected one of " + oldest() + ".." + newest + ", actual " +
                 matchId);
         }
-        return trade.wrap(trades, index(matchId, capacity), matchIds.applyAsLong(matchId));
+        return window.wrap(trades, index(matchId, capacity), matchIds.applyAsLong(matchId));
     }
 
     public int count()
