@@ -65,6 +65,7 @@ final class ClusterDay
         try (LocalVenue venue = LocalVenue.start(context))
         {
             final Process backup = startBackup(venue);
+            Runtime.getRuntime().addShutdownHook(new Thread(backup::destroyForcibly, "backup-end"));
             try (OrderLoad load = new OrderLoad(venue, shape, new AnswerTimes(0)))
             {
                 for (int tenth = 0; tenth < DayFigures.TENTHS; tenth++)
