@@ -134,7 +134,8 @@ public final class MarketChanges
         return Change.of(symbol + " will be delisted.",
             List.of("Its open orders are cancelled, and new ones refused.", "Its limits end. Balances stay."),
             operator -> operator.instruments().delist(symbol),
-            new Outcome(Output.object().put("symbol", symbol).put("delisted", true), symbol + " is delisted"));
+            new Outcome(Output.object().put("symbol", symbol).put("delisted", true),
+                symbol + " is delisted; any open orders are cancelled"));
     }
 
     /** Gives a symbol another tick or lot. Null keeps one. */
@@ -156,7 +157,7 @@ public final class MarketChanges
                 final Listing now = actor.client().instrument(symbol);
                 return new Outcome(Output.object().put("symbol", symbol).put("instrumentId", id)
                     .put("tickSize", now.tick().toPlainString()).put("lotSize", now.lot().toPlainString()),
-                    symbol + " has " + terms + " as instrument " + id + ", and no open orders");
+                    symbol + " has " + terms + " as instrument " + id + "; any open orders are cancelled");
             });
     }
 

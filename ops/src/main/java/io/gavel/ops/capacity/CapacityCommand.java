@@ -69,8 +69,8 @@ public final class CapacityCommand extends CommandGroup
             final ObjectNode document = capacity.document().deepCopy();
             output.print(document.put("percent", capacity.percent()).put("heapsHoldBytes", heapsHoldBytes(status)),
                 capacity.bytes() == 0 ? "The capacity is set when the first client logs on." :
-                "The venue is " + capacity.percent() + "% full. The smallest node's heap would hold a capacity of " +
-                text(heapsHoldBytes(status)) + ".\n" + capacity.causes() + "\n\n" + table);
+                "The capacity is " + text(capacity.bytes()) + ", and " + capacity.percent() + "% full. The nodes' " +
+                "heaps allow up to " + text(heapsHoldBytes(status)) + ".\n" + capacity.causes() + "\n\n" + table);
             return 0;
         }
     }

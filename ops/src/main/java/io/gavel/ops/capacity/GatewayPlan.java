@@ -96,7 +96,8 @@ public record GatewayPlan(Demand demand)
         if (demand.ordersPerSecond() > RECORDED_ORDERS_PER_SECOND)
         {
             warnings.add(String.format(Locale.ROOT, "Each client gateway records all of the venue's orders, about " +
-                "%,d a second. At this rate its records fall behind, however many there are.",
+                "%,d a second. At this rate its records fall behind, however many there are, so only brokers with " +
+                "the SDK inside the venue's network can trade at it.",
                 RECORDED_ORDERS_PER_SECOND));
         }
         return warnings;

@@ -70,7 +70,7 @@ public record NodeCapacity(JsonNode document)
             largest = table.path("usedBytes").asLong() > largest.path("usedBytes").asLong() ? table : largest;
         }
         return "The largest table is " + largest.path("table").asText() + " with " +
-            text(largest.path("usedBytes").asLong()) + ". The heaviest participant is " +
-            document.path("heaviestParticipantId") + " with " + text(document.path("heaviestBytes").asLong()) + ".";
+            text(largest.path("usedBytes").asLong()) + ". The heaviest participant has the id " +
+            document.path("heaviestParticipantId") + ", and " + text(document.path("heaviestBytes").asLong()) + ".";
     }
 }

@@ -63,7 +63,7 @@ public final class PlanCommand extends GavelCommand
         bytes("nodeDiskBytes", "disk of a node, or a backup", node.diskBytes(), "log " + text(node.logBytes()) +
             ", events " + text(node.eventBytes()) + ", snapshots " + text(node.snapshotsBytes()));
         bytes("nodeHoldBytes", "  and free beside that", 2 * node.holdBytes(), "for a dead node or a slow consumer");
-        bytes("coldBytes", "directory for old events", node.coldBytes(), "compressed; the nodes may share one");
+        bytes("coldBytes", "directory for old events", node.coldBytes(), "compressed; its limit is twice that");
     }
 
     private void addBandwidth(final Demand demand)

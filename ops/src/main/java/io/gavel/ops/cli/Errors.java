@@ -101,7 +101,7 @@ public final class Errors
         {
             return "symbol '" + unknown.symbol() +
                 "' is not listed at this venue: ./gavel instrument list names those that are, " +
-                "and ./gavel asset list the assets";
+                "and ./gavel asset list the assets; ./gavel asset add adds one";
         }
         if (cause instanceof QueryRejectedException rejected)
         {

@@ -75,7 +75,7 @@ class ListingsAndDaysTest
     @Test
     void shouldChangeAndDelistAnInstrument()
     {
-        assertEquals("BTC/USD has a tick of 0.5 as instrument 3, and no open orders",
+        assertEquals("BTC/USD has a tick of 0.5 as instrument 3; any open orders are cancelled",
             done("instrument set BTC/USD --tick 0.5 --why \"" + WHY + "\""));
         olga.carryOut("tick-and-lot", Map.of("symbol", "BTC/USD", "tick", "1", "lot", "0.01"), "größere Lose");
         olga.carryOut("delist", Map.of("symbol", "BTC/USD"), "größere Sorgen");
