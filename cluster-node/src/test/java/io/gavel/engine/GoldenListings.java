@@ -14,6 +14,7 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.OrderCancelReplaceRequestEncoder;
 import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.SetTickAndLotEncoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -56,7 +57,8 @@ final class GoldenListings
             case "fees?" -> begin(to, new FeeTableQueryEncoder());
             default -> null;
         };
-        return null == message ? -1 : MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
+        return null == message ? -1 : SchemaVersion.under(Behaviour.FIFTH).rewrite(
+            to.buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
     }
 
     // roll TIME|never [offset=SECONDS] [moved=TIME to=SECONDS]
