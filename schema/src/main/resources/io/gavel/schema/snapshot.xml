@@ -377,17 +377,12 @@
         <field name="diskFull" id="8" type="uint8"/>
     </sbe:message>
 
-    <sbe:message name="SnapshotIdTable" id="34" sinceVersion="6" description="By ascending participant: a table of the client order ids that it used today; SnapshotIdCells follow">
+    <sbe:message name="SnapshotIdTable" id="34" sinceVersion="6" description="By ascending participant: a table of the client order ids that it used today. The first SnapshotClOrdIds have the cells of these tables, by bucket and age, and ids of behaviour 1 to 4 come behind them">
         <field name="idCount" id="1" type="int64" description="of the table&apos;s generation"/>
+        <field name="cellCount" id="5" type="int64" description="hashes; in a table of bitmaps each is followed by its bitmap"/>
         <field name="participantId" id="2" type="int32"/>
         <field name="bucketCount" id="3" type="int32"/>
         <field name="table" id="4" type="uint8" description="0 single ids, 1 bitmaps; 2 and 3 those of the generation before"/>
-    </sbe:message>
-
-    <sbe:message name="SnapshotIdCells" id="35" sinceVersion="6" description="The entries of that table, by bucket and then by age">
-        <group name="cells" id="1" dimensionType="groupSizeEncoding">
-            <field name="cell" id="2" type="uint64" description="a salted hash; in a table of bitmaps each is followed by its bitmap"/>
-        </group>
     </sbe:message>
 
     <sbe:message name="SnapshotEventPosition" id="90" description="Where the event stream stood; written by the node, not by the engine">

@@ -53,6 +53,11 @@ public final class IdTable
         return bucketCount;
     }
 
+    public long cellCount()
+    {
+        return cellCount;
+    }
+
     boolean isEmpty()
     {
         return 0 == cellCount;

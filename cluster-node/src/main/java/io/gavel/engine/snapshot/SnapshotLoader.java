@@ -36,7 +36,6 @@ import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotDayRollDecoder;
 import io.gavel.schema.SnapshotCapacityDecoder;
-import io.gavel.schema.SnapshotIdCellsDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
@@ -158,7 +157,6 @@ public final class SnapshotLoader
             case SnapshotParticipantDecoder.TEMPLATE_ID -> loadParticipant();
             case SnapshotClOrdIdsDecoder.TEMPLATE_ID -> loadClOrdIds();
             case SnapshotIdTableDecoder.TEMPLATE_ID -> usedIds.onTable(read(new SnapshotIdTableDecoder()), venue);
-            case SnapshotIdCellsDecoder.TEMPLATE_ID -> usedIds.onCells(read(new SnapshotIdCellsDecoder()));
             case SnapshotCapacityDecoder.TEMPLATE_ID ->
                 venue.capacity().restore(read(new SnapshotCapacityDecoder()), venue);
             case SnapshotConnectionDecoder.TEMPLATE_ID -> loadConnection();
@@ -258,6 +256,10 @@ public final class SnapshotLoader
     private void loadClOrdIds()
     {
         final SnapshotClOrdIdsDecoder from = read(new SnapshotClOrdIdsDecoder());
+        if (usedIds.onCells(from))
+        {
+            return;
+        }
         final Participant participant = venue.participants().get(from.participantId());
         for (final SnapshotClOrdIdsDecoder.IdsDecoder used : from.ids())
         {

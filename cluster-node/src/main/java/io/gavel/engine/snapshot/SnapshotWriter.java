@@ -38,13 +38,14 @@ import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotDayRollEncoder;
 import io.gavel.schema.SnapshotCapacityEncoder;
-import io.gavel.schema.SnapshotIdCellsEncoder;
 import io.gavel.schema.SnapshotIdTableEncoder;
 import io.gavel.venue.Epochs;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -117,8 +118,8 @@ public final class SnapshotWriter
         }
         writeAssets();
         writeParticipants();
-        writeClOrdIds();
         writeUsedIds();
+        writeClOrdIds();
         writeConnections();
         writeSessions();
         writeAccounts();
@@ -274,22 +275,25 @@ public final class SnapshotWriter
 
     private void writeClOrdIds()
     {
-        final SnapshotClOrdIdsEncoder record = new SnapshotClOrdIdsEncoder();
         for (int id = 0; id < venue.participants().count(); id++)
         {
             final Participant participant = venue.participants().get(id);
-            final Rows<SnapshotClOrdIdsEncoder.IdsEncoder> rows = new Rows<>(record, CL_ORD_IDS_PER_RECORD, () ->
-                begin(record).participantId(participant.participantId()).idsCount(CL_ORD_IDS_PER_RECORD));
-            participant.clOrdIds().forEach((hash) -> rows.group().next().hash(hash));
-            rows.end();
+            writeClOrdIds(id, (hashes) -> participant.clOrdIds().forEach(hashes));
         }
+    }
+
+    private void writeClOrdIds(final int participantId, final Consumer<LongConsumer> hashes)
+    {
+        final SnapshotClOrdIdsEncoder record = new SnapshotClOrdIdsEncoder();
+        final Rows<SnapshotClOrdIdsEncoder.IdsEncoder> rows = new Rows<>(record, CL_ORD_IDS_PER_RECORD, () ->
+            begin(record).participantId(participantId).idsCount(CL_ORD_IDS_PER_RECORD));
+        hashes.accept((hash) -> rows.group().next().hash(hash));
+        rows.end();
     }
 
     private void writeUsedIds()
     {
-        final SnapshotIdCellsEncoder record = new SnapshotIdCellsEncoder();
-        final Rows<SnapshotIdCellsEncoder.CellsEncoder> rows =
-            new Rows<>(record, CL_ORD_IDS_PER_RECORD, () -> begin(record).cellsCount(CL_ORD_IDS_PER_RECORD));
+        final List<Runnable> cells = new ArrayList<>();
         for (int id = 0; id < venue.participants().count(); id++)
         {
             for (short number = 0; number < UsedIdsLoader.TABLES; number++)
@@ -299,12 +303,13 @@ public final class SnapshotWriter
                 if (table.bucketCount() > 0)
                 {
                     send(begin(new SnapshotIdTableEncoder()).idCount(set.count()).participantId(id)
-                        .bucketCount(table.bucketCount()).table(number));
-                    table.forEachCell((cell) -> rows.group().next().cell(cell));
-                    rows.end();
+                        .cellCount(table.cellCount()).bucketCount(table.bucketCount()).table(number));
+                    final int participantId = id;
+                    cells.add(() -> writeClOrdIds(participantId, (hashes) -> table.forEachCell(hashes)));
                 }
             }
         }
+        cells.forEach(Runnable::run);
     }
 
     private void writeConnections()

@@ -3,31 +3,53 @@ package io.gavel.engine.snapshot;
 import io.gavel.engine.Venue;
 import io.gavel.engine.participant.IdSet;
 import io.gavel.engine.participant.IdTable;
-import io.gavel.schema.SnapshotIdCellsDecoder;
+import io.gavel.schema.SnapshotClOrdIdsDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Loads the tables of used client order ids: each is one record, and then the records of its cells. */
+/** Loads the tables of used client order ids: one record for each, and then the cells of all in that order. */
 final class UsedIdsLoader
 {
     /** Tables of a participant: two for each of two generations. */
     static final int TABLES = 4;
 
-    private IdTable table;
+    private record Unfilled(IdTable table, long cellCount)
+    {
+    }
+
+    private final List<Unfilled> unfilled = new ArrayList<>();
+    private int next;
 
     void onTable(final SnapshotIdTableDecoder record, final Venue venue)
     {
         final IdSet set = venue.participants().get(record.participantId()).usedIds().generation(record.table() / 2);
         set.restoreCount(record.idCount());
-        table = set.table(record.table() % 2);
+        final IdTable table = set.table(record.table() % 2);
         table.restoreBuckets(record.bucketCount());
+        if (record.cellCount() > 0)
+        {
+            unfilled.add(new Unfilled(table, record.cellCount()));
+        }
     }
 
-    void onCells(final SnapshotIdCellsDecoder record)
+    /** False where every table is filled: then the ids are of behaviour 1 to 4, and it has read none. */
+    boolean onCells(final SnapshotClOrdIdsDecoder record)
     {
-        final SnapshotIdCellsDecoder.CellsDecoder cells = record.cells();
+        if (next == unfilled.size())
+        {
+            return false;
+        }
+        final IdTable table = unfilled.get(next).table;
+        final SnapshotClOrdIdsDecoder.IdsDecoder cells = record.ids();
         while (cells.hasNext())
         {
-            table.restoreEntry(cells.next().cell(), 1 == table.width() ? 0 : cells.next().cell());
+            table.restoreEntry(cells.next().hash(), 1 == table.width() ? 0 : cells.next().hash());
         }
+        if (table.cellCount() >= unfilled.get(next).cellCount)
+        {
+            next++;
+        }
+        return true;
     }
 }

@@ -210,7 +210,7 @@ class DemoTest
             final Path password = Files.writeString(temporary.resolve("copy.password"),
                 json("fix", "session", "add", "COPY", "--for", "alice", "--drop-copy").path("password").asText());
             assertFix(1, "--replace", "session add COPY --for alice");
-            assertFix(0, "COPY +GAVEL +\\d+ +drop copy", "session list");
+            assertFix(0, "COPY +GAVEL +#\\d+ +drop copy", "session list");
             assertFix(0, "< LOGON", "logon --sender COPY --after 0 --password-file " + password);
             assertFix(0, "removed", "session remove COPY");
             assertFix(1, "was refused", "logon --sender COPY --password-file " + password);

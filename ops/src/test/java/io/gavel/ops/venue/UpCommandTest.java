@@ -68,13 +68,13 @@ class UpCommandTest
         // Only the node is needed from here on. It starts as if this machine had lost the record of its first start.
         final Path processes = folder.resolve(VenueFolder.PROCESSES);
         Files.writeString(processes, Files.readString(processes).replaceFirst("(?s)  - name: gateway.*", "")
-            .replaceFirst("heap: \\w+", "heap: 999m"));
+            .replaceFirst("heap: \\w+", "heap: 2222m"));
         Files.delete(folder.resolve("data/first-start.done"));
         up(folder);
         assertTrue(ok("account show").matches("(?s).*AAPL +10 .*"));
         assertTrue(ok("export").contains("maker: 7.00"));
         final ProcessHandle node = up.children().findFirst().orElseThrow();
-        assertTrue(node.info().commandLine().orElseThrow().contains(" -Xmx999m "));
+        assertTrue(node.info().commandLine().orElseThrow().contains(" -Xmx2222m "));
 
         node.destroyForcibly();
         await().atMost(PATIENCE).until(() -> log().contains("node0 was killed by signal 9; starting it again"));
