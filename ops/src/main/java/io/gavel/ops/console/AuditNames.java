@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -34,8 +33,6 @@ final class AuditNames
     static final Set<Integer> NAMING_EVENTS = Set.of(ParticipantAddedDecoder.TEMPLATE_ID,
         AccountAddedDecoder.TEMPLATE_ID, AssetAddedDecoder.TEMPLATE_ID, InstrumentAddedDecoder.TEMPLATE_ID);
 
-    private static final Pattern MINOR = Pattern.compile("Minor=(-?\\d+)");
-    private static final Pattern ASSET = Pattern.compile("\\basset=([^,]+)");
     private static final Pattern UNIT = Pattern.compile("(Id|Ticks|Lots|Minor|Ns)$");
 
     private final AuditTrail audit;
@@ -102,16 +99,6 @@ final class AuditNames
         }
         return shown.properties().stream()
             .map(field -> field(event, field.getKey(), field.getValue())).collect(Collectors.joining(", "));
-    }
-
-    /** A stored detail with decimals for the minor units that an older console wrote. */
-    String withDecimals(final String detail)
-    {
-        final Matcher symbol = ASSET.matcher(detail);
-        return !MINOR.matcher(detail).find() || !symbol.find() ? detail : known("decimals " + symbol.group(1))
-            .map(decimals -> MINOR.matcher(detail).replaceAll(minor ->
-                "=" + new BigDecimal(minor.group(1)).movePointLeft(Integer.parseInt(decimals)).toPlainString()))
-            .orElse(detail);
     }
 
     private void learn(final Asset asset)

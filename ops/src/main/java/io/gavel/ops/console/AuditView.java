@@ -52,7 +52,7 @@ final class AuditView implements View
             .columns("Time (UTC)", "Who", "From", "Action", "On", "Why", "Outcome", "Result");
         final List<AuditTrail.Entry> entries = audit.find(text, skipped, ROWS + 1);
         entries.stream().limit(ROWS).forEach(entry -> panel.row(Instant.EPOCH.plusNanos(entry.timeNs()), entry.who(),
-            entry.source(), entry.action(), names.withDecimals(entry.detail()), entry.why(),
+            entry.source(), entry.action(), entry.detail(), entry.why(),
             badge(entry.outcome()), entry.result()));
         if (entries.size() > ROWS)
         {

@@ -8,7 +8,6 @@ import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,13 +60,6 @@ class AuditNamesTest
     void shouldShowNamesAndDecimalsAndGuessNoUnit(final String fields, final String detail)
     {
         assertEquals(detail, new AuditNames(trail).detail(event(fields)));
-    }
-
-    @Test
-    void shouldShowTheAmountsOfAnOlderRowAsDecimals()
-    {
-        assertEquals("account=1, delta=-10.50, balance=0.00, asset=USD",
-            new AuditNames(trail).withDecimals("account=1, deltaMinor=-1050, balanceMinor=0, asset=USD"));
     }
 
     private static ObjectNode event(final String fields)
