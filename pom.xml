@@ -24,6 +24,7 @@
     <module>event-stream</module>
     <module>market-data-gateway</module>
     <module>client-gateway</module>
+    <module>reporter</module>
     <module>ops</module>
     <module>chaos-tests</module>
     <module>benchmarks</module>
@@ -138,6 +139,11 @@
       <dependency>
         <groupId>io.gavel</groupId>
         <artifactId>client-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>reporter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,10 @@
       <groupId>io.gavel</groupId>
       <artifactId>client-gateway</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>reporter</artifactId>
+    </dependency>
     <!-- The random runs of match hold the engine against the naive one. -->
     <dependency>
       <groupId>io.gavel</groupId>

@@ -12,6 +12,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.gavel</groupId>
       <artifactId>schema</artifactId>
     </dependency>
