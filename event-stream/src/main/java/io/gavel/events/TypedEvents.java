@@ -49,6 +49,13 @@ public final class TypedEvents implements EventListener
         return schemaId << Short.SIZE | templateId;
     }
 
+    /** Whether the message that begins at an offset has a handler. */
+    public boolean takes(final DirectBuffer buffer, final int offset)
+    {
+        header.wrap(buffer, offset);
+        return handlers.containsKey(type(header.schemaId(), header.templateId()));
+    }
+
     /** Hands on the message that begins at an offset with its header. */
     public void onMessage(final DirectBuffer buffer, final int offset)
     {

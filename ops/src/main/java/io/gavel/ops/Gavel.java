@@ -45,6 +45,8 @@ import io.gavel.ops.market.PhaseCommand;
 import io.gavel.ops.market.ResumeCommand;
 import io.gavel.ops.match.MatchCommand;
 import io.gavel.ops.replay.ReplayItchCommand;
+import io.gavel.ops.report.ReportCommand;
+import io.gavel.ops.report.ReporterCommand;
 import io.gavel.ops.risk.KillCommand;
 import io.gavel.ops.risk.LimitCommand;
 import io.gavel.ops.risk.ReleaseCommand;
@@ -113,6 +115,8 @@ import java.time.Instant;
         ClientGatewayCommand.class,
         FixCommand.class,
         ConsoleCommand.class,
+        ReporterCommand.class,
+        ReportCommand.class,
         StatusCommand.class,
         TopCommand.class,
         ExplainCommand.class,

@@ -49,7 +49,7 @@ public final class Statements
         }
     }
 
-    <T> Optional<T> first(final Mapper<T> mapper, final String sql, final Object... values)
+    public <T> Optional<T> first(final Mapper<T> mapper, final String sql, final Object... values)
     {
         final List<T> rows = list(mapper, sql, values);
         return rows.isEmpty() ? Optional.empty() : Optional.of(rows.get(0));

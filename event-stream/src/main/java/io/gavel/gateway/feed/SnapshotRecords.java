@@ -4,16 +4,20 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.SnapshotAccountsDecoder;
 import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotBalancesDecoder;
 import io.gavel.schema.SnapshotBracketsDecoder;
+import io.gavel.schema.SnapshotDayRollDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.schema.SnapshotEventPositionDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
+import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.schema.SnapshotParticipantEncoder;
 import io.gavel.schema.SnapshotStatisticsDecoder;
 import io.gavel.schema.SnapshotTradingDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
@@ -36,7 +40,7 @@ final class SnapshotRecords implements FragmentHandler
         SnapshotTradingDecoder.TEMPLATE_ID, SnapshotStatisticsDecoder.TEMPLATE_ID);
     private static final Set<Integer> PRIVATE = Set.of(SnapshotEpochDecoder.TEMPLATE_ID,
         SnapshotAccountsDecoder.TEMPLATE_ID, SnapshotBalancesDecoder.TEMPLATE_ID, SnapshotMarketDecoder.TEMPLATE_ID,
-        SnapshotBracketsDecoder.TEMPLATE_ID);
+        SnapshotBracketsDecoder.TEMPLATE_ID, SnapshotDayRollDecoder.TEMPLATE_ID);
 
     private final boolean isPrivate;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -87,7 +91,21 @@ final class SnapshotRecords implements FragmentHandler
                 buffer.getBytes(offset, record);
                 records.add(new UnsafeBuffer(record));
             }
+            else if (isPrivate && SnapshotParticipantDecoder.TEMPLATE_ID == header.templateId())
+            {
+                records.add(nameOf(new SnapshotParticipantDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            }
         }
+    }
+
+    /** A record with a participant's id and name, and none of its credentials. */
+    private static DirectBuffer nameOf(final SnapshotParticipantDecoder participant)
+    {
+        final UnsafeBuffer record =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + SnapshotParticipantEncoder.BLOCK_LENGTH]);
+        new SnapshotParticipantEncoder().wrapAndApplyHeader(record, 0, new MessageHeaderEncoder())
+            .participantId(participant.participantId()).name(participant.name());
+        return record;
     }
 
     /** Whether its last record has come, and all that it counts. */

@@ -37,6 +37,12 @@ public final class Examples
         fix book AAPL --for 10s --raw
         fix send "35=x|320=list|559=4" --fix-version FIX50SP2
         console --port 8092
+        reporter --data /var/lib/gavel/reporter
+        report statement --account 1 --day yesterday
+        report trades --from 2026-03-02 --to 2026-03-06 --output trades.csv
+        report tax --of alice --year 2026 --wash-sales AAPL,MSFT
+        report reconcile
+        report reconcile --against balances.csv --day yesterday
         status
         status --members 10.0.0.1:9000,10.0.0.2:9000,10.0.0.3:9000 --json
         hash

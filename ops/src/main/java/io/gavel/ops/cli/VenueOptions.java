@@ -140,7 +140,7 @@ public final class VenueOptions
         passwords.put(name, new String(
             isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
         return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
-            participant == null ? known.defaultParticipant() : participant, known.fixDirectory());
+            participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports());
     }
 
     private boolean isPasswordGiven()
@@ -250,7 +250,7 @@ public final class VenueOptions
         }
         return check(gateway == null ? read :
             new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory()),
+            read.fixDirectory(), read.reports()),
             name, output);
     }
 

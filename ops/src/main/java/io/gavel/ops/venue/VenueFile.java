@@ -22,10 +22,11 @@ import java.util.TreeMap;
  * @param passwords          by participant; the operator's is named {@link #OPERATOR}.
  * @param defaultParticipant who trades where a command names nobody, or null.
  * @param fixDirectory       of the client gateway's FIX sessions, or null. A relative one starts beside the file.
+ * @param reports            the reporter's directory or JDBC URL, or null. A relative directory starts beside the file.
  */
 public record VenueFile(
     String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
-    Path fixDirectory)
+    Path fixDirectory, String reports)
 {
     /** The name of the participant that is there from the start. */
     public static final String OPERATOR = "operator";
@@ -39,6 +40,7 @@ public record VenueFile(
     private static final String GATEWAY = "gavel.gateway.url";
     private static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
     private static final String FIX_DIRECTORY = "gavel.fix.dir";
+    private static final String REPORTS = "gavel.reports";
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";
     private static final String PARTICIPANT = "gavel.participant";
     private static final String PASSWORD = ".password";
@@ -52,6 +54,14 @@ public record VenueFile(
     public VenueFile
     {
         passwords = Map.copyOf(passwords);
+    }
+
+    /** Without a reporter. */
+    public VenueFile(
+        final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
+        final String defaultParticipant, final Path fixDirectory)
+    {
+        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, null);
     }
 
     /** Without a directory of FIX sessions. */
@@ -93,9 +103,12 @@ public record VenueFile(
         }
         Optional.ofNullable(properties.getProperty(OPERATOR_PASSWORD))
             .ifPresent(password -> passwords.put(OPERATOR, password));
+        final String reports = stripped(properties, REPORTS);
         return new VenueFile(members, uri(properties, GATEWAY), uri(properties, CLIENT_GATEWAY), passwords,
             stripped(properties, PARTICIPANT), !properties.containsKey(FIX_DIRECTORY) ? null :
-            file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)));
+            file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)),
+            null == reports || reports.startsWith("jdbc:") ? reports :
+            file.toAbsolutePath().resolveSibling(reports).toString());
     }
 
     private static String stripped(final Properties properties, final String key)
@@ -137,6 +150,10 @@ public record VenueFile(
         if (fixDirectory != null)
         {
             properties.setProperty(FIX_DIRECTORY, fixDirectory.toString());
+        }
+        if (reports != null)
+        {
+            properties.setProperty(REPORTS, reports);
         }
         if (defaultParticipant != null)
         {

@@ -1,0 +1,94 @@
+package io.gavel.ops.report;
+
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.ConsumerOption;
+import io.gavel.ops.cli.DurationConverter;
+import io.gavel.ops.cli.MetricsOptions;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.StoreSizeConverter;
+import io.gavel.ops.cli.VenueCommand;
+import io.gavel.reporter.Reporter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the reporter in the foreground, until it is asked to end. */
+@Command(name = "reporter", description = "Keep the ledger that reports are made of, and write each day's files.")
+public final class ReporterCommand extends VenueCommand
+{
+    @Mixin
+    private MetricsOptions metrics;
+
+    @Mixin
+    private ConsumerOption consumer;
+
+    @Option(names = "--data", required = true, paramLabel = "DIR",
+        description = "Directory for the ledger and the days' files.")
+    private Path data;
+
+    @Option(names = "--database", paramLabel = "JDBC-URL",
+        description = "A PostgreSQL database for the ledger (default: a file in --data).")
+    private String database;
+
+    @Option(names = "--events-days", paramLabel = "N",
+        description = "Days that the events behind orders and surveillance are kept; 0 for ever (default: 30).")
+    private Integer eventsDays;
+
+    @Option(names = "--events-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
+        description = "What those of past days may take, or unlimited (default: 16g).")
+    private Long eventsBytes;
+
+    @Option(names = "--space-min", paramLabel = "SIZE", converter = StoreSizeConverter.class, defaultValue = "1g",
+        description = "Wait while the disk of --data has less free (default: ${DEFAULT-VALUE}).")
+    private long freeBytesMin;
+
+    @Option(names = "--for", paramLabel = "DURATION", converter = DurationConverter.class,
+        description = "End after this time.")
+    private Duration duration;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException
+    {
+        try (Reporter reporter = Reporter.launch(context()))
+        {
+            final Thread hook = new Thread(reporter::close, "reporter-shutdown");
+            Runtime.getRuntime().addShutdownHook(hook);
+            final BlockingQueue<String> stops = new LinkedBlockingQueue<>();
+            reporter.stopped().thenAccept(stops::add);
+            metrics.serveDuring("reporter", reporter, output, () ->
+            {
+                output.print(Output.object().put("data", data.toString()), "reporter writing to " + data);
+                final String stop =
+                    null == duration ? stops.take() : stops.poll(duration.toMillis(), TimeUnit.MILLISECONDS);
+                Runtime.getRuntime().removeShutdownHook(hook);
+                if (null != stop)
+                {
+                    throw new CommandFailure(stop);
+                }
+            });
+        }
+        return 0;
+    }
+
+    private Reporter.Context context() throws IOException
+    {
+        final Reporter.Context context = new Reporter.Context().directory(data).freeBytesMin(freeBytesMin)
+            .eventsKept(StoreSizeConverter.retention("--events-days", eventsDays, eventsBytes, output))
+            .consumer(consumer.name()).venue(venue.members(output), venue.followerCredentials(output));
+        try
+        {
+            return null == database ? context : context.database(database);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw output.wrongArgument("--database: " + e.getMessage());
+        }
+    }
+}

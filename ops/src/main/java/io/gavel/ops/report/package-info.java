@@ -1,0 +1,2 @@
+/** The commands that run the reporter, and ask it. */
+package io.gavel.ops.report;

@@ -1,0 +1,171 @@
+package io.gavel.reporter;
+
+import io.gavel.reporter.ledger.Day;
+import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.report.Format;
+import io.gavel.reporter.report.Query;
+import org.agrona.IoUtil;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Writes each day's reports once the day is over, as CSV with checksums. A day's folder appears whole or not at all,
+ * and is never written again, even if it is moved away.
+ */
+final class DayFiles
+{
+    private static final String CHECKSUMS = "SHA256SUMS";
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final Reports reports;
+    private final Path directory;
+    // Names the newest day that was written, by id and name.
+    private final Path mark;
+    private volatile int filedDayId;
+    private String filedName = "";
+
+    DayFiles(final Reports reports, final Path directory) throws IOException
+    {
+        this.reports = reports;
+        this.directory = Files.createDirectories(directory);
+        mark = directory.resolve(".written");
+        if (Files.exists(mark))
+        {
+            final String[] idAndName = Files.readString(mark).strip().split(" ");
+            if (2 != idAndName.length || !idAndName[0].matches("[0-9]{1,9}"))
+            {
+                throw new IOException(mark + " is damaged: remove it, and the days that are missing are written again");
+            }
+            filedDayId = Integer.parseInt(idAndName[0]);
+            filedName = idAndName[1];
+        }
+    }
+
+    /** Any thread: the newest day that has its files; 0 for none. */
+    int filedDayId()
+    {
+        return filedDayId;
+    }
+
+    /** Writes the days that are over and have no files yet. */
+    void writeDue() throws IOException
+    {
+        final List<Day> days;
+        try (LedgerReader ledger = reports.open())
+        {
+            days = ledger.days();
+        }
+        if (filedDayId > 0 && filedDayId <= days.size() && !days.get(filedDayId - 1).name().equals(filedName))
+        {
+            throw new IOException(directory + " has the days of another ledger: move it away");
+        }
+        for (final Day day : days)
+        {
+            if (day.isOver() && day.id() > filedDayId)
+            {
+                if (!Files.exists(directory.resolve(day.name())))
+                {
+                    write(day);
+                }
+                final Path next = directory.resolve(".written.new");
+                writeSynced(next, day.id() + " " + day.name() + "\n");
+                Files.move(next, mark, StandardCopyOption.ATOMIC_MOVE);
+                filedName = day.name();
+                filedDayId = day.id();
+            }
+        }
+    }
+
+    private void write(final Day day) throws IOException
+    {
+        final Path draft = directory.resolve(".draft");
+        IoUtil.delete(draft.toFile(), false);
+        Files.createDirectory(draft);
+        final Query query = Query.of("day", day.date() + "." + day.part());
+        final StringBuilder checksums = new StringBuilder();
+        for (final Kind kind : Kind.values())
+        {
+            if (kind.isDaily())
+            {
+                final String name = kind.label() + ".csv.gz";
+                checksums.append(write(kind, query, draft.resolve(name))).append("  ").append(name).append('\n');
+            }
+        }
+        writeSynced(draft.resolve(CHECKSUMS), checksums.toString());
+        try (Stream<Path> files = Files.list(draft))
+        {
+            for (final Path file : files.toList())
+            {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
+            }
+        }
+        sync(draft);
+        Files.move(draft, directory.resolve(day.name()), StandardCopyOption.ATOMIC_MOVE);
+        sync(directory);
+    }
+
+    /** Gives the file's SHA-256. */
+    private String write(final Kind kind, final Query query, final Path file) throws IOException
+    {
+        final MessageDigest digest = sha256();
+        try (Writer out = new OutputStreamWriter(
+            new QuickGzip(new DigestOutputStream(Files.newOutputStream(file), digest)), UTF_8))
+        {
+            reports.write(kind, query, Format.CSV, out);
+        }
+        sync(file);
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static MessageDigest sha256()
+    {
+        try
+        {
+            return MessageDigest.getInstance("SHA-256");
+        }
+        catch (final NoSuchAlgorithmException e)
+        {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    private static void writeSynced(final Path file, final String text) throws IOException
+    {
+        sync(Files.writeString(file, text));
+    }
+
+    private static void sync(final Path path) throws IOException
+    {
+        try (FileChannel channel = FileChannel.open(path))
+        {
+            channel.force(true);
+        }
+    }
+
+    private static final class QuickGzip extends GZIPOutputStream
+    {
+        QuickGzip(final OutputStream out) throws IOException
+        {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.gavel.reporter;
+
+import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.gateway.projection.PostgresDatabase;
+import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.reporter.ledger.Ledger;
+import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.report.Format;
+import io.gavel.reporter.report.Query;
+import io.gavel.reporter.report.Reconciliation;
+import io.gavel.reporter.report.Report;
+import io.gavel.reporter.report.ReportException;
+import io.gavel.reporter.report.Rows;
+import io.gavel.reporter.report.Selection;
+import io.gavel.reporter.report.Sheet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Function;
+
+/** Answers queries from a reporter's ledger. Any number of threads and processes may, also while it is written. */
+public final class Reports
+{
+    private static final String POSTGRESQL = "jdbc:postgresql://";
+
+    private final Database database;
+    private final Path file;
+
+    Reports(final Database database, final Path file)
+    {
+        this.database = database;
+        this.file = file;
+    }
+
+    /**
+     * Opens nothing yet.
+     *
+     * @param place a reporter's directory, or the JDBC URL of its PostgreSQL database.
+     * @throws IllegalArgumentException for another URL, or one with a password.
+     */
+    public static Reports at(final String place)
+    {
+        if (!place.startsWith("jdbc:"))
+        {
+            final Path file = Path.of(place, Ledger.FILE_NAME);
+            return new Reports(new SqliteDatabase(file), file);
+        }
+        if (!place.startsWith(POSTGRESQL) || place.contains("password="))
+        {
+            throw new IllegalArgumentException(
+                "expected " + POSTGRESQL + "host/database?user=name, with the password in ~/.pgpass");
+        }
+        return new Reports(new PostgresDatabase(place), null);
+    }
+
+    Database database()
+    {
+        return database;
+    }
+
+    /** A reader of the newest commit, which the caller closes. */
+    public LedgerReader open()
+    {
+        if (null != file && !Files.exists(file))
+        {
+            throw ReportException.missing("there is no ledger in " + file.getParent() + ": start a reporter with it");
+        }
+        return LedgerReader.open(database);
+    }
+
+    /**
+     * Writes a report, and gives its notes. A wrong query is refused before anything is written.
+     *
+     * @throws ReportException   where the query is wrong, or the ledger does not have the answer.
+     * @throws DatabaseException where the database fails.
+     */
+    public List<String> write(final Kind kind, final Query query, final Format format, final Writer out)
+        throws IOException
+    {
+        try
+        {
+            return run(kind, query, heading -> format.sheet(heading, out)).end();
+        }
+        catch (final UncheckedIOException e)
+        {
+            throw e.getCause();
+        }
+    }
+
+    /** The same for who takes the rows as they are. It gives back what the function made. */
+    public <R extends Rows> R run(final Kind kind, final Query query, final Function<Sheet.Heading, R> sink)
+    {
+        if (Query.VENUE != query.traderId() && !kind.isForTraders())
+        {
+            throw ReportException.wrong(kind.label() + " is for the venue's operators only");
+        }
+        query.checkNames(kind.label(), kind.names());
+        try (LedgerReader ledger = open())
+        {
+            final Selection selection = new Selection(ledger, query, !kind.isDaily());
+            if (selection.isOver() && kind.isDaily())
+            {
+                ledger.readOnlyThePast();
+            }
+            return run(kind.label(), kind.report(), selection, sink);
+        }
+    }
+
+    /** The same for a reconciliation, which knows its breaks afterwards. */
+    public <R extends Rows> R reconcile(
+        final Reconciliation reconciliation, final Query query, final Function<Sheet.Heading, R> sink)
+    {
+        query.checkNames(Reconciliation.LABEL, reconciliation.names());
+        try (LedgerReader ledger = open())
+        {
+            return run(Reconciliation.LABEL, reconciliation, new Selection(ledger, query, false), sink);
+        }
+    }
+
+    private static <R extends Rows> R run(
+        final String label, final Report report, final Selection selection, final Function<Sheet.Heading, R> sink)
+    {
+        final R rows = sink.apply(new Sheet.Heading(label, selection.name(), report.columns()));
+        final LedgerReader ledger = selection.ledger();
+        if (!selection.isOver())
+        {
+            rows.note("The day is not over. The ledger has events up to " + ledger.reached().eventSeq() + ", at " +
+                Selection.time(Math.abs(ledger.reached().timeNs())).truncatedTo(ChronoUnit.SECONDS) + ".");
+        }
+        if (1 == selection.range().firstDayId() && 0 != ledger.snapshotSeq())
+        {
+            rows.note("The ledger began with a snapshot, and lacks events 1 to " + ledger.snapshotSeq() + ".");
+        }
+        report.write(selection, rows);
+        return rows;
+    }
+}

@@ -1,0 +1,165 @@
+package io.gavel.reporter.ledger;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.session.MessageAdapter;
+import io.gavel.events.TypedEvents;
+import io.gavel.reporter.ledger.Entry.Amount;
+import io.gavel.reporter.ledger.Entry.Kind;
+import io.gavel.reporter.ledger.Entry.Party;
+import io.gavel.reporter.ledger.Entry.Terms;
+import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.Side;
+import io.gavel.schema.SnapshotBalancesDecoder;
+import io.gavel.schema.TradeBustedDecoder;
+import io.gavel.schema.TradeCorrectedDecoder;
+import io.gavel.schema.TradeReversedDecoder;
+import io.gavel.schema.TransferredDecoder;
+import io.gavel.venue.Listing;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** Says which entries the events make. For one thread. */
+final class Bookkeeper
+{
+    private final Supplier<Catalog> catalog;
+    private final Book book;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TypedEvents events = new TypedEvents()
+        .on(new ExecutionReportDecoder(), this::onReport)
+        .on(new TradeBustedDecoder(), this::keepAsHalf)
+        .on(new TradeCorrectedDecoder(), this::keepAsHalf)
+        .on(new TradeReversedDecoder(), this::onReversed)
+        .on(new BalanceAdjustedDecoder(), this::onAdjusted)
+        .on(new TransferredDecoder(), moved ->
+            move(Kind.TRANSFER, moved.fromAccountId(), moved.toAccountId(), moved.assetId(), moved.amountMinor()))
+        .on(new SnapshotBalancesDecoder(), held -> held.rows().forEach(row ->
+            move(Kind.BROUGHT_FORWARD, Entry.OUTSIDE, row.accountId(), row.assetId(), row.balanceMinor())));
+    // The event whose entry needs the next one of its kind: a trade's first execution, a bust or a correction.
+    private byte[] half;
+    private int length;
+
+    /** Takes the entries. */
+    interface Book
+    {
+        void add(Kind kind, Terms terms, Amount base, Amount quote, Party to, Party from);
+    }
+
+    Bookkeeper(final Supplier<Catalog> catalog, final byte[] half, final Book book)
+    {
+        this.catalog = catalog;
+        this.half = half;
+        this.book = book;
+    }
+
+    /** What a bookkeeper needs that goes on from here; null for nothing. */
+    byte[] half()
+    {
+        return half;
+    }
+
+    /** An event, or a record of the snapshot that the ledger begins with. */
+    void onMessage(final DirectBuffer buffer, final int offset, final int messageLength)
+    {
+        length = messageLength;
+        events.onMessage(buffer, offset);
+    }
+
+    private void keepAsHalf(final MessageDecoderFlyweight event)
+    {
+        if (null != half)
+        {
+            throw new IllegalStateException("a trade, bust or correction lacks its second event");
+        }
+        half = new byte[length];
+        event.buffer().getBytes(event.offset() - MessageHeaderDecoder.ENCODED_LENGTH, half);
+    }
+
+    private UnsafeBuffer takeHalf()
+    {
+        final UnsafeBuffer taken = new UnsafeBuffer(Objects.requireNonNull(half, "the event before this one"));
+        half = null;
+        return taken;
+    }
+
+    private void onReport(final ExecutionReportDecoder event)
+    {
+        if (ExecType.TRADE.value() != event.execTypeRaw())
+        {
+            return;
+        }
+        if (null == half)
+        {
+            keepAsHalf(event);
+            return;
+        }
+        final Listing listing = catalog.get().instrument(event.instrumentId());
+        final ExecutionReport second = MessageAdapter.report(event, listing);
+        final ExecutionReport first =
+            MessageAdapter.report(new ExecutionReportDecoder().wrapAndApplyHeader(takeHalf(), 0, header), listing);
+        if (first.matchId() != second.matchId() || first.side() == second.side())
+        {
+            throw new IllegalStateException("trade " + first.matchId() + " lacks its second execution");
+        }
+        final boolean isFirstBuy = Side.BUY == first.side();
+        book.add(Kind.TRADE, new Terms(first.matchId(), listing.instrumentId(), first.lastPxTicks(), 0, 0),
+            new Amount(listing.base().assetId(), first.lastQtyLots() * listing.lotSize()),
+            new Amount(listing.quote().assetId(), listing.notionalMinor(first.lastPxTicks(), first.lastQtyLots())),
+            Party.of(isFirstBuy ? first : second), Party.of(isFirstBuy ? second : first));
+    }
+
+    // The event has what buyer and seller got with their fees. The one before tells what of that is the price.
+    private void onReversed(final TradeReversedDecoder event)
+    {
+        final Listing listing = catalog.get().instrument(event.instrumentId());
+        final UnsafeBuffer cause = takeHalf();
+        final boolean isBust = TradeBustedDecoder.TEMPLATE_ID == header.wrap(cause, 0).templateId();
+        final long priceTicks;
+        final long quoteMinor;
+        if (isBust)
+        {
+            final TradeBustedDecoder bust = new TradeBustedDecoder().wrapAndApplyHeader(cause, 0, header);
+            priceTicks = bust.priceTicks();
+            quoteMinor = -listing.notionalMinor(priceTicks, bust.quantityLots());
+        }
+        else
+        {
+            final TradeCorrectedDecoder change = new TradeCorrectedDecoder().wrapAndApplyHeader(cause, 0, header);
+            priceTicks = change.priceTicks();
+            quoteMinor = listing.notionalMinor(priceTicks, change.quantityLots()) -
+                listing.notionalMinor(change.oldPriceTicks(), change.oldQuantityLots());
+        }
+        book.add(isBust ? Kind.BUST : Kind.CORRECTION,
+            new Terms(event.matchId(), listing.instrumentId(), priceTicks, 0, 0),
+            new Amount(listing.base().assetId(), -event.quantityLots() * listing.lotSize()),
+            new Amount(listing.quote().assetId(), quoteMinor),
+            Party.of(event.buyAccountId(), -quoteMinor - event.buyerMinor()),
+            Party.of(event.sellAccountId(), quoteMinor - event.sellerMinor()));
+    }
+
+    private void onAdjusted(final BalanceAdjustedDecoder event)
+    {
+        if (event.deltaMinor() > 0)
+        {
+            move(Kind.DEPOSIT, Entry.OUTSIDE, event.accountId(), event.assetId(), event.deltaMinor());
+        }
+        else
+        {
+            move(Kind.WITHDRAWAL, event.accountId(), Entry.OUTSIDE, event.assetId(), -event.deltaMinor());
+        }
+    }
+
+    private void move(final Kind kind, final long fromId, final long toId, final int assetId, final long minor)
+    {
+        if (0 != minor)
+        {
+            book.add(kind, Terms.NONE, new Amount(assetId, minor), Amount.NONE, Party.of(toId, 0), Party.of(fromId, 0));
+        }
+    }
+}

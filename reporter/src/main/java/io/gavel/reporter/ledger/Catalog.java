@@ -1,0 +1,156 @@
+package io.gavel.reporter.ledger;
+
+import io.gavel.events.TypedEvents;
+import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.DayRollSetDecoder;
+import io.gavel.schema.FeeAccountSetDecoder;
+import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.ParticipantAddedDecoder;
+import io.gavel.schema.SnapshotAssetDecoder;
+import io.gavel.schema.SnapshotDayRollDecoder;
+import io.gavel.schema.SnapshotInstrumentDecoder;
+import io.gavel.schema.SnapshotMarketDecoder;
+import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.trading.records.Statements;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The names and units that ids stand for, as they were at the end of a day. For one thread. */
+public final class Catalog
+{
+    private final Map<Integer, Asset> assets = new TreeMap<>();
+    private final Map<Integer, Listing> instruments = new TreeMap<>();
+    private final Map<Integer, Participant> participants = new HashMap<>();
+    private final Set<Long> feeAccountIds = new HashSet<>();
+    private long feeAccountId;
+    private Roll roll = Roll.MIDNIGHT_UTC;
+
+    // These apply even where a restore has lost them, as lost entries still need their names.
+    private final TypedEvents additions = new TypedEvents()
+        .on(new AssetAddedDecoder(), added -> add(added.assetId(), added.symbol(), added.decimals()))
+        .on(new SnapshotAssetDecoder(), held -> add(held.assetId(), held.symbol(), held.decimals()))
+        .on(new InstrumentAddedDecoder(), added -> add(new Listing(added.instrumentId(), added.symbol(),
+            asset(added.baseAssetId()), asset(added.quoteAssetId()), added.tickSize(), added.lotSize())))
+        .on(new SnapshotInstrumentDecoder(), held -> add(new Listing(held.instrumentId(), held.symbol(),
+            asset(held.baseAssetId()), asset(held.quoteAssetId()), held.tickSize(), held.lotSize())))
+        .on(new ParticipantAddedDecoder(), added -> add(added.participantId(), added.name(), added.timeNs()))
+        .on(new SnapshotParticipantDecoder(), held -> add(held.participantId(), held.name(), 0L))
+        .on(new FeeAccountSetDecoder(), set -> feeAccountIds.add(set.accountId()))
+        .on(new SnapshotMarketDecoder(), market -> feeAccountIds.add((long)market.feeAccountId()));
+    private final TypedEvents changes = new TypedEvents()
+        .on(new FeeAccountSetDecoder(), set -> feeAccountId = set.accountId())
+        .on(new SnapshotMarketDecoder(), market -> feeAccountId = market.feeAccountId())
+        .on(new DayRollSetDecoder(), set -> roll = Roll.of(set.zone(), set.secondOfDay()))
+        .on(new SnapshotDayRollDecoder(), held -> roll = Roll.of(held.zone(), held.secondOfDay()));
+
+    /** Who owns accounts, and since what log time. */
+    public record Participant(int id, String name, long addedNs)
+    {
+    }
+
+    /** Reads what the days before one have told. */
+    Catalog(final Statements sql, final int endDayId)
+    {
+        add(0, "operator", 0L);
+        sql.list(row -> Map.entry(row.getBytes(1), 0 != row.getInt(2) && row.getInt(2) < endDayId),
+            "SELECT body, lost_day_id FROM report_catalog WHERE day_id < ? ORDER BY id", endDayId)
+            .forEach(row -> apply(new UnsafeBuffer(row.getKey()), 0, row.getValue()));
+    }
+
+    /** Whether an event, or a snapshot's record, belongs into the catalog's rows. */
+    boolean takes(final DirectBuffer buffer, final int offset)
+    {
+        return additions.takes(buffer, offset) || changes.takes(buffer, offset);
+    }
+
+    void apply(final DirectBuffer buffer, final int offset, final boolean isLost)
+    {
+        additions.onMessage(buffer, offset);
+        if (!isLost)
+        {
+            changes.onMessage(buffer, offset);
+        }
+    }
+
+    private void add(final int assetId, final String symbol, final int decimals)
+    {
+        assets.put(assetId, new Asset(assetId, symbol, decimals));
+    }
+
+    private void add(final int participantId, final String name, final long addedNs)
+    {
+        participants.put(participantId, new Participant(participantId, name, addedNs));
+    }
+
+    private void add(final Listing listing)
+    {
+        instruments.put(listing.instrumentId(), listing);
+    }
+
+    /** Null where there is none. */
+    public Asset asset(final int assetId)
+    {
+        return assets.get(assetId);
+    }
+
+    /** Null where there is none: a rejected order may name any id. */
+    public Listing instrument(final int instrumentId)
+    {
+        return instruments.get(instrumentId);
+    }
+
+    /** Null where there is none. */
+    public Participant participant(final int participantId)
+    {
+        return participants.get(participantId);
+    }
+
+    /** By id. */
+    public Collection<Asset> assets()
+    {
+        return assets.values();
+    }
+
+    /** By id. Those that were delisted, or got another tick, are among them. */
+    public Collection<Listing> instruments()
+    {
+        return instruments.values();
+    }
+
+    public Optional<Asset> asset(final String symbol)
+    {
+        return assets().stream().filter(asset -> asset.symbol().equals(symbol)).reduce((older, newer) -> newer);
+    }
+
+    public Optional<Participant> participant(final String name)
+    {
+        return participants.values().stream().filter(participant -> participant.name.equals(name))
+            .max(Comparator.comparingLong(Participant::addedNs));
+    }
+
+    long feeAccountId()
+    {
+        return feeAccountId;
+    }
+
+    boolean hasEarnedFees(final long accountId)
+    {
+        return accountId < 0 || feeAccountIds.contains(accountId);
+    }
+
+    Roll roll()
+    {
+        return roll;
+    }
+}

@@ -1,0 +1,243 @@
+package io.gavel.reporter.ledger;
+
+import io.gavel.events.TypedEvents;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.trading.records.Statements;
+import org.agrona.CloseHelper;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** Reads the ledger as of one commit, from any process. A failure is a {@link DatabaseException}. For one thread. */
+public final class LedgerReader implements AutoCloseable
+{
+    // For more accounts, reading all entries is quicker than looking each one's up.
+    private static final int LOOKED_UP_MAX = 200;
+    private static final int PAGE_ACCOUNTS = 1_000;
+    private static final int CACHED_OWNERS_MAX = 100_000;
+
+    private final Connection connection;
+    private final Statements sql;
+    private final Entries entries;
+    private final Map<Long, Integer> owners = new HashMap<>();
+    private boolean readsOnlyThePast;
+
+    /** The days from one id to before another. */
+    public record Range(int firstDayId, int endDayId)
+    {
+    }
+
+    LedgerReader(final Connection connection)
+    {
+        this.connection = connection;
+        sql = new Statements(connection);
+        entries = new Entries(sql, this::betweenPages);
+    }
+
+    /** Connects, and checks the format version. */
+    public static LedgerReader open(final Database database)
+    {
+        Connection connection = null;
+        try
+        {
+            connection = database.connect();
+            Tables.schema(database).check(connection);
+            return new LedgerReader(connection);
+        }
+        catch (final SQLException e)
+        {
+            CloseHelper.quietClose(connection);
+            throw new DatabaseException("cannot read the ledger in " + database, e);
+        }
+        catch (final RuntimeException e)
+        {
+            CloseHelper.quietClose(connection);
+            throw e;
+        }
+    }
+
+    /** Promises to read only days that are over. They don't change, so no transaction has to stay open for long. */
+    public void readOnlyThePast()
+    {
+        readsOnlyThePast = true;
+    }
+
+    // SQLite's log grows for as long as any transaction is open.
+    private void betweenPages()
+    {
+        try
+        {
+            if (readsOnlyThePast)
+            {
+                connection.rollback();
+            }
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot read the ledger", e);
+        }
+    }
+
+    /** The last event that the ledger has. */
+    public Checkpoint reached()
+    {
+        try
+        {
+            return Tables.REACHED.read(connection);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot read the ledger", e);
+        }
+    }
+
+    /** The event behind which the ledger began with a snapshot; 0 where it has all events. */
+    public long snapshotSeq()
+    {
+        return sql.number("SELECT snapshot_seq FROM report_state");
+    }
+
+    /** Oldest first, so a day's id is its index plus 1. */
+    public List<Day> days()
+    {
+        return sql.list(Day::of, Day.SELECT + "ORDER BY id");
+    }
+
+    /** As it stood before a day. */
+    public Catalog catalog(final int endDayId)
+    {
+        return new Catalog(sql, endDayId);
+    }
+
+    /** The owner's id; -1 where there is no such account. */
+    public int participantId(final long accountId)
+    {
+        if (owners.size() > CACHED_OWNERS_MAX)
+        {
+            owners.clear();
+        }
+        return owners.computeIfAbsent(accountId, id ->
+            sql.first(row -> row.getInt(1), "SELECT participant_id FROM report_accounts WHERE id = ?", id).orElse(-1));
+    }
+
+    /** The accounts of a participant, or of all for -1, by id. Those that a restore has lost are below 0. */
+    public void accounts(final int participantId, final LongConsumer consumer)
+    {
+        long afterId = Long.MIN_VALUE;
+        List<Long> page;
+        while (!(page = sql.list(row -> row.getLong(1), "SELECT id FROM report_accounts WHERE participant_id " +
+            (participantId < 0 ? "<>" : "=") + " ? AND id > ? ORDER BY id LIMIT ?", participantId, afterId,
+            PAGE_ACCOUNTS)).isEmpty())
+        {
+            page.forEach(consumer::accept);
+            afterId = page.get(page.size() - 1);
+            betweenPages();
+        }
+    }
+
+    /** What an account had before a day, by asset id, in minor units. Balances of 0 are left out. */
+    public SortedMap<Integer, Long> balances(final long accountId, final int endDayId)
+    {
+        final SortedMap<Integer, Long> balances = new TreeMap<>();
+        sql.list(row -> Map.entry(row.getInt(1), row.getLong(2)), "SELECT asset_id, SUM(minor) FROM report_changes " +
+            "WHERE account_id = ? AND day_id < ? GROUP BY asset_id HAVING SUM(minor) <> 0", accountId, endDayId)
+            .forEach(row -> balances.put(row.getKey(), row.getValue()));
+        return balances;
+    }
+
+    /** All entries of some days, in order. */
+    public void entries(final Range days, final Consumer<Entry> consumer)
+    {
+        entries.all(firstEntryId(days.firstDayId), firstEntryId(days.endDayId), consumer);
+    }
+
+    /** The same for those that name one of some accounts. */
+    public void entries(
+        final Range days, final Set<Long> accountIds, final Catalog catalog, final Consumer<Entry> consumer)
+    {
+        final boolean isLookedUp =
+            accountIds.size() <= LOOKED_UP_MAX && accountIds.stream().noneMatch(catalog::hasEarnedFees);
+        if (!isLookedUp)
+        {
+            entries(days, entry ->
+            {
+                if (accountIds.contains(entry.to().accountId()) || accountIds.contains(entry.from().accountId()) ||
+                    accountIds.contains(entry.feeAccountId()))
+                {
+                    consumer.accept(entry);
+                }
+            });
+            return;
+        }
+        final Set<Integer> activeDayIds = new TreeSet<>();
+        accountIds.forEach(accountId -> activeDayIds.addAll(sql.list(row -> row.getInt(1),
+            "SELECT DISTINCT day_id FROM report_changes WHERE account_id = ? AND day_id >= ? AND day_id < ?",
+            accountId, days.firstDayId, days.endDayId)));
+        activeDayIds.forEach(dayId -> entries.of(accountIds, firstEntryId(dayId), firstEntryId(dayId + 1), consumer));
+    }
+
+    /** All entries of a kind other than TRADE, in order. */
+    public void entries(final Entry.Kind kind, final Consumer<Entry> consumer)
+    {
+        entries.of(kind, consumer);
+    }
+
+    /** The entries that hold and were made behind an event, newest first. */
+    public void entriesBehind(final long eventSeq, final Consumer<Entry> consumer)
+    {
+        entries.behind(eventSeq, consumer);
+    }
+
+    private long firstEntryId(final int dayId)
+    {
+        return day(dayId).map(Day::firstEntryId).orElseGet(entries::nextId);
+    }
+
+    private long firstBlockId(final int dayId)
+    {
+        return day(dayId).map(Day::firstBlockId).orElseGet(() -> Blocks.nextId(sql));
+    }
+
+    private Optional<Day> day(final int dayId)
+    {
+        return sql.first(Day::of, Day.SELECT + "WHERE id = ?", dayId);
+    }
+
+    /**
+     * Gives every event of some days to a listener, as they came. After a restore an eventSeq comes again, and all
+     * that came before with the same or a higher one is void.
+     *
+     * @return false where it stopped at events that are not kept any more.
+     */
+    public boolean events(final Range days, final TypedEvents listener)
+    {
+        final long endId = firstBlockId(days.endDayId);
+        for (long id = firstBlockId(days.firstDayId); id < endId; id++)
+        {
+            if (!Blocks.read(sql, id, listener))
+            {
+                return false;
+            }
+            betweenPages();
+        }
+        return true;
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.close(connection);
+    }
+}

@@ -1,0 +1,13 @@
+package io.gavel.reporter.report;
+
+import java.util.List;
+
+/** One kind of report. An instance answers one query. */
+public interface Report
+{
+    /** In lower case, with underscores. One that begins with {@code >} holds numbers, and is named without it. */
+    List<String> columns();
+
+    /** Checks what is asked before the first row, and then gives the rows. Throws a {@link ReportException}. */
+    void write(Selection selection, Rows rows);
+}

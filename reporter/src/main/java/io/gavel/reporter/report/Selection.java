@@ -1,0 +1,213 @@
+package io.gavel.reporter.report;
+
+import io.gavel.events.TypedEvents;
+import io.gavel.reporter.ledger.Catalog;
+import io.gavel.reporter.ledger.Day;
+import io.gavel.reporter.ledger.Entry;
+import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+
+/** The part of the ledger that a query means: its days, and the accounts that it may see. For one thread. */
+public final class Selection
+{
+    private static final int ALL = -1;
+
+    private final LedgerReader ledger;
+    private final Query query;
+    private final List<Day> days;
+    private final Period.Found period;
+    private final Catalog catalog;
+    private final int participantId;
+    private final long participantAddedNs;
+    // 0 for all.
+    private final long accountId;
+
+    /** Checks the names {@code day}, {@code from}, {@code to}, {@code year}, {@code at} and those of owners. */
+    public Selection(final LedgerReader ledger, final Query query, final boolean isYearByDefault)
+    {
+        this.ledger = ledger;
+        this.query = query;
+        days = ledger.days();
+        if (days.isEmpty())
+        {
+            throw ReportException.missing("the ledger has no event yet: see that the reporter runs");
+        }
+        period = new Period(query, days).find(isYearByDefault);
+        if (1 == range().endDayId() && 0 != ledger.snapshotSeq())
+        {
+            throw ReportException.missing("the ledger begins on " + days.get(0).date() + ", with a snapshot");
+        }
+        catalog = ledger.catalog(range().endDayId());
+        final Catalog newest = range().endDayId() > days.size() ? catalog : ledger.catalog(Integer.MAX_VALUE);
+        if (isForTrader() && query.text("participant").isPresent())
+        {
+            throw ReportException.wrong("participant: a trader gets its own reports only");
+        }
+        participantId = query.read("participant", "the name of one", name -> newest.participant(name).orElse(null))
+            .map(Catalog.Participant::id).orElse(query.traderId());
+        participantAddedNs = ALL == participantId ? Long.MIN_VALUE :
+            null == newest.participant(participantId) ? Long.MAX_VALUE : newest.participant(participantId).addedNs();
+        accountId = query.read("account", ALL == participantId ? "the id of one" : "one of the participant's",
+            text -> isOwned(Long.parseLong(text)) ? Long.valueOf(text) : null).orElse(0L);
+    }
+
+    public static Instant time(final long timeNs)
+    {
+        return Instant.ofEpochSecond(0, timeNs);
+    }
+
+    public LedgerReader ledger()
+    {
+        return ledger;
+    }
+
+    public Query query()
+    {
+        return query;
+    }
+
+    /** As it stood at the end of the days. */
+    public Catalog catalog()
+    {
+        return catalog;
+    }
+
+    public LedgerReader.Range range()
+    {
+        return period.range();
+    }
+
+    /** The days, for a heading. */
+    public String name()
+    {
+        return period.name();
+    }
+
+    public Day day(final int dayId)
+    {
+        return days.get(dayId - 1);
+    }
+
+    public Day newestDay()
+    {
+        return day(days.size());
+    }
+
+    /** Whether nothing more will be added to the days. */
+    public boolean isOver()
+    {
+        return range().endDayId() <= days.size() || newestDay().isOver();
+    }
+
+    /** Whether other participants' ids and names have to be left out. */
+    public boolean isForTrader()
+    {
+        return Query.VENUE != query.traderId();
+    }
+
+    /** The name of an account's owner. */
+    public String owner(final long ofAccountId)
+    {
+        return participant(ledger.participantId(ofAccountId));
+    }
+
+    /** A participant's name; null where there is none such. */
+    public String participant(final int id)
+    {
+        return null == catalog.participant(id) ? null : catalog.participant(id).name();
+    }
+
+    /** The asset that a name of the query gives the symbol of. */
+    public Optional<Asset> asset(final String name)
+    {
+        return query.read(name, "the symbol of an asset", symbol -> catalog.asset(symbol).orElse(null));
+    }
+
+    /** Which asset ids {@code asset} means: all, where it is not given. */
+    public IntPredicate assets()
+    {
+        final int assetId = asset("asset").map(Asset::assetId).orElse(ALL);
+        return id -> ALL == assetId || id == assetId;
+    }
+
+    /** Which instrument ids {@code symbol} means: all, where it is not given. */
+    public IntPredicate instruments()
+    {
+        final Optional<Set<Integer>> ids = query.text("symbol").map(symbol -> catalog.instruments().stream()
+            .filter(listing -> listing.symbol().equals(symbol)).map(Listing::instrumentId).collect(Collectors.toSet()));
+        if (ids.isPresent() && ids.get().isEmpty())
+        {
+            throw query.wrong("symbol", "that of an instrument");
+        }
+        return id -> ids.isEmpty() || ids.get().contains(id);
+    }
+
+    private boolean isOwned(final long id)
+    {
+        final int ownerId = ledger.participantId(id);
+        return ownerId >= 0 && (ALL == participantId || ownerId == participantId && (id > 0 || !isForTrader()));
+    }
+
+    public boolean includes(final long id)
+    {
+        return 0 == accountId ? isOwned(id) : id == accountId;
+    }
+
+    /** Whether an order's report is meant. A rejected order may name any account, and a lost id has a new owner. */
+    public boolean includes(final int ofParticipantId, final long ofAccountId, final long timeNs)
+    {
+        return (ALL == participantId || ofParticipantId == participantId && timeNs >= participantAddedNs) &&
+            (0 == accountId || ofAccountId == accountId);
+    }
+
+    /** The accounts that are meant, by id. */
+    public void accounts(final LongConsumer consumer)
+    {
+        if (0 != accountId)
+        {
+            consumer.accept(accountId);
+            return;
+        }
+        ledger.accounts(participantId, id ->
+        {
+            if (id > 0 || !isForTrader())
+            {
+                consumer.accept(id);
+            }
+        });
+    }
+
+    /** The entries of the days that name an account that is meant, in order. */
+    public void entries(final Consumer<Entry> consumer)
+    {
+        if (ALL == participantId && 0 == accountId)
+        {
+            ledger.entries(range(), consumer);
+            return;
+        }
+        final Set<Long> accountIds = new HashSet<>();
+        accounts(accountIds::add);
+        ledger.entries(range(), accountIds, catalog, consumer);
+    }
+
+    /** Every event of the days, whoever it is of: see {@link LedgerReader#events}. */
+    public void events(final TypedEvents listener)
+    {
+        if (!ledger.events(range(), listener))
+        {
+            throw ReportException.missing("the events of " + name() + " are not all kept any more: " +
+                "each day's files have its orders");
+        }
+    }
+}

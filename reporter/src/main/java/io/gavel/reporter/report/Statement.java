@@ -1,0 +1,120 @@
+package io.gavel.reporter.report;
+
+import io.gavel.reporter.ledger.Entry;
+import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.venue.Asset;
+import io.gavel.venue.EnumNames;
+import io.gavel.venue.Listing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/** Each account's opening balances, every movement with the balance after it, and its closing balances. */
+public final class Statement implements Report
+{
+    private Selection selection;
+    private Rows rows;
+
+    /** The lines that are named otherwise than their entry. */
+    private enum Line
+    {
+        OPENING, BUY, SELL, FEE, FEE_EARNED, RESTORE, CLOSING
+    }
+
+    @Override
+    public List<String> columns()
+    {
+        return List.of(">account", "participant", "time", "kind", "asset", ">amount", ">balance", "symbol", ">price",
+            ">trade_id", ">order_id", "cl_ord_id", "detail", ">event_id");
+    }
+
+    @Override
+    public void write(final Selection selected, final Rows sink)
+    {
+        selection = selected;
+        rows = sink;
+        final IntPredicate assets = selection.assets();
+        selection.accounts(accountId -> write(accountId, assets));
+    }
+
+    private void write(final long accountId, final IntPredicate assets)
+    {
+        final LedgerReader ledger = selection.ledger();
+        final Map<Integer, Long> balances = ledger.balances(accountId, selection.range().firstDayId());
+        writeBalances(accountId, Line.OPENING, balances, assets);
+        ledger.entries(selection.range(), Set.of(accountId), selection.catalog(), entry ->
+        {
+            for (final Entry.Posting posting : entry.postings())
+            {
+                if (posting.accountId() == accountId)
+                {
+                    final long balanceMinor = balances.merge(posting.assetId(), posting.minor(), Long::sum);
+                    if (assets.test(posting.assetId()))
+                    {
+                        write(entry, posting, balanceMinor);
+                    }
+                }
+            }
+        });
+        writeBalances(accountId, Line.CLOSING, balances, assets);
+        balances.values().removeIf(minor -> 0 == minor);
+        if (!balances.equals(ledger.balances(accountId, selection.range().endDayId())))
+        {
+            throw new IllegalStateException("the ledger is damaged: the entries of account " + accountId +
+                " don't add up to its balances");
+        }
+    }
+
+    private void writeBalances(
+        final long accountId, final Line line, final Map<Integer, Long> balances, final IntPredicate assets)
+    {
+        balances.forEach((assetId, minor) ->
+        {
+            final Asset asset = selection.catalog().asset(assetId);
+            if (assets.test(assetId))
+            {
+                rows.add(accountId, selection.owner(accountId), null, line, asset.symbol(), null,
+                    asset.toDecimal(minor), null, null, null, null, null, null, null);
+            }
+        });
+    }
+
+    private void write(final Entry entry, final Entry.Posting posting, final long balanceMinor)
+    {
+        final Asset asset = selection.catalog().asset(posting.assetId());
+        final Listing listing = selection.catalog().instrument(entry.terms().instrumentId());
+        final Entry.Party order = null == posting.party() || 0 == posting.party().orderId() ? null : posting.party();
+        final boolean isReversal = 0 != entry.reversesId();
+        rows.add(posting.accountId(), selection.owner(posting.accountId()), Selection.time(entry.stamp().timeNs()),
+            isReversal ? Line.RESTORE : kind(entry, posting), asset.symbol(), asset.toDecimal(posting.minor()),
+            asset.toDecimal(balanceMinor), null == listing ? null : listing.symbol(),
+            null == listing ? null : listing.price(entry.terms().priceTicks()),
+            null == listing ? null : entry.terms().matchId(), null == order ? null : order.orderId(),
+            null == order ? null : order.clOrdId(),
+            isReversal ? "takes back " + EnumNames.of(kind(entry, posting)) : detail(entry, posting),
+            entry.stamp().eventId());
+    }
+
+    private static Enum<?> kind(final Entry entry, final Entry.Posting posting)
+    {
+        if (posting.isFee())
+        {
+            return null == posting.party() ? Line.FEE_EARNED : Line.FEE;
+        }
+        return Entry.Kind.TRADE != entry.kind() ? entry.kind() : posting.party() == entry.to() ? Line.BUY : Line.SELL;
+    }
+
+    private String detail(final Entry entry, final Entry.Posting posting)
+    {
+        return switch (entry.kind())
+        {
+            case TRANSFER -> posting.minor() > 0 ?
+                "from account " + entry.from().accountId() : "to account " + entry.to().accountId();
+            case SPLIT -> entry.terms().newShares() + " for " + entry.terms().oldShares();
+            case DIVIDEND, CASH_IN_LIEU -> "on " + selection.catalog().asset(entry.base().assetId()).symbol();
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,126 @@
+package io.gavel.reporter.tax;
+
+import io.gavel.reporter.ledger.Catalog;
+import io.gavel.reporter.ledger.Entry;
+import io.gavel.reporter.ledger.LedgerReader;
+import io.gavel.reporter.report.ReportException;
+import io.gavel.reporter.report.Selection;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** What lots need to know of the whole ledger, before they follow one account. */
+final class Books
+{
+    private final Selection selection;
+    private final Catalog catalog;
+    private final Asset currency;
+    private final Set<Integer> assetsWithLots = new HashSet<>();
+    private final Map<Long, List<Entry>> changesByMatchId = new HashMap<>();
+    // Accounts of one participant that have passed lots between them share a set.
+    private final Map<Long, NavigableSet<Long>> groups = new HashMap<>();
+
+    Books(final Selection selection)
+    {
+        this.selection = selection;
+        final LedgerReader ledger = selection.ledger();
+        catalog = ledger.catalog(Integer.MAX_VALUE);
+        currency = selection.asset("currency").or(() -> catalog.asset("USD"))
+            .or(() -> catalog.instruments().stream().map(Listing::quote).findFirst())
+            .orElseThrow(() -> ReportException.missing("the venue lists no instrument yet"));
+        catalog.instruments().forEach(listing -> assetsWithLots.add(listing.base().assetId()));
+        assetsWithLots.remove(currency.assetId());
+        ledger.entries(Entry.Kind.BUST, this::addChange);
+        ledger.entries(Entry.Kind.CORRECTION, this::addChange);
+        ledger.entries(Entry.Kind.TRANSFER, this::join);
+    }
+
+    private void addChange(final Entry change)
+    {
+        if (change.holds())
+        {
+            changesByMatchId.computeIfAbsent(change.terms().matchId(), id -> new ArrayList<>()).add(change);
+        }
+    }
+
+    private void join(final Entry transfer)
+    {
+        final long toId = transfer.to().accountId();
+        final long fromId = transfer.from().accountId();
+        if (transfer.holds() && hasLots(transfer.base().assetId()) && !group(toId).contains(fromId) &&
+            selection.ledger().participantId(toId) == selection.ledger().participantId(fromId))
+        {
+            final boolean isToLarger = group(toId).size() > group(fromId).size();
+            final NavigableSet<Long> joined = group(isToLarger ? toId : fromId);
+            groups.put(joined.first(), joined);
+            for (final long accountId : group(isToLarger ? fromId : toId))
+            {
+                joined.add(accountId);
+                groups.put(accountId, joined);
+            }
+        }
+    }
+
+    private NavigableSet<Long> group(final long accountId)
+    {
+        return groups.containsKey(accountId) ? groups.get(accountId) : new TreeSet<>(Set.of(accountId));
+    }
+
+    /** Each group that has an account which is meant, once. */
+    void groups(final Consumer<Set<Long>> consumer)
+    {
+        selection.accounts(accountId ->
+        {
+            if (group(accountId).headSet(accountId).stream().noneMatch(selection::includes))
+            {
+                consumer.accept(group(accountId));
+            }
+        });
+    }
+
+    /** A group's entries from the ledger's beginning to before a day. */
+    void entries(final Set<Long> group, final int endDayId, final Consumer<Entry> consumer)
+    {
+        selection.ledger().entries(new LedgerReader.Range(1, endDayId), group, catalog, consumer);
+    }
+
+    /** That gains are counted in. */
+    Asset currency()
+    {
+        return currency;
+    }
+
+    /** Whether an asset is traded, and not only paid with. */
+    boolean hasLots(final int assetId)
+    {
+        return assetsWithLots.contains(assetId);
+    }
+
+    /** With the symbol that it had at the end of the report's days. */
+    Asset asset(final int assetId)
+    {
+        return Objects.requireNonNullElse(selection.catalog().asset(assetId), catalog.asset(assetId));
+    }
+
+    LocalDate date(final Entry entry)
+    {
+        return selection.day(entry.stamp().dayId()).date();
+    }
+
+    Entry asItStands(final Entry entry)
+    {
+        return Entry.Kind.TRADE != entry.kind() ? entry :
+            changesByMatchId.getOrDefault(entry.terms().matchId(), List.of()).stream().reduce(entry, Entry::plus);
+    }
+}

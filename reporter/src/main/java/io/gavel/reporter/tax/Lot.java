@@ -1,0 +1,66 @@
+package io.gavel.reporter.tax;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.Comparator;
+
+/** So much of an asset that was acquired together. Lots are sold in the order of {@link #FIRST_IN}. */
+final class Lot
+{
+    static final Comparator<Lot> FIRST_IN = Comparator.<Lot, LocalDate>comparing(lot -> lot.arrived)
+        .thenComparingLong(lot -> lot.number).thenComparingLong(lot -> lot.piece);
+
+    /** When it was bought or deposited. */
+    final LocalDate arrived;
+    /** That bought it; 0 where none did. */
+    final long orderId;
+    /** Rises with each lot that an account gets. */
+    long number;
+    /** The pieces that wash sales have cut off a lot come before its rest. */
+    long piece = Long.MAX_VALUE;
+    /** When its holding period began; null where that is not known. */
+    LocalDate acquired;
+    /** In minor units of the asset. */
+    long quantityMinor;
+    /** In minor units of the currency, with their fractions; null where it is not known. */
+    BigDecimal basisMinor;
+
+    Lot(final LocalDate arrived, final long orderId, final long quantityMinor, final BigDecimal basisMinor)
+    {
+        this.arrived = arrived;
+        this.orderId = orderId;
+        this.quantityMinor = quantityMinor;
+        this.basisMinor = basisMinor;
+        acquired = 0 == orderId ? null : arrived;
+    }
+
+    /** Takes some of it out, with its share of the basis. */
+    Lot cut(final long partMinor)
+    {
+        final Lot part = new Lot(arrived, orderId, partMinor,
+            cutBasis(BigDecimal.valueOf(partMinor), BigDecimal.valueOf(quantityMinor)));
+        part.number = number;
+        part.acquired = acquired;
+        quantityMinor -= partMinor;
+        return part;
+    }
+
+    /** The share is a whole amount, so that all shares add up to what the lot has cost. */
+    BigDecimal cutBasis(final BigDecimal part, final BigDecimal whole)
+    {
+        if (null == basisMinor)
+        {
+            return null;
+        }
+        final BigDecimal before = rounded(basisMinor);
+        basisMinor = basisMinor.multiply(whole.subtract(part)).divide(whole, MathContext.DECIMAL128);
+        return before.subtract(rounded(basisMinor));
+    }
+
+    static BigDecimal rounded(final BigDecimal minor)
+    {
+        return minor.setScale(0, RoundingMode.HALF_EVEN);
+    }
+}

@@ -1,0 +1,201 @@
+package io.gavel.reporter.tax;
+
+import io.gavel.reporter.ledger.Balance;
+import io.gavel.reporter.ledger.Entry;
+import io.gavel.reporter.report.ReportException;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+
+/**
+ * Follows the lots of some accounts through their entries, first in, first out. Fees raise the basis, and lower the
+ * proceeds. What was not paid in the one currency has no known basis or proceeds.
+ */
+final class Lots
+{
+    /** Of lots, and of sales that wait for their wash sales, that are in memory at once. */
+    static final int HELD_MAX = 1_000_000;
+
+    private final Books books;
+    private final Set<Long> accountIds;
+    private final IntPredicate hasWashSales;
+    private final Map<Balance, Position> positions = new TreeMap<>();
+    private long lotNumber;
+    // The cash for the fraction of the split that comes next.
+    private long cashInLieuMinor;
+    private Entry entry;
+    private LocalDate date;
+    private Change change;
+
+    /**
+     * What an entry has done, in this order.
+     *
+     * @param taken by balance, in minor units.
+     */
+    record Change(Map<Balance, Long> taken, List<Sale> sales, List<Map.Entry<Balance, Lot>> added)
+    {
+    }
+
+    Lots(final Books books, final Set<Long> accountIds, final IntPredicate hasWashSales)
+    {
+        this.books = books;
+        this.accountIds = accountIds;
+        this.hasWashSales = hasWashSales;
+    }
+
+    /** Each lot with its balance, as they stand. */
+    List<Map.Entry<Balance, Lot>> all()
+    {
+        return positions.entrySet().stream()
+            .flatMap(each -> each.getValue().lots.stream().map(lot -> Map.entry(each.getKey(), lot))).toList();
+    }
+
+    /** A trade counts as later busts and corrections have left it. What a restore took back does not count. */
+    Change apply(final Entry booked)
+    {
+        change = new Change(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+        entry = books.asItStands(booked);
+        date = books.date(entry);
+        if (entry.holds())
+        {
+            switch (entry.kind())
+            {
+                case TRADE -> onTrade();
+                case DEPOSIT, WITHDRAWAL, TRANSFER, BROUGHT_FORWARD -> onMove();
+                case CASH_IN_LIEU -> cashInLieuMinor = -entry.quote().minor();
+                case SPLIT -> onSplit();
+                case BUST, CORRECTION, DIVIDEND -> cashInLieuMinor = 0;
+            }
+        }
+        return change;
+    }
+
+    private void onTrade()
+    {
+        final Entry.Amount base = entry.base();
+        final Entry.Amount quote = entry.quote();
+        final long costMinor = quote.minor() + entry.to().feeMinor();
+        final long proceedsMinor = quote.minor() - entry.from().feeMinor();
+        sell(new Balance(entry.from().accountId(), base.assetId()), base.minor(), money(quote, proceedsMinor));
+        sell(new Balance(entry.to().accountId(), quote.assetId()), costMinor, money(base, base.minor()));
+        buy(entry.to(), base.assetId(), base.minor(), money(quote, costMinor));
+        buy(entry.from(), quote.assetId(), proceedsMinor, money(base, base.minor()));
+    }
+
+    private BigDecimal money(final Entry.Amount paidIn, final long minor)
+    {
+        return paidIn.assetId() == books.currency().assetId() ? BigDecimal.valueOf(minor) : null;
+    }
+
+    private void buy(final Entry.Party buyer, final int assetId, final long quantityMinor, final BigDecimal costMinor)
+    {
+        final Balance balance = new Balance(buyer.accountId(), assetId);
+        final Lot lot = new Lot(date, buyer.orderId(), quantityMinor, costMinor);
+        if (add(balance, lot) && null != position(balance).washSales)
+        {
+            position(balance).washSales.onPurchase(lot);
+        }
+    }
+
+    private void sell(final Balance balance, final long quantityMinor, final BigDecimal proceedsMinor)
+    {
+        if (!isFollowed(balance))
+        {
+            return;
+        }
+        final List<Sale> sales = new ArrayList<>();
+        take(balance, quantityMinor).forEach(lot -> sales.add(new Sale(balance, entry, date, lot)));
+        share(proceedsMinor, sales);
+        if (null != position(balance).washSales)
+        {
+            sales.forEach(position(balance).washSales::onSale);
+        }
+    }
+
+    /** Gives each sale its part of the proceeds. */
+    private void share(final BigDecimal proceedsMinor, final List<Sale> sales)
+    {
+        BigDecimal rest = sales.stream().map(sale -> sale.quantityMinor).reduce(BigDecimal.ZERO, BigDecimal::add);
+        final Lot purse = new Lot(date, 0, 0, proceedsMinor);
+        for (final Sale sale : sales)
+        {
+            sale.proceedsMinor = purse.cutBasis(sale.quantityMinor, rest);
+            rest = rest.subtract(sale.quantityMinor);
+        }
+        change.sales.addAll(sales);
+    }
+
+    private void onMove()
+    {
+        final Balance from = new Balance(entry.from().accountId(), entry.base().assetId());
+        final Balance to = new Balance(entry.to().accountId(), entry.base().assetId());
+        final List<Lot> taken = isFollowed(from) ? take(from, entry.base().minor()) : null;
+        (null == taken ? List.of(new Lot(date, 0, entry.base().minor(), null)) : taken).forEach(lot -> add(to, lot));
+    }
+
+    private void onSplit()
+    {
+        final Balance balance = new Balance(entry.to().accountId(), entry.base().assetId());
+        final BigDecimal cashMinor = 0 == cashInLieuMinor ? BigDecimal.ZERO : money(entry.quote(), cashInLieuMinor);
+        cashInLieuMinor = 0;
+        if (!isFollowed(balance))
+        {
+            return;
+        }
+        final Position position = position(balance);
+        final List<Sale> fractions = new ArrayList<>();
+        change.taken.put(balance, position.lots.stream().mapToLong(lot -> lot.quantityMinor).sum());
+        position.split(entry.terms().newShares(), entry.terms().oldShares(), (lot, size) ->
+        {
+            fractions.add(new Sale(balance, entry, date, lot));
+            fractions.get(fractions.size() - 1).quantityMinor = size;
+        });
+        share(cashMinor, fractions);
+        position.lots.forEach(lot -> change.added.add(Map.entry(balance, lot)));
+        if (null != position.washSales)
+        {
+            position.washSales.onSplit(entry.terms().newShares(), entry.terms().oldShares());
+        }
+    }
+
+    /** What the lots don't cover is a last one, of unknown basis. */
+    private List<Lot> take(final Balance balance, final long quantityMinor)
+    {
+        final List<Lot> taken = position(balance).take(quantityMinor);
+        final long takenMinor = taken.stream().mapToLong(lot -> lot.quantityMinor).sum();
+        change.taken.merge(balance, takenMinor, Long::sum);
+        if (takenMinor < quantityMinor)
+        {
+            taken.add(new Lot(date, 0, quantityMinor - takenMinor, null));
+        }
+        return taken;
+    }
+
+    private boolean add(final Balance balance, final Lot lot)
+    {
+        lot.number = ++lotNumber;
+        if (0 == lotNumber % HELD_MAX &&
+            positions.values().stream().mapToLong(held -> held.lots.size()).sum() >= HELD_MAX)
+        {
+            throw ReportException.wrong("account " + balance.accountId() + " has more than " + HELD_MAX +
+                " open lots, which is more than a report can follow");
+        }
+        return isFollowed(balance) && position(balance).add(lot) && change.added.add(Map.entry(balance, lot));
+    }
+
+    private boolean isFollowed(final Balance balance)
+    {
+        return accountIds.contains(balance.accountId()) && books.hasLots(balance.assetId());
+    }
+
+    private Position position(final Balance balance)
+    {
+        return positions.computeIfAbsent(balance, key -> new Position(hasWashSales.test(key.assetId())));
+    }
+}

@@ -1,0 +1,338 @@
+package io.gavel.engine;
+
+import io.gavel.events.EventSource;
+import io.gavel.events.LostEvents;
+import io.gavel.events.LostEventsException;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.feed.EventSearch;
+import io.gavel.gateway.feed.VenueSnapshot;
+import io.gavel.gateway.projection.Projection;
+import io.gavel.schema.EpochBeganDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import io.gavel.venue.EventStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/**
+ * The real engine with a clock that the test holds, and its events as a source that any thread may follow. Participant
+ * 0 is the operator. It lies in this package for the encoders of the engine's tests.
+ */
+public final class ReportedVenue implements EngineOutput, EventSource
+{
+    public static final int USD = 1;
+    /** A tick of one cent. */
+    public static final long CENT = 10_000_000_000L;
+
+    private static final int BEHAVIOUR = Behaviour.FIFTH;
+
+    final CommandEncoder encoder = new CommandEncoder();
+    final AdminEncoder admin = new AdminEncoder(encoder);
+    private final List<byte[]> batches = Collections.synchronizedList(new ArrayList<>());
+    private final Map<Long, Long> timers = new TreeMap<>();
+    private final List<Checkpoint> restores = new CopyOnWriteArrayList<>();
+    private Exchange exchange = new Exchange(this, BEHAVIOUR);
+    private RejectReason reason;
+    private long nowNs;
+    private long orders;
+
+    /** What a restore goes back to. */
+    public record Backup(List<byte[]> snapshot, Checkpoint place, Map<Long, Long> timers)
+    {
+    }
+
+    /** A new venue with USD of two decimals. */
+    public ReportedVenue(final String time)
+    {
+        nowNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(time));
+        exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR);
+        connect(0);
+        addAsset("USD", 2);
+    }
+
+    @Override
+    public void onEventBatch(
+        final long firstSeq, final long lastSeq, final DirectBuffer buffer, final int offset, final int length)
+    {
+        // Each event is a batch of its own, so a commit may come between any two.
+        EventStream.forEachEvent(new MessageHeaderDecoder(), buffer, offset, length, (id, event, at, size, seq) ->
+        {
+            final byte[] copy = new byte[size];
+            event.getBytes(at, copy);
+            batches.add(copy);
+        });
+    }
+
+    @Override
+    public void onCommandResult(final boolean isAdmin, final int templateId, final RejectReason result)
+    {
+        reason = result;
+    }
+
+    @Override
+    public void onTimerWanted(final long timerId, final long deadlineNs)
+    {
+        timers.put(timerId, deadlineNs);
+    }
+
+    /** A position is an eventSeq. */
+    @Override
+    public Projection.Stream apply(final Checkpoint from, final EventListener listener)
+    {
+        return upTo(() -> Long.MAX_VALUE).apply(from, listener);
+    }
+
+    /** The same events, but none beyond one. */
+    public EventSource upTo(final LongSupplier lastSeq)
+    {
+        return (from, listener) -> new Projection.Stream()
+        {
+            private Checkpoint reached = from;
+
+            @Override
+            public int poll()
+            {
+                synchronized (batches)
+                {
+                    final int epoch = reached.epoch();
+                    restores.stream().filter(kept -> kept.epoch() == epoch && kept.eventSeq() < reached.eventSeq())
+                        .findFirst().ifPresent(kept ->
+                        {
+                            throw new LostEventsException(new LostEvents(kept.eventSeq(), reached.eventSeq(), 1, kept));
+                        });
+                    final long seq = reached.eventSeq() + 1;
+                    if (seq > Math.min(batches.size(), lastSeq.getAsLong()))
+                    {
+                        return 0;
+                    }
+                    final UnsafeBuffer event = new UnsafeBuffer(batches.get((int)seq - 1));
+                    final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(event, 0);
+                    listener.onEvent(header.templateId(), event, 0, event.capacity(), seq);
+                    reached = new Checkpoint(seq, seq, EventSearch.timeNs(event, 0), 0,
+                        EpochBeganDecoder.TEMPLATE_ID != header.templateId() ? epoch :
+                        new EpochBeganDecoder().wrapAndApplyHeader(event, 0, header).epoch());
+                    return 1;
+                }
+            }
+
+            @Override
+            public Checkpoint reached()
+            {
+                return reached;
+            }
+
+            @Override
+            public void close()
+            {
+            }
+        };
+    }
+
+    public Venue venue()
+    {
+        return exchange.venue();
+    }
+
+    public long eventSeq()
+    {
+        return exchange.eventSeq();
+    }
+
+    public int epoch()
+    {
+        return venue().lineage().epoch();
+    }
+
+    public Instant now()
+    {
+        return Instant.EPOCH.plusNanos(nowNs);
+    }
+
+    /** Moves the clock, and fires the timers on the way. */
+    public void advanceTo(final Instant time)
+    {
+        final long untilNs = ChronoUnit.NANOS.between(Instant.EPOCH, time);
+        Optional<Map.Entry<Long, Long>> due;
+        while ((due = timers.entrySet().stream().filter(timer -> timer.getValue() <= untilNs)
+            .min(Map.Entry.comparingByValue())).isPresent())
+        {
+            final long timerId = due.get().getKey();
+            nowNs = Math.max(nowNs, timers.remove(timerId));
+            exchange.onTimer(timerId, nowNs);
+        }
+        nowNs = Math.max(nowNs, untilNs);
+    }
+
+    public void advance(final Duration duration)
+    {
+        advanceTo(now().plus(duration));
+    }
+
+    private void connect(final int participantId)
+    {
+        exchange.onSessionOpened(participantId, participantId, nowNs);
+        send(participantId, encoder.resume(0, 0));
+    }
+
+    long seq(final int participantId)
+    {
+        return venue().participants().get(participantId).connection(0).outcomes().last() + 1;
+    }
+
+    /** Sends what the encoder has, a millisecond later. */
+    RejectReason send(final int participantId, final int length)
+    {
+        reason = null;
+        nowNs += 1_000_000;
+        exchange.onMessage(participantId, encoder.buffer, 0, length, nowNs);
+        return reason;
+    }
+
+    private void must(final int length)
+    {
+        assertEquals(RejectReason.NONE, send(0, length));
+    }
+
+    public int addAsset(final String symbol, final int decimals)
+    {
+        must(encoder.addAsset(seq(0), symbol, decimals));
+        return venue().assets().count();
+    }
+
+    public int addInstrument(final String symbol, final int base, final int quote, final long tickSize, final long lot)
+    {
+        must(encoder.addInstrument(seq(0), symbol, base, quote, tickSize, lot));
+        return venue().instruments().count();
+    }
+
+    public int addTrader(final String name)
+    {
+        must(encoder.addParticipant(seq(0), name, Role.TRADER, 4_096));
+        connect(venue().participants().count() - 1);
+        return venue().participants().count() - 1;
+    }
+
+    public int addAccount(final int participantId)
+    {
+        must(encoder.addAccount(seq(0), participantId));
+        return venue().accounts().count();
+    }
+
+    /** The rates are as the engine counts them. */
+    public void setFees(final int feeAccountId, final int makerRate, final int takerRate)
+    {
+        must(admin.setFeeAccount(seq(0), feeAccountId));
+        must(admin.setFees(seq(0), -1, 0, makerRate, takerRate, takerRate));
+    }
+
+    public RejectReason adjust(final int accountId, final int assetId, final long minor)
+    {
+        return send(0, encoder.adjustBalance(seq(0), accountId, assetId, minor));
+    }
+
+    public RejectReason transfer(final int fromId, final int toId, final int assetId, final long minor)
+    {
+        return send(0, admin.transfer(seq(0), fromId, toId, assetId, minor));
+    }
+
+    /** A limit order for the day. Its client order id is o1, o2 and so on. */
+    public RejectReason order(final int accountId, final int instrumentId, final Side side, final long lots,
+        final long priceTicks)
+    {
+        return order(accountId, instrumentId, side, lots, priceTicks, "o" + ++orders);
+    }
+
+    public RejectReason order(final int accountId, final int instrumentId, final Side side, final long lots,
+        final long priceTicks, final String clOrdId)
+    {
+        final OrderSpec order = new OrderSpec();
+        order.account = accountId;
+        order.instrument = instrumentId;
+        order.side = side;
+        order.lots = lots;
+        order.price = priceTicks;
+        order.clOrdId = clOrdId;
+        final int ownerId = venue().accounts().participantId(accountId);
+        return send(ownerId, encoder.newOrder(seq(ownerId), order));
+    }
+
+    /** In an empty book: the seller rests, and the buyer takes. Gives the trade's id. */
+    public long trade(final int buyerId, final int sellerId, final int instrumentId, final long lots, final long ticks)
+    {
+        assertEquals(RejectReason.NONE, order(sellerId, instrumentId, Side.SELL, lots, ticks));
+        assertEquals(RejectReason.NONE, order(buyerId, instrumentId, Side.BUY, lots, ticks));
+        return lastMatchId();
+    }
+
+    public long lastMatchId()
+    {
+        return venue().lineage().trades().id(venue().matchId());
+    }
+
+    public RejectReason bust(final long matchId)
+    {
+        return send(0, admin.bustTrade(seq(0), matchId));
+    }
+
+    public RejectReason correct(final long matchId, final long lots, final long priceTicks)
+    {
+        return send(0, admin.correctTrade(seq(0), matchId, lots, priceTicks));
+    }
+
+    public void closeDay()
+    {
+        must(encoder.closeDay(seq(0)));
+    }
+
+    /** The engine's own figure. */
+    public long balance(final int accountId, final int assetId)
+    {
+        final int row = venue().accounts().balances().find(accountId, assetId);
+        return RowTable.NIL == row ? 0 : venue().accounts().balances().balance(row);
+    }
+
+    public Backup backUp()
+    {
+        return new Backup(RecordedOutput.snapshot(exchange), new Checkpoint(eventSeq(), eventSeq(), nowNs, 0, epoch()),
+            Map.copyOf(timers));
+    }
+
+    /** As a follower gets it. */
+    public VenueSnapshot snapshot()
+    {
+        final Backup backup = backUp();
+        return new VenueSnapshot(backup.place, backup.snapshot.stream().<DirectBuffer>map(UnsafeBuffer::new).toList());
+    }
+
+    /** Loses all since a backup, and begins an epoch. */
+    public void restore(final Backup backup)
+    {
+        synchronized (batches)
+        {
+            batches.subList((int)backup.place.eventSeq(), batches.size()).clear();
+            restores.add(backup.place);
+            timers.clear();
+            timers.putAll(backup.timers);
+            exchange = RecordedOutput.restore(backup.snapshot, this);
+            nowNs += 2_000_000_000L;
+            exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR, venue().lineage().events().restores().size() + 1);
+        }
+    }
+}
