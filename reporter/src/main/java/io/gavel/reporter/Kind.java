@@ -1,5 +1,7 @@
 package io.gavel.reporter;
 
+import io.gavel.reporter.compliance.OrderTrail;
+import io.gavel.reporter.compliance.Surveillance;
 import io.gavel.reporter.report.Fees;
 import io.gavel.reporter.report.Holders;
 import io.gavel.reporter.report.Query;
@@ -27,6 +29,9 @@ public enum Kind
     FEES(Fees::new, "symbol"),
     SETTLEMENT(Settlement::new, "asset"),
     TAX(Form8949::new, "asset", "currency", "washSales", "digital"),
+    ORDERS(OrderTrail::new, "symbol", "order"),
+    SURVEILLANCE(Surveillance::new, "symbol", "selfTrades", "layeringSize", "layeringImbalance", "layeringSeconds",
+        "closeMinutes", "closePercent", "closeBps", "countRatio", "volumeRatio"),
     JOURNAL(Journal::new, "currency");
 
     private final Supplier<Report> report;
@@ -62,7 +67,7 @@ public enum Kind
     /** Whether a trader may ask for its own. */
     public boolean isForTraders()
     {
-        return !"SURVEILLANCE".equals(name());
+        return SURVEILLANCE != this;
     }
 
     /** Whether each day gets a file of it. Gains depend on later days too. */

@@ -41,6 +41,8 @@ public final class Examples
         report statement --account 1 --day yesterday
         report trades --from 2026-03-02 --to 2026-03-06 --output trades.csv
         report tax --of alice --year 2026 --wash-sales AAPL,MSFT
+        report orders --symbol AAPL --day yesterday --output orders.csv
+        report surveillance --close-minutes 10
         report reconcile
         report reconcile --against balances.csv --day yesterday
         status

@@ -113,6 +113,45 @@ public final class ReportCommand extends VenueCommand
             description = "For tax: the digital assets, which have boxes of their own (default: none).")
         private String digital;
 
+        @Option(names = "--order", paramLabel = "ID", description = "For orders: only this order.")
+        private String order;
+
+        @Option(names = "--self-trades", paramLabel = "N",
+            description = "For surveillance: trades with oneself that are an alarm (default: 1).")
+        private String selfTrades;
+
+        @Option(names = "--layering-size", paramLabel = "N",
+            description = "For surveillance: usual orders that layers add up to (default: 10).")
+        private String layeringSize;
+
+        @Option(names = "--layering-imbalance", paramLabel = "N",
+            description = "For surveillance: times that layers outweigh their owner's other side (default: 5).")
+        private String layeringImbalance;
+
+        @Option(names = "--layering-seconds", paramLabel = "N",
+            description = "For surveillance: how long before and after a trade layers count (default: 30).")
+        private String layeringSeconds;
+
+        @Option(names = "--close-minutes", paramLabel = "N",
+            description = "For surveillance: how long before a close trades count (default: 5).")
+        private String closeMinutes;
+
+        @Option(names = "--close-percent", paramLabel = "N",
+            description = "For surveillance: the share of their volume that marks a close (default: 50).")
+        private String closePercent;
+
+        @Option(names = "--close-bps", paramLabel = "N",
+            description = "For surveillance: the move that marks a close, in basis points (default: 100).")
+        private String closeBps;
+
+        @Option(names = "--count-ratio", paramLabel = "N",
+            description = "For surveillance: the highest order-to-trade ratio by count (default: 500).")
+        private String countRatio;
+
+        @Option(names = "--volume-ratio", paramLabel = "N",
+            description = "For surveillance: the highest order-to-trade ratio by volume (default: 10000).")
+        private String volumeRatio;
+
         /** An option's field has the name that the query knows it by. */
         Map<String, String> values()
         {

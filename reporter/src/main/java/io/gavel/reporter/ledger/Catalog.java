@@ -149,6 +149,12 @@ public final class Catalog
         return accountId < 0 || feeAccountIds.contains(accountId);
     }
 
+    /** The log time at which the date ends that another one lies in. */
+    public long dayEndNs(final long timeNs)
+    {
+        return roll.endNs(timeNs);
+    }
+
     Roll roll()
     {
         return roll;

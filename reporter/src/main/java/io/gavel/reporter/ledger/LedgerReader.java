@@ -216,8 +216,8 @@ public final class LedgerReader implements AutoCloseable
     }
 
     /**
-     * Gives every event of some days to a listener, as they came. After a restore an eventSeq comes again, and all
-     * that came before with the same or a higher one is void.
+     * Gives every event of some days to a listener, as they came. An EpochBegan marks each restore: all that came
+     * before it with the same or a higher eventSeq is void. The first day begins with its snapshot's orders, if any.
      *
      * @return false where it stopped at events that are not kept any more.
      */

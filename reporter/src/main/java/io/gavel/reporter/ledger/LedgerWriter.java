@@ -14,12 +14,16 @@ import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CloseDayDecoder;
 import io.gavel.schema.EpochBeganDecoder;
+import io.gavel.schema.EpochBeganEncoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotAccountsDecoder;
+import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
 import io.gavel.trading.records.Statements;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.sql.Connection;
@@ -97,11 +101,25 @@ final class LedgerWriter implements ProjectionWriter
         if (isRestored)
         {
             reverseBehind(seq - 1);
+            markRestore(templateId);
         }
         blocks.add(day.id(), buffer, offset, length);
         addToCatalog(buffer, offset, length);
         others.onMessage(buffer, offset);
         bookkeeper.onMessage(buffer, offset, length);
+    }
+
+    // A restore from a better copy brings back lost events, and these follow without an EpochBegan.
+    private void markRestore(final int nextTemplateId)
+    {
+        if (EpochBeganDecoder.TEMPLATE_ID != nextTemplateId)
+        {
+            final UnsafeBuffer mark =
+                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + EpochBeganEncoder.BLOCK_LENGTH]);
+            new EpochBeganEncoder().wrapAndApplyHeader(mark, 0, new MessageHeaderEncoder())
+                .eventSeq(eventSeq).timeNs(timeNs).epoch(epoch);
+            blocks.add(day.id(), mark, 0, mark.capacity());
+        }
     }
 
     private void checkNoneSkipped(final long reachedSeq)
@@ -126,9 +144,15 @@ final class LedgerWriter implements ProjectionWriter
         epoch = snapshot.place().epoch();
         snapshot.records().forEach(record -> catalog.apply(record, 0, false));
         new TypedEvents().on(new SnapshotVenueDecoder(), venue -> onTime(venue.timeNs())).onSnapshot(snapshot);
+        // The audit trail begins with these.
+        final TypedEvents orders = new TypedEvents().on(new SnapshotOrdersDecoder(), held -> {});
         for (final DirectBuffer record : snapshot.records())
         {
             addToCatalog(record, 0, record.capacity());
+            if (orders.takes(record, 0))
+            {
+                blocks.add(day.id(), record, 0, record.capacity());
+            }
             others.onMessage(record, 0);
             bookkeeper.onMessage(record, 0, record.capacity());
         }

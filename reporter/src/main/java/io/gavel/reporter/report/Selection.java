@@ -128,6 +128,13 @@ public final class Selection
         return null == catalog.participant(id) ? null : catalog.participant(id).name();
     }
 
+    /** The same at a log time. Null too where a restore has lost who had the id then. */
+    public String participant(final int id, final long timeNs)
+    {
+        final Catalog.Participant participant = catalog.participant(id);
+        return null == participant || participant.addedNs() > timeNs ? null : participant.name();
+    }
+
     /** The asset that a name of the query gives the symbol of. */
     public Optional<Asset> asset(final String name)
     {
@@ -204,7 +211,18 @@ public final class Selection
     /** Every event of the days, whoever it is of: see {@link LedgerReader#events}. */
     public void events(final TypedEvents listener)
     {
-        if (!ledger.events(range(), listener))
+        events(range(), listener);
+    }
+
+    /** The same for one of the days. */
+    public void events(final int dayId, final TypedEvents listener)
+    {
+        events(new LedgerReader.Range(dayId, dayId + 1), listener);
+    }
+
+    private void events(final LedgerReader.Range someDays, final TypedEvents listener)
+    {
+        if (!ledger.events(someDays, listener))
         {
             throw ReportException.missing("the events of " + name() + " are not all kept any more: " +
                 "each day's files have its orders");

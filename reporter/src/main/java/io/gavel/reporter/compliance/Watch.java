@@ -1,0 +1,247 @@
+package io.gavel.reporter.compliance;
+
+import io.gavel.client.query.WireEnum;
+import io.gavel.events.TypedEvents;
+import io.gavel.reporter.report.Selection;
+import io.gavel.schema.*;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/** Examines a day's events. Only the participants and accounts of the selection are suspects: the rest is market. */
+final class Watch
+{
+    private final Selection selection;
+    private final IntPredicate instruments;
+    private final Thresholds thresholds;
+    private final int conductsMax;
+    private final Int2ObjectHashMap<Market> markets = new Int2ObjectHashMap<>();
+    // By instrument and participant.
+    private final Long2ObjectHashMap<Conduct> conducts = new Long2ObjectHashMap<>();
+    private final Layering layering;
+    private Execution previous = new Execution();
+    private long icebergId;
+    private long peakLots;
+    private long unexamined;
+    private long timeNs;
+    // Of close-day; 0 before it.
+    private long closedNs;
+
+    private static final class Market
+    {
+        private final Conduct.Sizes sizes = new Conduct.Sizes();
+        private final Close close;
+        private boolean hasCalendar;
+
+        private Market(final Close close)
+        {
+            this.close = close;
+        }
+    }
+
+    /** Who had the first side of a trade. The second follows at once. */
+    private static final class Execution
+    {
+        private long matchId;
+        private int participantId;
+        private long accountId;
+        private long orderId;
+        private Conduct conduct;
+    }
+
+    Watch(final Selection selection, final Thresholds thresholds, final int conductsMax, final int ordersMax)
+    {
+        this.selection = selection;
+        this.thresholds = thresholds;
+        this.conductsMax = conductsMax;
+        instruments = selection.instruments();
+        layering = new Layering(thresholds, ordersMax);
+    }
+
+    /** What it listens to. */
+    TypedEvents events()
+    {
+        return new TypedEvents()
+            .on(new ExecutionReportDecoder(), this::onReport)
+            .on(new OrderTermsDecoder(), this::onTerms)
+            .on(new TradingPhaseChangedDecoder(), this::onPhase)
+            .on(new DayStatisticsDecoder(), this::onStatistics)
+            .on(new AdminReportDecoder(), this::onAdminReport);
+    }
+
+    /** By instrument and participant. */
+    List<Conduct> conducts()
+    {
+        return conducts.values().stream().sorted(Comparator.comparingInt((Conduct each) -> each.listing.instrumentId())
+            .thenComparingInt(each -> each.participantId)).toList();
+    }
+
+    /** Events of orders that there was no room to examine. */
+    long unexamined()
+    {
+        return unexamined + layering.unfollowed();
+    }
+
+    /** Begins anew. */
+    void clear()
+    {
+        markets.clear();
+        conducts.clear();
+        layering.clear();
+        previous = new Execution();
+        unexamined = 0;
+        closedNs = 0;
+    }
+
+    /** The ledger's day is over. That is the close of the instruments that have no calendar. */
+    void onDayOver(final int dayId)
+    {
+        final long closeNs = 0 != closedNs ? closedNs :
+            selection.ledger().catalog(dayId + 1).dayEndNs(Math.max(timeNs, selection.day(dayId).beginNs()));
+        markets.values().stream().filter(market -> !market.hasCalendar).forEach(market -> market.close.judge(closeNs));
+    }
+
+    private Market market(final int instrumentId)
+    {
+        return markets.computeIfAbsent(instrumentId, absent -> new Market(new Close(thresholds)));
+    }
+
+    private void onTerms(final OrderTermsDecoder terms)
+    {
+        icebergId = terms.orderId();
+        peakLots = terms.displayQtyLots();
+    }
+
+    private void onPhase(final TradingPhaseChangedDecoder event)
+    {
+        final Market market = market(event.instrumentId());
+        market.hasCalendar |= PhaseReason.SCHEDULE == event.reason();
+        if (TradingPhase.CLOSING_AUCTION == event.phase())
+        {
+            market.close.onClosingAuction(event.timeNs());
+        }
+        else if (TradingPhase.CONTINUOUS == event.phase())
+        {
+            market.close.onContinuous();
+        }
+    }
+
+    private void onStatistics(final DayStatisticsDecoder event)
+    {
+        if (1 == event.isFinal())
+        {
+            market(event.instrumentId()).close.judge(event.timeNs());
+        }
+    }
+
+    private void onAdminReport(final AdminReportDecoder report)
+    {
+        if (CloseDayDecoder.TEMPLATE_ID == report.commandTemplateId() &&
+            RejectReason.NONE.value() == report.rejectReasonRaw())
+        {
+            closedNs = report.timeNs();
+        }
+    }
+
+    private void onReport(final ExecutionReportDecoder report)
+    {
+        final ExecType type = WireEnum.EXEC_TYPE.get(report.execTypeRaw());
+        if (!changesOrder(type) || !instruments.test(report.instrumentId()))
+        {
+            return;
+        }
+        timeNs = report.timeNs();
+        final Market market = market(report.instrumentId());
+        final Conduct conduct = conduct(report);
+        if (ExecType.NEW == type)
+        {
+            final double logOfLots = Math.log(report.orderQtyLots());
+            market.sizes.add(logOfLots);
+            if (null != conduct)
+            {
+                conduct.sizes.add(logOfLots);
+            }
+        }
+        else if (ExecType.TRADE == type)
+        {
+            market.close.onTrade(conduct, report);
+            findSelfTrade(conduct, report);
+        }
+        if (null != conduct)
+        {
+            follow(conduct, report, type, market);
+        }
+    }
+
+    private static boolean changesOrder(final ExecType type)
+    {
+        return switch (type)
+        {
+            case NEW, REPLACED, TRADE, CANCELED, EXPIRED, RESTATED, TRIGGERED -> true;
+            default -> false;
+        };
+    }
+
+    // Null where the report's owner is not examined.
+    private Conduct conduct(final ExecutionReportDecoder report)
+    {
+        if (!selection.includes(report.participantId(), report.accountId(), timeNs))
+        {
+            return null;
+        }
+        final long key = (long)report.instrumentId() << Integer.SIZE | report.participantId();
+        Conduct conduct = conducts.get(key);
+        if (null == conduct && conducts.size() < conductsMax)
+        {
+            conduct = new Conduct(report.participantId(), selection.participant(report.participantId(), timeNs),
+                selection.catalog().instrument(report.instrumentId()), timeNs);
+            conducts.put(key, conduct);
+        }
+        unexamined += null == conduct ? 1 : 0;
+        return conduct;
+    }
+
+    private void follow(
+        final Conduct conduct, final ExecutionReportDecoder report, final ExecType type, final Market market)
+    {
+        final CancelReason reason = WireEnum.CANCEL_REASON.get(report.cancelReasonRaw());
+        conduct.count(report, type, reason);
+        if (ExecType.NEW == type || ExecType.REPLACED == type)
+        {
+            layering.onPlaced(conduct, report, icebergId == report.orderId() ? peakLots : 0);
+            return;
+        }
+        layering.onLess(conduct, report, type, reason);
+        if (ExecType.TRADE == type)
+        {
+            layering.onTrade(conduct, report, market.sizes);
+        }
+    }
+
+    private void findSelfTrade(final Conduct conduct, final ExecutionReportDecoder report)
+    {
+        final Conduct suspect = null != conduct ? conduct : previous.conduct;
+        if (previous.matchId == report.matchId() && previous.participantId == report.participantId() && null != suspect)
+        {
+            final boolean isOneAccount = previous.accountId == report.accountId();
+            final Finding finding = suspect.finding(
+                isOneAccount ? Finding.Type.SELF_TRADE_ACCOUNT : Finding.Type.SELF_TRADE_PARTICIPANT, timeNs);
+            finding.add(previous.orderId);
+            finding.add(report.orderId());
+            if (1 == ++finding.cases)
+            {
+                finding.why = "Its account %s traded %s at %s with %s, in trade %s.".formatted(report.accountId(),
+                    suspect.quantity(report.lastQtyLots()), suspect.price(report.lastPxTicks()),
+                    isOneAccount ? "itself" : "its account " + previous.accountId, report.matchId());
+            }
+        }
+        previous.matchId = report.matchId();
+        previous.participantId = report.participantId();
+        previous.accountId = report.accountId();
+        previous.orderId = report.orderId();
+        previous.conduct = conduct;
+    }
+}
