@@ -5,6 +5,8 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.NewOrder;
 import io.gavel.ops.cli.Errors;
+import io.gavel.schema.SelfTradePrevention;
+import io.gavel.schema.SelfTradeScope;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -91,7 +93,9 @@ abstract class DemoTrader implements AutoCloseable
     /** Sends an order for this trader's account: completes with the answer; null where it was not sent. */
     final CompletableFuture<ExecutionReport> place(final NewOrder order)
     {
-        return send(() -> client.placeOrder(order.account(accountId)));
+        // A new price may cross the trader's own order that it has not moved yet.
+        order.account(accountId).selfTradePrevention(SelfTradePrevention.CANCEL_RESTING, SelfTradeScope.PARTICIPANT);
+        return send(() -> client.placeOrder(order));
     }
 
     /** Sends any command: completes with the answer; null where it was not sent. */
