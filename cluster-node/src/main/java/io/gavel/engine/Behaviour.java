@@ -17,6 +17,9 @@ public final class Behaviour
     /** Brings capacity, delisting, and days that roll. */
     public static final int FIFTH = 5;
 
+    /** Brings corporate actions. */
+    public static final int SIXTH = 6;
+
     // Newest version that this build can execute.
     private final int versionMax;
     private int version = FIRST;

@@ -171,6 +171,7 @@ public final class Exchange
             case Timers.CONNECTIONS -> connections.onTimer();
             case Timers.GROUP_STEPS -> calendars.onStepTimer();
             case Timers.INDICATIVES -> phases.onIndicativeTimer();
+            case Timers.CORPORATE_ACTION -> admin.onActionTimer();
             default ->
             {
                 // Asked for once, and overtaken by an earlier one.

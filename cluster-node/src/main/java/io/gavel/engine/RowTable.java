@@ -26,6 +26,7 @@ public abstract class RowTable
     private final int rowShift;
     private final int rowsMax;
     private int rowCount;
+    private int keptFree;
 
     /** A table of at most so many rows, which have two to the power of rowShift cells. */
     protected RowTable(final int rowShift, final int rowsMax)
@@ -103,7 +104,13 @@ public abstract class RowTable
     /** Whether so many rows more would fit. */
     public final boolean roomFor(final int rows)
     {
-        return rows <= rowsMax - rowCount;
+        return rows <= rowsMax - keptFree - rowCount;
+    }
+
+    /** Has so many rows count as taken, until it is called again. */
+    public final void keepFree(final int rows)
+    {
+        keptFree = rows;
     }
 
     /** The row of an owner, made with zeros where there is none; whether there is room must have been asked. */

@@ -49,6 +49,30 @@ public final class SymbolTable
         return 0 != newestId(buffer, offset);
     }
 
+    /** Whether a symbol, without its padding, is taken. */
+    public boolean contains(final String symbol)
+    {
+        return newestIds.containsKey(padded(symbol));
+    }
+
+    private static String padded(final String symbol)
+    {
+        return symbol + "\0".repeat(SYMBOL_LENGTH - symbol.length());
+    }
+
+    /** The symbol of an id, without its padding. */
+    public String symbol(final int id)
+    {
+        return symbols.get(id - 1).trim();
+    }
+
+    /** Gives an id another symbol, and frees its old one. Ids that share one are renamed together, oldest first. */
+    public void rename(final int id, final String symbol)
+    {
+        newestIds.removeKey(symbols.set(id - 1, padded(symbol)));
+        newestIds.put(padded(symbol), id);
+    }
+
     /** The last id that got a symbol: 0 for none. */
     public int newestId(final DirectBuffer buffer, final int offset)
     {
@@ -96,6 +120,6 @@ public final class SymbolTable
         final String mark = "~" + id;
         encode(id, buffer, offset);
         buffer.putStringWithoutLengthAscii(
-            offset + Math.min(symbols.get(id - 1).trim().length(), SYMBOL_LENGTH - mark.length()), mark);
+            offset + Math.min(symbol(id).length(), SYMBOL_LENGTH - mark.length()), mark);
     }
 }

@@ -15,7 +15,8 @@ public final class Timers
     public static final int CONNECTIONS = 5;
     public static final int GROUP_STEPS = 6;
     public static final int INDICATIVES = 7;
-    public static final int COUNT = 8;
+    public static final int CORPORATE_ACTION = 8;
+    public static final int COUNT = 16;
 
     /** Time between two slices of the same work. */
     public static final long SLICE_PAUSE_NS = 1_000_000;
@@ -52,6 +53,12 @@ public final class Timers
         }
         deadlinesNs[kind] = 0;
         return kind;
+    }
+
+    /** The last kind that a snapshot has a row for. That of corporate actions has one from its first use on. */
+    public int lastKind()
+    {
+        return 0 == ids[CORPORATE_ACTION] ? INDICATIVES : CORPORATE_ACTION;
     }
 
     /** When a timer is due: log time, 0 where none is asked for. */

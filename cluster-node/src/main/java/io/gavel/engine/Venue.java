@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Assets;
+import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.RequestKeys;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Capacity;
@@ -33,6 +34,7 @@ public record Venue(
     static final class Counts
     {
         private final Capacity capacity = new Capacity();
+        private final CorporateAction corporateAction = new CorporateAction();
         private long timeNs;
         private long previousTimeNs;
         private long eventSeq;
@@ -59,6 +61,12 @@ public record Venue(
     public Capacity capacity()
     {
         return counts.capacity;
+    }
+
+    /** The newest corporate action, which may be under way. */
+    public CorporateAction corporateAction()
+    {
+        return counts.corporateAction;
     }
 
     /** Whether a slot has an order, which between commands means that it is in a book: else it is free or retired. */

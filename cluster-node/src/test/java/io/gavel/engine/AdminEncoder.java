@@ -5,6 +5,7 @@ import io.gavel.schema.ActivateBehaviourEncoder;
 import io.gavel.schema.AddApiKeyEncoder;
 import io.gavel.schema.BustTradeEncoder;
 import io.gavel.schema.CancelOrdersEncoder;
+import io.gavel.schema.ChangeSymbolEncoder;
 import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.DayKind;
 import io.gavel.schema.DisableParticipantEncoder;
@@ -15,6 +16,7 @@ import io.gavel.schema.KeyRights;
 import io.gavel.schema.KillEncoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.PayDividendEncoder;
 import io.gavel.schema.ReleaseEncoder;
 import io.gavel.schema.ResealApiKeyEncoder;
 import io.gavel.schema.ResumeTradingEncoder;
@@ -32,19 +34,23 @@ import io.gavel.schema.SetPasswordEncoder;
 import io.gavel.schema.SetPhaseEncoder;
 import io.gavel.schema.SetRoleEncoder;
 import io.gavel.schema.Side;
+import io.gavel.schema.SplitAssetEncoder;
 import io.gavel.schema.TradingPhase;
 import io.gavel.schema.TransferEncoder;
+import java.math.BigDecimal;
 import java.util.Arrays;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Encodes what an operator sends into the buffer of a {@link CommandEncoder}; each method gives the length. */
-final class AdminEncoder
+public final class AdminEncoder
 {
     private final CommandEncoder commands;
     private final UnsafeBuffer buffer;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
-    AdminEncoder(final CommandEncoder commands)
+    public AdminEncoder(final CommandEncoder commands)
     {
         this.commands = commands;
         buffer = commands.buffer;
@@ -167,6 +173,39 @@ final class AdminEncoder
         return commands.end(new TransferEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
             .fromAccountId(from).toAccountId(to).amountMinor(amount).requestKey(commands.requestKey)
             .assetId(assetId).why(commands.why));
+    }
+
+    /** The price of fractions, the cash asset and the payer may be 0. */
+    public int split(
+        final long seq, final int assetId, final int newShares, final int oldShares, final BigDecimal price,
+        final int cashAssetId, final long payerAccountId)
+    {
+        return endAction(new SplitAssetEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .requestKey(commands.requestKey).assetId(assetId).newShares(newShares).oldShares(oldShares)
+            .cashAmount(price.unscaledValue().longValueExact()).cashDecimals((short)price.scale())
+            .cashAssetId(cashAssetId).payerAccountId(payerAccountId).why(commands.why));
+    }
+
+    /** The amount is for one whole of the asset. The cash asset may be 0. */
+    public int dividend(
+        final long seq, final int assetId, final BigDecimal amount, final int cashAssetId, final long payerAccountId)
+    {
+        return endAction(new PayDividendEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .requestKey(commands.requestKey).assetId(assetId).cashAmount(amount.unscaledValue().longValueExact())
+            .cashDecimals((short)amount.scale()).cashAssetId(cashAssetId).payerAccountId(payerAccountId)
+            .why(commands.why));
+    }
+
+    public int rename(final long seq, final int assetId, final String symbol)
+    {
+        return endAction(new ChangeSymbolEncoder().wrapAndApplyHeader(buffer, 0, header).clientSeq(seq)
+            .requestKey(commands.requestKey).assetId(assetId).symbol(symbol).why(commands.why));
+    }
+
+    private int endAction(final MessageEncoderFlyweight message)
+    {
+        return SchemaVersion.under(Behaviour.SIXTH).rewrite(
+            buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
     }
 
     int bustTrade(final long seq, final long matchId)

@@ -8,6 +8,8 @@ import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 
+import java.math.BigDecimal;
+
 /** What operators and risk officers send. What stops trading is ended soon again, so that most of the flow trades. */
 final class AdminFlow
 {
@@ -75,6 +77,10 @@ final class AdminFlow
         {
             return credential(seq, dice(RandomFlow.PARTICIPANTS + 2) - 1);
         }
+        if (dice < 90 && flow.exchange.venue().behaviour().version() >= Behaviour.SIXTH)
+        {
+            return corporateAction(seq);
+        }
         if (dice < 420)
         {
             return movement(seq);
@@ -95,6 +101,23 @@ final class AdminFlow
                 admin.correctTrade(seq, match, 1 + dice(6), 0 == dice(20) ? flow.random.nextLong() : 95 + dice(10));
         }
         return member(seq);
+    }
+
+    // Most ratios are near 1, so that the flow's prices stay within the collars.
+    private int corporateAction(final long seq)
+    {
+        final int asset = 0 == dice(10) ? dice(8) : 4 + dice(3);
+        final int cashAsset = 0 == dice(2) ? 0 : dice(4);
+        final int payer = dice(12);
+        final BigDecimal cash = BigDecimal.valueOf(0 == dice(20) ? flow.random.nextLong() : dice(200), 1 + dice(13));
+        return switch (dice(6))
+        {
+            case 0, 1 -> admin.split(seq, asset, 40 + dice(3), 40 + dice(3), 0 == dice(2) ? BigDecimal.ZERO : cash,
+                cashAsset, payer);
+            case 2 -> admin.split(seq, asset, dice(4), dice(4), cash, cashAsset, payer);
+            case 3, 4 -> admin.dividend(seq, asset, cash, cashAsset, payer);
+            default -> admin.rename(seq, asset, "N" + dice(4));
+        };
     }
 
     private int movement(final long seq)

@@ -43,9 +43,9 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import static io.gavel.engine.Conditions.flag;
 
 /** Encodes messages to the exchange into one buffer, from offset 0; each method gives the length. */
-final class CommandEncoder
+public final class CommandEncoder
 {
-    final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
+    public final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
     String why = "test";
     long requestKey;
     /** Null to write the oldest version that has the message. */

@@ -29,6 +29,7 @@ final class GoldenAdmin
         {
             case "delist", "tick-and-lot", "replace-in", "correct-in", "roll" ->
                 GoldenListings.encode(commands, word, plain, named, seq);
+            case "split", "dividend", "rename" -> GoldenActions.encode(encoder, script, word, plain, named, seq);
             case "set-instrument" -> encoder.setInstrument(seq, instrument, (int)number(named, "group", -1),
                 (int)number(named, "class", -1));
             case "collar" -> encoder.setCollar(seq, instrument, number(named, "ref", 0),

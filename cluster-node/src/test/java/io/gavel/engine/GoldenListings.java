@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.schema.CorporateActionQueryEncoder;
 import io.gavel.schema.CorrectTradeEncoder;
 import io.gavel.schema.DayRollQueryEncoder;
 import io.gavel.schema.DayRollReplyDecoder;
@@ -54,10 +55,12 @@ final class GoldenListings
                 .why(to.why);
             case "roll" -> roll(begin(to, new SetDayRollEncoder()).clientSeq(seq).why(to.why), plain, named);
             case "roll?" -> begin(to, new DayRollQueryEncoder());
+            case "action?" -> begin(to, new CorporateActionQueryEncoder());
             case "fees?" -> begin(to, new FeeTableQueryEncoder());
             default -> null;
         };
-        return null == message ? -1 : SchemaVersion.under(Behaviour.FIFTH).rewrite(
+        final int behaviour = message instanceof CorporateActionQueryEncoder ? Behaviour.SIXTH : Behaviour.FIFTH;
+        return null == message ? -1 : SchemaVersion.under(behaviour).rewrite(
             to.buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
     }
 

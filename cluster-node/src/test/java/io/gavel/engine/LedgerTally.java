@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.account.Ledger;
+import io.gavel.schema.EntitlementDecoder;
+import java.math.BigInteger;
 import java.util.Arrays;
 
 /** What events say that each account has of each asset, and what was brought in and taken out of it. */
@@ -25,6 +27,18 @@ final class LedgerTally
     {
         move(account, asset, delta);
         deposits[index(asset)] += delta;
+    }
+
+    /** A split changes how much there is of its asset. Its cash, and a dividend, only move. */
+    void entitle(final EntitlementDecoder event)
+    {
+        final long held = balances[ledger.find((int)event.accountId(), event.assetId())];
+        assertEquals(held, event.heldMinor(), "an entitlement is for the whole balance");
+        assertEquals(BigInteger.valueOf(held).multiply(BigInteger.valueOf(event.newShares()))
+            .divide(BigInteger.valueOf(event.oldShares())).longValueExact(), held + event.deltaMinor());
+        deposit(event.accountId(), event.assetId(), event.deltaMinor());
+        move(event.accountId(), event.cashAssetId(), event.cashMinor());
+        move(event.payerAccountId(), event.cashAssetId(), -event.cashMinor());
     }
 
     void move(final long account, final int asset, final long delta)
@@ -51,7 +65,7 @@ final class LedgerTally
         return index;
     }
 
-    /** Balances are what events add up to, and nothing comes or goes but by deposit and withdrawal. */
+    /** Balances are what events add up to, and nothing comes or goes but by deposit, withdrawal and split. */
     void check(final long[] held)
     {
         Arrays.fill(sums, 0, assets, 0);

@@ -4,6 +4,7 @@ import io.gavel.schema.AccountStatusChangedDecoder;
 import io.gavel.schema.ApiKeyAddedDecoder;
 import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
+import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.AuctionIndicativeDecoder;
 import io.gavel.schema.AuctionUncrossedDecoder;
@@ -14,13 +15,19 @@ import io.gavel.schema.CollarSetDecoder;
 import io.gavel.schema.CommandReportDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
 import io.gavel.schema.ConnectionTimerSetDecoder;
+import io.gavel.schema.CorporateActionBeganDecoder;
+import io.gavel.schema.CorporateActionEndedDecoder;
+import io.gavel.schema.CorporateActionPaidDecoder;
 import io.gavel.schema.DayRollSetDecoder;
 import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.DayStatisticsDecoder;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.FeesSetDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.InstrumentSetDecoder;
 import io.gavel.schema.KillSwitchSetDecoder;
 import io.gavel.schema.LimitSetDecoder;
@@ -90,6 +97,10 @@ final class MarketEventText
             }
             case InstrumentDelistedDecoder.TEMPLATE_ID, DayRollSetDecoder.TEMPLATE_ID, DayRolledDecoder.TEMPLATE_ID ->
                 GoldenListings.text(buffer, offset);
+            case CorporateActionBeganDecoder.TEMPLATE_ID, CorporateActionEndedDecoder.TEMPLATE_ID,
+                AssetRenamedDecoder.TEMPLATE_ID, InstrumentRenamedDecoder.TEMPLATE_ID,
+                InstrumentAdjustedDecoder.TEMPLATE_ID, EntitlementDecoder.TEMPLATE_ID,
+                CorporateActionPaidDecoder.TEMPLATE_ID -> GoldenActions.text(buffer, offset, names);
             case OrderTermsDecoder.TEMPLATE_ID ->
                 terms(new OrderTermsDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> tradeEvent(buffer, offset);

@@ -2,6 +2,7 @@ package io.gavel.engine;
 
 import io.gavel.schema.ApiKeyReplyDecoder;
 import io.gavel.schema.AssetReplyDecoder;
+import io.gavel.schema.CorporateActionReplyDecoder;
 import io.gavel.schema.DayRollReplyDecoder;
 import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.schema.GroupReplyDecoder;
@@ -32,6 +33,7 @@ final class MarketReplyText
             }
             case DayRollReplyDecoder.TEMPLATE_ID, FeeTableReplyDecoder.TEMPLATE_ID ->
                 text.append(GoldenListings.text(buffer, offset));
+            case CorporateActionReplyDecoder.TEMPLATE_ID -> text.append(GoldenActions.text(buffer, offset, null));
             case SelfReplyDecoder.TEMPLATE_ID ->
             {
                 final SelfReplyDecoder self = new SelfReplyDecoder();

@@ -44,6 +44,11 @@ public final class MessageText
         return assets.getOrDefault(id, "s" + id);
     }
 
+    void rename(final int id, final String symbol)
+    {
+        assets.put(id, symbol);
+    }
+
     /** The id of an asset that was told of, or 0. */
     int assetId(final String symbol)
     {

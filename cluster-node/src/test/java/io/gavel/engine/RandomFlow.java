@@ -107,14 +107,20 @@ final class RandomFlow
         encoder.conditions = Conditions.NONE;
     }
 
-    /** Activates the rules up to capacity, and gives the venue one so small that orders are refused for it. */
-    void activateCapacity()
+    /** Activates the rules up to a version. */
+    void activate(final int newest)
     {
-        input.onNewTerm(nowNs, Behaviour.FIFTH);
-        for (int version = exchange.venue().behaviour().version() + 1; version <= Behaviour.FIFTH; version++)
+        input.onNewTerm(nowNs, newest);
+        for (int version = exchange.venue().behaviour().version() + 1; version <= newest; version++)
         {
             send(OPERATOR, new AdminEncoder(encoder).activateBehaviour(seq(OPERATOR), version, version));
         }
+    }
+
+    /** Activates the rules up to capacity, and gives the venue one so small that orders are refused for it. */
+    void activateCapacity()
+    {
+        activate(Behaviour.FIFTH);
         exchange.venue().capacity().measure(exchange.venue());
         final long bytes = exchange.venue().capacity().usedBytes() * 32 / 31 + 20_000 + random.nextInt(100_000);
         final DirectBuffer notice = new NodeNotice(bytes, bytes, false).encode();

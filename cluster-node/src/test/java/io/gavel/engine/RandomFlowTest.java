@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
@@ -116,6 +118,7 @@ class RandomFlowTest
         private final AtomicLong timedOut = new AtomicLong();
         private final AtomicLong activated = new AtomicLong();
         private final AtomicLong lockedOut = new AtomicLong();
+        private final AtomicLong entitled = new AtomicLong();
 
         private void add(final VenueChecks checks)
         {
@@ -130,6 +133,8 @@ class RandomFlowTest
             transferred.addAndGet(checks.count(TransferredDecoder.TEMPLATE_ID));
             timedOut.addAndGet(checks.count(ConnectionTimedOutDecoder.TEMPLATE_ID));
             activated.addAndGet(checks.count(BehaviourActivatedDecoder.TEMPLATE_ID));
+            entitled.addAndGet(
+                Math.min(checks.count(EntitlementDecoder.TEMPLATE_ID), checks.count(AssetRenamedDecoder.TEMPLATE_ID)));
             lockedOut.addAndGet(Math.min(
                 checks.count(ParticipantDisabledDecoder.TEMPLATE_ID), checks.count(PasswordSetDecoder.TEMPLATE_ID)));
         }
@@ -140,7 +145,7 @@ class RandomFlowTest
             return "accepted " + accepted + ", traded " + traded + ", uncrossed " + uncrossed + ", triggered " +
                 triggered + ", restated " + restated + ", expired " + expired + ", busted " + busted +
                 ", transferred " + transferred + ", timed out " + timedOut + ", activated " + activated +
-                ", locked out " + lockedOut;
+                ", locked out " + lockedOut + ", entitled and renamed " + entitled;
         }
     }
 
@@ -181,6 +186,7 @@ class RandomFlowTest
         assertTrue(activity.timedOut.get() > flows * STEPS / 5_000, activity::toString);
         assertTrue(null != only || activity.activated.get() > flows / 10, activity::toString);
         assertTrue(null != only || activity.lockedOut.get() > flows / 20, activity::toString);
+        assertTrue(null != only || activity.entitled.get() > flows / 10, activity::toString);
     }
 
     private static void flows(
@@ -203,7 +209,7 @@ class RandomFlowTest
     private static VenueChecks flow(final long seed)
     {
         final RecordedOutput output = new RecordedOutput();
-        final Exchange exchange = new Exchange(output, Behaviour.FIFTH);
+        final Exchange exchange = new Exchange(output, Behaviour.SIXTH);
         final VenueChecks checks = new VenueChecks(exchange);
         final Deque<String> last = new ArrayDeque<>();
         output.consumer = null == Long.getLong("flow.seed") ? checks::onEvent :
@@ -218,6 +224,10 @@ class RandomFlowTest
         if (0 == seed % 2)
         {
             flow.activateConditions();
+        }
+        if (2 == seed % 4)
+        {
+            flow.activate(Behaviour.SIXTH);
         }
         final int snapshotStep = (int)(seed * 7919 % STEPS);
         int snapshotEntries = 0;
@@ -245,7 +255,7 @@ class RandomFlowTest
         }
 
         final RecordedOutput replayed = new RecordedOutput();
-        final Exchange second = new Exchange(replayed, Behaviour.FIFTH);
+        final Exchange second = new Exchange(replayed, Behaviour.SIXTH);
         log.entries.forEach((entry) -> entry.apply(second));
         compare(exchange, output, second, replayed, 0, 0);
 

@@ -22,7 +22,7 @@ final class SmallVenue implements EngineOutput
 
     final CommandEncoder encoder = new CommandEncoder();
     final OrderSpec order = new OrderSpec();
-    Exchange exchange = new Exchange(this, Behaviour.FIFTH);
+    Exchange exchange = new Exchange(this, Behaviour.SIXTH);
 
     private final Random random = new Random(1);
     private RejectReason reason;
@@ -160,7 +160,7 @@ final class SmallVenue implements EngineOutput
     void restart()
     {
         final Exchange before = exchange;
-        exchange = new Exchange(this, Behaviour.FIFTH);
+        exchange = new Exchange(this, Behaviour.SIXTH);
         before.writeSnapshot(exchange::onSnapshotRecord);
     }
 }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.Side;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -110,6 +112,24 @@ final class TradeTally
     private Instrument instrument(final Trade trade)
     {
         return venue.instruments().get(trade.instrumentId);
+    }
+
+    /** What has traded today counts in the shares after a split, rounded up. */
+    void onAdjusted(final InstrumentAdjustedDecoder event)
+    {
+        adjust(venue.accountExposures(), accountLots, event);
+        adjust(venue.participantExposures(), participantLots, event);
+    }
+
+    private static void adjust(final Exposures exposures, final long[] lots, final InstrumentAdjustedDecoder event)
+    {
+        for (int row = 0; row < exposures.rowCount(); row++)
+        {
+            if (exposures.item(row) == event.instrumentId())
+            {
+                lots[row] = (lots[row] * event.newShares() + event.oldShares() - 1) / event.oldShares();
+            }
+        }
     }
 
     void onBusted(final long matchId)

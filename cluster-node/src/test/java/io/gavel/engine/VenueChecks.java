@@ -10,9 +10,11 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.AccountStatus;
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
@@ -173,6 +175,11 @@ public final class VenueChecks
                 trades.onTrade(auctionExecuted.matchId(), auctionExecuted.instrumentId(),
                     auctionExecuted.priceTicks(), auctionExecuted.lastQtyLots());
             }
+            case InstrumentAdjustedDecoder.TEMPLATE_ID ->
+            {
+                trades.onAdjusted(new InstrumentAdjustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                isMoved = true;
+            }
             case TradeBustedDecoder.TEMPLATE_ID ->
             {
                 busted.wrapAndApplyHeader(buffer, offset, header);
@@ -222,6 +229,11 @@ public final class VenueChecks
                 reversed.wrapAndApplyHeader(buffer, offset, header);
                 reverse();
             }
+            case EntitlementDecoder.TEMPLATE_ID ->
+            {
+                ledger.entitle(new EntitlementDecoder().wrapAndApplyHeader(buffer, offset, header));
+                isMoved = true;
+            }
             case FeeAccountSetDecoder.TEMPLATE_ID ->
                 feeAccount = feeAccountSet.wrapAndApplyHeader(buffer, offset, header).accountId();
             default ->
@@ -262,6 +274,7 @@ public final class VenueChecks
             assertTrue(AccountStatus.CLOSED != venue.accounts().status(account) || venue.accounts().isEmpty(account),
                 "a closed account is empty");
         }
+        checkTimer(!venue.corporateAction().isUnderWay, Timers.CORPORATE_ACTION);
         checkTimer(0 == venue.markets().steps().size(), Timers.GROUP_STEPS);
         assertTrue(0 == venue.timers().deadlineNs(Timers.MASS_CANCELS), "so few orders are cancelled at once");
     }

@@ -1,7 +1,9 @@
 package io.gavel.events;
 
 import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.venue.Asset;
@@ -27,7 +29,19 @@ public final class Listings
             .on(new InstrumentAddedDecoder(), added -> put(added.instrumentId(), added.symbol(), added.baseAssetId(),
                 added.quoteAssetId(), added.tickSize(), added.lotSize()))
             .on(new SnapshotInstrumentDecoder(), held -> put(held.instrumentId(), held.symbol(), held.baseAssetId(),
-                held.quoteAssetId(), held.tickSize(), held.lotSize()));
+                held.quoteAssetId(), held.tickSize(), held.lotSize()))
+            .on(new InstrumentRenamedDecoder(), renamed ->
+                instruments.computeIfPresent(renamed.instrumentId(), (id, old) -> old.withSymbol(renamed.symbol())))
+            .on(new AssetRenamedDecoder(), renamed -> rename(renamed.assetId(), renamed.symbol()));
+    }
+
+    private void rename(final int assetId, final String symbol)
+    {
+        final Asset asset = assets.computeIfPresent(assetId, (id, old) -> new Asset(id, symbol, old.decimals()));
+        if (null != asset)
+        {
+            instruments.replaceAll((id, old) -> old.withAsset(asset));
+        }
     }
 
     private void put(final int id, final String symbol, final int decimals)

@@ -105,6 +105,19 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
             BigInteger.valueOf(lotSize).gcd(BigInteger.valueOf(later.lotSize)).longValue());
     }
 
+    /** The same instrument after a change of its symbol. */
+    public Listing withSymbol(final String newSymbol)
+    {
+        return new Listing(instrumentId, newSymbol, base, quote, tickSize, lotSize);
+    }
+
+    /** The same instrument after an asset, which may be none of its two, has got another symbol. */
+    public Listing withAsset(final Asset renamed)
+    {
+        return new Listing(instrumentId, symbol, base.assetId() == renamed.assetId() ? renamed : base,
+            quote.assetId() == renamed.assetId() ? renamed : quote, tickSize, lotSize);
+    }
+
     private long steps(final BigDecimal value, final BigDecimal step, final String what, final String how)
     {
         if (value.signum() <= 0)

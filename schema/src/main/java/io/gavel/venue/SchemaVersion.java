@@ -29,6 +29,9 @@ public final class SchemaVersion
     /** The version that brings capacity, delisting, and days that roll. */
     public static final int UNATTENDED = 6;
 
+    /** The version that brings splits, dividends and changes of symbol. */
+    public static final int CORPORATE_ACTIONS = 7;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="6"
+                   version="7"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">
@@ -87,6 +87,38 @@
         <field name="tickSize" id="2" type="int64" description="as in AddInstrument"/>
         <field name="lotSize" id="3" type="int64" description="as in AddInstrument"/>
         <field name="instrumentId" id="4" type="int32"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SplitAsset" id="43" sinceVersion="7" description="Gives each holder newShares for oldShares, rounded down to minor units, and cash for the fraction; resultId the actionId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="requestKey" id="2" type="int64" description="&gt; 0: done once however often it is sent; 0 for none"/>
+        <field name="payerAccountId" id="3" type="int64" description="pays for fractions; may be 0 where newShares is a multiple of oldShares"/>
+        <field name="cashAmount" id="4" type="int64" description="price of one whole of the asset after the split; 0 for the adjusted last or reference price"/>
+        <field name="assetId" id="5" type="int32"/>
+        <field name="cashAssetId" id="6" type="int32" description="0 for the quote asset of the asset&apos;s oldest listed instrument"/>
+        <field name="newShares" id="7" type="int32" description="1..1000000"/>
+        <field name="oldShares" id="8" type="int32" description="1..1000000"/>
+        <field name="cashDecimals" id="9" type="uint8" description="0..12: cashAmount is divided by 10 to this power"/>
+        <field name="why" id="10" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="PayDividend" id="44" sinceVersion="7" description="Pays each holder but the payer, rounded down to minor units; resultId the actionId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="requestKey" id="2" type="int64" description="&gt; 0: done once however often it is sent; 0 for none"/>
+        <field name="payerAccountId" id="3" type="int64"/>
+        <field name="cashAmount" id="4" type="int64" description="for one whole of the asset, &gt; 0"/>
+        <field name="assetId" id="5" type="int32"/>
+        <field name="cashAssetId" id="6" type="int32" description="0 for the quote asset of the asset&apos;s oldest listed instrument"/>
+        <field name="cashDecimals" id="7" type="uint8" description="0..12: cashAmount is divided by 10 to this power"/>
+        <field name="why" id="8" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="ChangeSymbol" id="45" sinceVersion="7" description="Renames an asset, and its instruments whose symbol is the asset&apos;s or begins with that and a slash; resultId the actionId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="requestKey" id="2" type="int64" description="&gt; 0: done once however often it is sent; 0 for none"/>
+        <field name="assetId" id="3" type="int32"/>
+        <field name="symbol" id="4" type="Symbol"/>
         <field name="why" id="5" type="Why"/>
     </sbe:message>
 

@@ -22,7 +22,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="2"
-                   version="6"
+                   version="7"
                    semanticVersion="1.0"
                    description="The event stream"
                    byteOrder="littleEndian">
@@ -189,6 +189,51 @@
         <field name="successorId" id="4" type="int32" description="the instrument that the same command adds with another tick or lot; else 0"/>
         <field name="tickSize" id="5" type="int64" description="of the successor; else 0"/>
         <field name="lotSize" id="6" type="int64" description="of the successor; else 0"/>
+    </sbe:message>
+
+    <sbe:message name="CorporateActionBegan" id="17" sinceVersion="7" description="Public: the asset is neither traded nor moved until CorporateActionEnded">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="actionId" id="3" type="int64" description="contiguous from 1"/>
+        <field name="cashAmount" id="4" type="int64" description="for one whole of the asset: the dividend, or the price of fractions"/>
+        <field name="assetId" id="5" type="int32"/>
+        <field name="cashAssetId" id="6" type="int32" description="0 for none"/>
+        <field name="newShares" id="7" type="int32" description="for oldShares; both are 1 unless it is a split"/>
+        <field name="oldShares" id="8" type="int32"/>
+        <field name="cashDecimals" id="9" type="uint8" description="0..12: cashAmount is divided by 10 to this power"/>
+        <field name="actionType" id="10" type="CorporateActionType"/>
+        <field name="symbol" id="11" type="Symbol" description="of the asset until now"/>
+        <field name="newSymbol" id="12" type="Symbol" description="of a SYMBOL_CHANGE; else empty"/>
+    </sbe:message>
+
+    <sbe:message name="CorporateActionEnded" id="18" sinceVersion="7" description="Public: every holder has got what is his">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="actionId" id="3" type="int64" description="contiguous from 1"/>
+        <field name="assetId" id="4" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="AssetRenamed" id="19" sinceVersion="7" description="Public: it comes behind the InstrumentRenamed of its instruments">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="assetId" id="3" type="int32"/>
+        <field name="symbol" id="4" type="Symbol"/>
+    </sbe:message>
+
+    <sbe:message name="InstrumentRenamed" id="20" sinceVersion="7" description="Public: one for each instrument that has had the old symbol, oldest first">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="instrumentId" id="3" type="int32"/>
+        <field name="symbol" id="4" type="Symbol"/>
+    </sbe:message>
+
+    <sbe:message name="InstrumentAdjusted" id="21" sinceVersion="7" description="Public: a split or a dividend has moved the last price; CollarSet follows">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="lastPriceTicks" id="3" type="int64" description="0 before the first trade"/>
+        <field name="instrumentId" id="4" type="int32"/>
+        <field name="newShares" id="5" type="int32" description="for oldShares; both are 1 unless it is a split"/>
+        <field name="oldShares" id="6" type="int32"/>
     </sbe:message>
 
     <sbe:message name="ExecutionReport" id="50" description="Private to the order&apos;s owner; sent to the connection that entered the order; its execId is the eventSeq">
@@ -368,6 +413,35 @@
         <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="nextRollNs" id="3" type="int64" description="log time"/>
+    </sbe:message>
+
+    <sbe:message name="Entitlement" id="87" sinceVersion="7" description="Private: what a corporate action did to one account">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="heldMinor" id="4" type="int64" description="its balance of the asset before"/>
+        <field name="deltaMinor" id="5" type="int64" description="of the asset; 0 for a dividend"/>
+        <field name="cashMinor" id="6" type="int64" description="the dividend, or cash for the fraction; &gt;= 0"/>
+        <field name="payerAccountId" id="7" type="int64" description="pays that cash, and is never the account itself; 0 without cash"/>
+        <field name="assetId" id="8" type="int32"/>
+        <field name="cashAssetId" id="9" type="int32" description="may be 0 without cash"/>
+        <field name="newShares" id="10" type="int32" description="for oldShares; both are 1 unless it is a split"/>
+        <field name="oldShares" id="11" type="int32"/>
+        <field name="actionType" id="12" type="CorporateActionType"/>
+        <field name="actionId" id="13" type="int64" description="contiguous from 1"/>
+        <field name="cashBalanceMinor" id="14" type="int64" description="the account&apos;s afterwards; 0 without cash"/>
+        <field name="payerBalanceMinor" id="15" type="int64" description="afterwards; 0 without cash"/>
+    </sbe:message>
+
+    <sbe:message name="CorporateActionPaid" id="88" sinceVersion="7" description="Private: the sum of an action&apos;s Entitlements, before CorporateActionEnded and where it is above 0. It moves nothing">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="actionId" id="3" type="int64"/>
+        <field name="payerAccountId" id="4" type="int64"/>
+        <field name="paidMinor" id="5" type="int64"/>
+        <field name="balanceMinor" id="6" type="int64" description="the payer&apos;s now"/>
+        <field name="cashAssetId" id="7" type="int32"/>
+        <field name="actionType" id="8" type="CorporateActionType"/>
     </sbe:message>
 
     <sbe:message name="ConnectionTimerSet" id="67" description="Private: cancel on disconnect, or the dead man&apos;s timer">

@@ -17,7 +17,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="1"
-                   version="6"
+                   version="7"
                    semanticVersion="1.0"
                    description="Between a client and the cluster"
                    byteOrder="littleEndian">
@@ -181,6 +181,10 @@
     </sbe:message>
 
     <sbe:message name="FeeQuery" id="23" sinceVersion="4" description="What the asker pays; answered by FeeReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+    </sbe:message>
+
+    <sbe:message name="CorporateActionQuery" id="30" sinceVersion="7" description="Answered by CorporateActionReply; for operators and risk officers">
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
     </sbe:message>
 
@@ -421,6 +425,24 @@
             <field name="takerRate" id="5" type="int32"/>
             <field name="auctionRate" id="6" type="int32"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="CorporateActionReply" id="75" sinceVersion="7" description="The newest corporate action; all earlier ones have ended">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="actionId" id="2" type="int64" description="0 before the first, and all else is 0 then"/>
+        <field name="cashAmount" id="3" type="int64" description="for one whole of the asset: the dividend, or the price of fractions"/>
+        <field name="payerAccountId" id="4" type="int64"/>
+        <field name="assetId" id="5" type="int32"/>
+        <field name="cashAssetId" id="6" type="int32"/>
+        <field name="newShares" id="7" type="int32" description="for oldShares; both are 1 unless it is a split"/>
+        <field name="oldShares" id="8" type="int32"/>
+        <field name="accountCount" id="9" type="int32" description="of the venue"/>
+        <field name="paidMinor" id="10" type="int64" description="cash so far"/>
+        <field name="lastAccountId" id="11" type="int32" description="the accounts up to this one are done"/>
+        <field name="holders" id="12" type="int32" description="whose balances it has changed so far"/>
+        <field name="underWay" id="13" type="uint8"/>
+        <field name="cashDecimals" id="14" type="uint8" description="0..12: cashAmount is divided by 10 to this power"/>
+        <field name="actionType" id="15" type="CorporateActionType"/>
     </sbe:message>
 
     <sbe:message name="DayRollReply" id="73" sinceVersion="6" description="When the day ends for instruments without a calendar">

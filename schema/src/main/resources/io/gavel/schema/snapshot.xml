@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="6"
+                   version="7"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
@@ -32,6 +32,7 @@
         <field name="assetId" id="1" type="int32"/>
         <field name="decimals" id="2" type="uint8"/>
         <field name="symbol" id="3" type="Symbol"/>
+        <field name="tradesBeforeSplit" id="4" type="int64" sinceVersion="7" description="trades up to this number are older than its newest split"/>
     </sbe:message>
 
     <sbe:message name="SnapshotParticipant" id="4" description="By ascending id, without holes from 0">
@@ -383,6 +384,24 @@
         <field name="participantId" id="2" type="int32"/>
         <field name="bucketCount" id="3" type="int32"/>
         <field name="table" id="4" type="uint8" description="0 single ids, 1 bitmaps; 2 and 3 those of the generation before"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotCorporateAction" id="41" sinceVersion="7" description="Where there was one: the newest, behind SnapshotBrackets">
+        <field name="actionId" id="1" type="int64" description="contiguous from 1"/>
+        <field name="cashAmount" id="2" type="int64" description="for one whole of the asset: the dividend, or the price of fractions"/>
+        <field name="heldMinor" id="3" type="int64" description="on the payer&apos;s account"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="cashAssetId" id="5" type="int32"/>
+        <field name="payerAccountId" id="6" type="int32"/>
+        <field name="newShares" id="7" type="int32" description="for oldShares; both are 1 unless it is a split"/>
+        <field name="oldShares" id="8" type="int32"/>
+        <field name="reservedRows" id="9" type="int32" description="of the ledger"/>
+        <field name="paidMinor" id="10" type="int64" description="cash so far"/>
+        <field name="lastAccountId" id="11" type="int32" description="the accounts up to this one are done"/>
+        <field name="holders" id="12" type="int32" description="whose balances it has changed so far"/>
+        <field name="underWay" id="13" type="uint8"/>
+        <field name="cashDecimals" id="14" type="uint8" description="0..12: cashAmount is divided by 10 to this power"/>
+        <field name="actionType" id="15" type="CorporateActionType"/>
     </sbe:message>
 
     <sbe:message name="SnapshotEventPosition" id="90" description="Where the event stream stood; written by the node, not by the engine">

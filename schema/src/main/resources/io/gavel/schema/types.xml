@@ -95,6 +95,12 @@
         <validValue name="NO_ROOM" description="there is no room for another price level">18</validValue>
         <validValue name="DELISTED" description="from version 6: the instrument was delisted">19</validValue>
         <validValue name="TICK_OR_LOT_CHANGED" description="from version 6: the instrument got another tick or lot">20</validValue>
+        <validValue name="CORPORATE_ACTION" description="from version 7: a split, a dividend or a change of symbol">21</validValue>
+    </enum>
+    <enum name="CorporateActionType" encodingType="uint8" description="From version 7">
+        <validValue name="SPLIT" description="a reverse split has fewer new shares than old ones">1</validValue>
+        <validValue name="CASH_DIVIDEND">2</validValue>
+        <validValue name="SYMBOL_CHANGE">3</validValue>
     </enum>
     <enum name="Role" encodingType="uint8">
         <validValue name="TRADER">1</validValue>
@@ -197,7 +203,7 @@
         <validValue name="INVALID_SIDE" description="The side is not a value of the schema. The report has the null value for it.">26</validValue>
         <validValue name="INVALID_ORD_TYPE" description="The order type is not a value of the schema, or is ONE_CANCELS_OTHER with a bracket.">27</validValue>
         <validValue name="INVALID_TIME_IN_FORCE" description="It is not a value of the schema; a stop is for an auction only; or ONE_CANCELS_OTHER is not DAY, GTC or GTD.">28</validValue>
-        <validValue name="INVALID_PRICE" description="A limit or stopLimitTicks is not 1 to 2^40 - 1; an order without a limit has a price; or a limit does not fit its bracket.">29</validValue>
+        <validValue name="INVALID_PRICE" description="A limit or stopLimitTicks is not 1 to 2^40 - 1; an order without a limit has a price; a limit does not fit its bracket; or a split would take a price or a volume out of its range.">29</validValue>
         <validValue name="INVALID_QUANTITY" description="The quantity is not 1 to 1,000,000,000; it stands beside an amount; or a correction raises it.">30</validValue>
         <validValue name="QUANTITY_NOT_ABOVE_FILLED" description="The new total of a replace is not above what is filled.">31</validValue>
         <validValue name="NOTIONAL_OVERFLOW" description="Price times quantity, with the highest fee, does not fit in 63 bits, alone or with what else is open.">32</validValue>
@@ -221,7 +227,7 @@
         <validValue name="INVALID_FOR_PHASE" description="The instrument's phase does not take such an order.">81</validValue>
         <validValue name="INSTRUMENT_HALTED" description="The instrument or the market is halted.">82</validValue>
         <validValue name="MARKET_CLOSED" description="The instrument is in CLOSED or POST_CLOSE.">83</validValue>
-        <validValue name="NO_REFERENCE_PRICE" description="A market order for an auction, or a trailing stop without a stop price, has no price to start from.">84</validValue>
+        <validValue name="NO_REFERENCE_PRICE" description="A market order for an auction, a trailing stop without a stop price, or a split without a price for fractions has no price to start from.">84</validValue>
         <validValue name="PRICE_OUTSIDE_COLLAR" description="A limit is outside the static band.">85</validValue>
         <validValue name="POST_ONLY_WOULD_TRADE" description="A post-only order would trade, and is not to be repriced or can't be.">86</validValue>
         <validValue name="AMOUNT_TOO_SMALL" description="The amount buys or sells no lot at the prices in the book, or the book is empty.">96</validValue>
@@ -244,7 +250,7 @@
         <validValue name="DUPLICATE_NAME" description="The name or the key's id is taken. Participants' names must differ by more than capitals.">56</validValue>
         <validValue name="INVALID_CREDENTIAL" description="A password's iterations are not 4,096 to 10,000,000. Or an API key's kind or rights are not values of the schema.">57</validValue>
         <validValue name="INVALID_ROLE" description="The role is not a value of the schema, or an API key is for somebody who is no TRADER.">58</validValue>
-        <validValue name="INVALID_AMOUNT" description="An adjustment is 0; a transfer is not above 0, or goes to its own account; a request key is below 0; or an order's amount is below 0, above 2^62, or not on a MARKET order.">59</validValue>
+        <validValue name="INVALID_AMOUNT" description="An adjustment is 0; a transfer is not above 0, or goes to its own account; a request key is below 0; a dividend or a price for fractions is out of range; or an order's amount is below 0, above 2^62, or not on a MARKET order.">59</validValue>
         <validValue name="BALANCE_OVERFLOW" description="All balances of the asset together would exceed 2^62 minor units.">60</validValue>
         <validValue name="TOO_MANY" description="A table of the venue is at its bound: assets, instruments, participants, accounts, limits, balances, positions or API keys.">61</validValue>
         <validValue name="INVALID_DECIMALS" description="The decimals are not 0 to 12.">62</validValue>
@@ -273,5 +279,9 @@
         <validValue name="ORDER_MISMATCH" description="The order that a cancel names is not as the cancel describes it.">122</validValue>
         <validValue name="DISK_FULL" description="The leader's disk is nearly full. Cancels and reductions still work.">123</validValue>
         <validValue name="INVALID_CAPACITY" description="The capacity is more than the leader's heap holds, or is lowered below what the state needs.">124</validValue>
+        <validValue name="ASSET_IS_QUOTE" description="A corporate action is for an asset that a listed instrument is paid in.">132</validValue>
+        <validValue name="ACTION_UNDER_WAY" description="A corporate action has not ended. Until then its asset can't be moved or listed, and no other action can begin.">133</validValue>
+        <validValue name="INVALID_RATIO" description="The two numbers of a split are equal, or not 1 to 1,000,000.">134</validValue>
+        <validValue name="TRADE_BEFORE_SPLIT" description="The trade is older than a split of one of its assets.">135</validValue>
     </enum>
 </types>

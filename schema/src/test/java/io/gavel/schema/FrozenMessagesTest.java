@@ -38,7 +38,8 @@ class FrozenMessagesTest
     private static final Set<String> NOT_IN_VERSION_1 = Set.of("NULL_VAL", "PARTICIPANT_DISABLED", "LAST_OPERATOR",
         "INSTRUMENT_DELISTED", "INSTRUMENT_CHANGED", "DELISTED", "TICK_OR_LOT_CHANGED",
         "DEADLINE_PASSED", "ORDER_MISMATCH", "STOP_WOULD_TRIGGER", "MARKET_IF_TOUCHED", "LIMIT_IF_TOUCHED",
-        "DISK_FULL", "INVALID_CAPACITY", "CL_ORD_ID_WINDOW");
+        "DISK_FULL", "INVALID_CAPACITY", "CL_ORD_ID_WINDOW",
+        "CORPORATE_ACTION", "ASSET_IS_QUOTE", "ACTION_UNDER_WAY", "INVALID_RATIO", "TRADE_BEFORE_SPLIT");
     private static final Path FOLDER = Path.of("src/test/resources/frozen/v1");
     private static final int LATER_BYTES = 8;
     private static final int NEWEST = NewOrderSingleEncoder.SCHEMA_VERSION;

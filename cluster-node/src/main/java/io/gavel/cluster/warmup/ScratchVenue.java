@@ -54,8 +54,8 @@ final class ScratchVenue
     ScratchVenue(final EngineOutput output, final long seed)
     {
         random = new SplittableRandom(seed);
-        exchange = new Exchange(output, Behaviour.FIFTH);
-        exchange.onNewLeadershipTerm(timeNs, Behaviour.FIFTH);
+        exchange = new Exchange(output, Behaviour.SIXTH);
+        exchange.onNewLeadershipTerm(timeNs, Behaviour.SIXTH);
         exchange.venue().capacity().bytes(CAPACITY_BYTES);
         exchange.onSessionOpened(OPERATOR_SESSION, 0, timeNs);
         resume(OPERATOR_SESSION);

@@ -4,6 +4,7 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.SymbolTable;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
 
 /** What accounts have and instruments trade: money, shares, coins. Numbered from 1 without holes. */
 public final class Assets
@@ -13,6 +14,7 @@ public final class Assets
 
     private final SymbolTable symbols = new SymbolTable();
     private final byte[] decimals = new byte[Limits.ASSETS_MAX + 1];
+    private final Long2LongHashMap tradesBeforeSplit = new Long2LongHashMap(0);
 
     /** Adds an asset, whose minor unit is one of it by 10 to the power of its decimals. */
     public int add(final DirectBuffer buffer, final int symbolOffset, final int decimalsOfOne)
@@ -35,6 +37,20 @@ public final class Assets
     public int decimals(final int assetId)
     {
         return decimals[assetId];
+    }
+
+    /** The number of the last trade before an asset's newest split; 0 without one. */
+    public long tradesBeforeSplit(final int assetId)
+    {
+        return tradesBeforeSplit.get(assetId);
+    }
+
+    public void tradesBeforeSplit(final int assetId, final long trades)
+    {
+        if (trades > 0)
+        {
+            tradesBeforeSplit.put(assetId, trades);
+        }
     }
 
     public SymbolTable symbols()

@@ -31,6 +31,7 @@ public final class Ledger extends RowTable
     private final long[] totals = new long[Limits.ASSETS_MAX + 1];
     private int[] firstOfAccount = {};
     private final Int2IntCounterMap rowsByParticipant = new Int2IntCounterMap(0);
+    private final Int2IntCounterMap rowsByAsset = new Int2IntCounterMap(0);
     private final IntHashSet counted = new IntHashSet();
     private final Long2LongCounterMap positions = new Long2LongCounterMap(0);
 
@@ -58,7 +59,7 @@ public final class Ledger extends RowTable
         return get(row, BALANCE);
     }
 
-    /** What is set aside for open orders. */
+    /** What is set aside for open orders, and for a corporate action that the account pays. */
     public long held(final int row)
     {
         return get(row, HELD);
@@ -90,7 +91,7 @@ public final class Ledger extends RowTable
         return delta <= TOTAL_MAX - totals[asset];
     }
 
-    /** A deposit, or a withdrawal below 0, which changes the asset's total. */
+    /** A deposit, a withdrawal below 0 or a split, which changes the asset's total. */
     public void adjust(final int row, final long delta)
     {
         require(canDeposit(asset(row), delta), row, delta, 0);
@@ -141,7 +142,13 @@ public final class Ledger extends RowTable
         return rowsByParticipant.get(participantId);
     }
 
-    /** All balances of an asset together: deposits less withdrawals. */
+    /** How many accounts have a balance of an asset, which may be 0. */
+    public int rowCountIn(final int asset)
+    {
+        return rowsByAsset.get(asset);
+    }
+
+    /** All balances of an asset together: deposits less withdrawals, and what splits added or took. */
     public long total(final int asset)
     {
         return totals[asset];
@@ -189,6 +196,7 @@ public final class Ledger extends RowTable
     {
         final int accountId = accountId(row);
         rowsByParticipant.incrementAndGet(accounts.participantId(accountId));
+        rowsByAsset.incrementAndGet(asset(row));
         final int length = firstOfAccount.length;
         if (accountId >= length)
         {

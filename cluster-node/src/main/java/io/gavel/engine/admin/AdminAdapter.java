@@ -35,12 +35,15 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.BusinessHash;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.DayRollSetEncoder;
 import io.gavel.schema.DelistInstrumentDecoder;
+import io.gavel.schema.PayDividendDecoder;
 import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetCapacityDecoder;
 import io.gavel.schema.SetStrictDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
+import io.gavel.schema.SplitAssetDecoder;
 import io.gavel.schema.StrictSetEncoder;
 import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
@@ -70,6 +73,8 @@ public final class AdminAdapter
     private final LedgerCommands ledger;
     private final KeyCommands keys;
     private final ListingCommands listings;
+    private final ActionSlices actionSlices;
+    private final ActionCommands actions;
     final CapacityCommands capacity;
     private final ParticipantCommands participants;
     // The command that is being executed.
@@ -96,6 +101,8 @@ public final class AdminAdapter
         ledger = new LedgerCommands(this);
         keys = new KeyCommands(this);
         listings = new ListingCommands(this, phases, massCancels);
+        actionSlices = new ActionSlices(this, output, trading, phases);
+        actions = new ActionCommands(this, ledger, actionSlices);
         capacity = new CapacityCommands(this);
         participants = new ParticipantCommands(this, output, connections, keys, massCancels);
     }
@@ -135,6 +142,12 @@ public final class AdminAdapter
                 answer(0, TOO_MANY);
             }
         }
+    }
+
+    /** The next slice of a corporate action is due. */
+    public void onActionTimer()
+    {
+        actionSlices.step();
     }
 
     /** Whether the command is a trader's, who may touch only what is his own. */
@@ -179,6 +192,9 @@ public final class AdminAdapter
             case SetInstrumentDecoder.TEMPLATE_ID -> onSetInstrument(frame.decode(new SetInstrumentDecoder()));
             case DelistInstrumentDecoder.TEMPLATE_ID -> listings.onDelist(frame.decode(new DelistInstrumentDecoder()));
             case SetTickAndLotDecoder.TEMPLATE_ID -> listings.onSetTickAndLot(frame.decode(new SetTickAndLotDecoder()));
+            case SplitAssetDecoder.TEMPLATE_ID -> actions.onSplit(frame.decode(new SplitAssetDecoder()));
+            case PayDividendDecoder.TEMPLATE_ID -> actions.onDividend(frame.decode(new PayDividendDecoder()));
+            case ChangeSymbolDecoder.TEMPLATE_ID -> actions.onChangeSymbol(frame.decode(new ChangeSymbolDecoder()));
             case SetDayRollDecoder.TEMPLATE_ID -> onSetDayRoll(frame.decode(new SetDayRollDecoder()));
             case SetCollarDecoder.TEMPLATE_ID -> onSetCollar(frame.decode(new SetCollarDecoder()));
             case SetCalendarDecoder.TEMPLATE_ID -> onSetCalendar(frame.decode(new SetCalendarDecoder()));
@@ -306,6 +322,8 @@ public final class AdminAdapter
             !SymbolTable.isSymbol(command.buffer(), symbolAt) ? INVALID_SYMBOL :
             !instruments.isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
             !venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote ? UNKNOWN_ASSET :
+            venue.corporateAction().freezes(base) || venue.corporateAction().freezes(quote) ?
+                RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
             instruments.count() >= Limits.INSTRUMENTS_MAX || hasFees && !balances.canObtain(feeAccountId, quote) ?
@@ -371,9 +389,7 @@ public final class AdminAdapter
         if (answer(0, reason))
         {
             instrument.trading().collar = collar;
-            events.begin(new CollarSetEncoder()).referencePriceTicks(collar.referenceTicks()).pauseNs(collar.pauseNs())
-                .instrumentId(instrument.instrumentId()).staticBandBps(collar.staticBandBps())
-                .dynamicBandBps(collar.dynamicBandBps());
+            events.collarSet(instrument);
         }
     }
 

@@ -64,6 +64,15 @@ final class CapacityCommands
         return 0 == bytes || hasRoomFor(Table.REFERENCE_DATA, bytes);
     }
 
+    /** Whether so many balances fit at once, also where the venue is far from full now. */
+    boolean hasRoomForBalances(final int rows)
+    {
+        final Capacity capacity = venue.capacity();
+        final long bytes = (long)rows * Table.BALANCE_BYTES;
+        return 0 == rows || 0 == capacity.bytes() || capacity.usedBytes() + bytes <= capacity.bytes() &&
+            capacity.liveBytes(Table.BALANCES) + bytes <= capacity.shareBytes(Table.BALANCES);
+    }
+
     /** Limits may be what stops a flood, so they are set in a full venue too. */
     boolean hasRoomForLimit()
     {

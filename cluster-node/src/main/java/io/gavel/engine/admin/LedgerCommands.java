@@ -129,6 +129,7 @@ final class LedgerCommands
     private RejectReason check(final long accountId, final int assetId)
     {
         return !venue.assets().exists(assetId) ? UNKNOWN_ASSET :
+            venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
             !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
             admin.isOfTrader() ? checkOwn((int)accountId) :
             isClosed((int)accountId) ? ACCOUNT_CLOSED : NONE;
@@ -150,7 +151,7 @@ final class LedgerCommands
 
     // A request with a key is done once, however often it is sent: with the same content it is answered as the first
     // time, with another it is rejected.
-    private boolean isAnswered(
+    boolean isAnswered(
         final long key, final int templateId, final long account, final long amount, final long asset, final long to)
     {
         requestKey = Long.MIN_VALUE == key ? 0 : key;
@@ -166,7 +167,7 @@ final class LedgerCommands
         return true;
     }
 
-    private void remember(final long resultId)
+    void remember(final long resultId)
     {
         if (addsRequestKey())
         {
@@ -288,7 +289,11 @@ final class LedgerCommands
         }
         trade = venue.trades().get(epochs.seq(matchId));
         instrument = venue.instruments().get(trade.instrumentId());
-        return trade.busted() ? TRADE_BUSTED : NONE;
+        final long tradesBeforeSplit = Math.max(venue.assets().tradesBeforeSplit(instrument.baseAssetId()),
+            venue.assets().tradesBeforeSplit(instrument.quoteAssetId()));
+        return trade.busted() ? TRADE_BUSTED :
+            epochs.seq(matchId) <= tradesBeforeSplit ? RejectReason.TRADE_BEFORE_SPLIT :
+            venue.corporateAction().freezes(instrument) ? RejectReason.ACTION_UNDER_WAY : NONE;
     }
 
     // Works out what moves where a trade gets another price and fewer lots, or none, and whether it can.

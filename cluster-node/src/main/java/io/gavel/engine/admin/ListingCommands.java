@@ -5,7 +5,6 @@ import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.event.EventEncoder;
-import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.Instruments;
 import io.gavel.engine.instrument.TradingState;
@@ -15,7 +14,6 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.CancelReason;
-import io.gavel.schema.CollarSetEncoder;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.InstrumentDelistedEncoder;
@@ -110,7 +108,8 @@ final class ListingCommands
 
     private RejectReason check(final Instrument old, final long tick, final long lot)
     {
-        return lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
+        return venue.corporateAction().freezes(old) ? RejectReason.ACTION_UNDER_WAY :
+            lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0 ||
                 !fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick) ?
                 INVALID_TICK_SIZE :
@@ -142,11 +141,16 @@ final class ListingCommands
     {
         phases.delist(instrument);
         // A mass cancel looks at every order of the venue.
-        if (hasOrders(instrument, Side.BUY) || hasOrders(instrument, Side.SELL))
+        if (hasOrders(instrument))
         {
             massCancels.begin(
                 new MassCancel().instrument(instrument.instrumentId()).because(ExecType.CANCELED, reason));
         }
+    }
+
+    static boolean hasOrders(final Instrument instrument)
+    {
+        return hasOrders(instrument, Side.BUY) || hasOrders(instrument, Side.SELL);
     }
 
     private static boolean hasOrders(final Instrument instrument, final Side side)
@@ -166,12 +170,9 @@ final class ListingCommands
         to.lastTicks = price(old, from.lastTicks, next.tickSize());
         to.collar = from.collar;
         to.referenceTicks(price(old, from.collar.referenceTicks(), next.tickSize()));
-        final Collar collar = to.collar;
         events.begin(new InstrumentSetEncoder()).instrumentId(next.instrumentId()).groupId(to.groupId)
             .feeClass(to.feeClass);
-        events.begin(new CollarSetEncoder()).referencePriceTicks(collar.referenceTicks()).pauseNs(collar.pauseNs())
-            .instrumentId(next.instrumentId()).staticBandBps(collar.staticBandBps())
-            .dynamicBandBps(collar.dynamicBandBps());
+        events.collarSet(next);
     }
 
     // Without a successor, null, they end. Those in lots are rounded down, so that none allows more than it did.
@@ -193,8 +194,7 @@ final class ListingCommands
         });
         for (final Limit limit : limits)
         {
-            final boolean isInLots = LimitType.MAX_ORDER_LOTS == limit.type || LimitType.MAX_DAY_LOTS == limit.type ||
-                LimitType.MAX_POSITION_LOTS == limit.type;
+            final boolean isInLots = isInLots(limit.type);
             set(scope, table, limit, old, LimitTable.NONE);
             if (null != next)
             {
@@ -202,6 +202,12 @@ final class ListingCommands
                     isInLots ? convert(limit.value, old.lotSize(), next.lotSize(), RoundingMode.DOWN) : limit.value);
             }
         }
+    }
+
+    static boolean isInLots(final LimitType type)
+    {
+        return LimitType.MAX_ORDER_LOTS == type || LimitType.MAX_DAY_LOTS == type ||
+            LimitType.MAX_POSITION_LOTS == type;
     }
 
     private void set(

@@ -2,10 +2,12 @@ package io.gavel.engine.event;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Venue;
+import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
 import io.gavel.schema.*;
+import io.gavel.schema.CollarSetEncoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import java.lang.invoke.MethodHandles;
@@ -244,6 +246,14 @@ public final class EventEncoder
             .vwapTenThousandths(day.vwapTenThousandths()).tradeCount(day.tradeCount())
             .instrumentId(instrument.instrumentId()).tradingDate(instrument.trading().tradingDate)
             .isFinal((short)(isFinal ? 1 : 0));
+    }
+
+    public void collarSet(final Instrument instrument)
+    {
+        final Collar collar = instrument.trading().collar;
+        begin(new CollarSetEncoder()).referencePriceTicks(collar.referenceTicks()).pauseNs(collar.pauseNs())
+            .instrumentId(instrument.instrumentId()).staticBandBps(collar.staticBandBps())
+            .dynamicBandBps(collar.dynamicBandBps());
     }
 
     /** More, or less, is known of a customer. */

@@ -3,6 +3,7 @@ package io.gavel.engine.instrument;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import java.math.BigInteger;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The figures of an instrument's trading day: first, highest, lowest and last price in ticks, 0 before the first trade;
@@ -66,6 +67,19 @@ public final class DayStatistics
         volumeLots = volume;
         turnoverLow = low;
         turnoverHigh = high;
+    }
+
+    /** Counts the day in the shares after a split. The average price is adjusted, and each trade keeps a lot. */
+    public void convert(final LongUnaryOperator toTicks, final int newShares, final int oldShares, final long lots)
+    {
+        final BigInteger volume = BigInteger.valueOf(Math.max(lots, tradeCount));
+        final BigInteger sum = turnover(turnoverHigh, turnoverLow).multiply(volume)
+            .multiply(BigInteger.valueOf(oldShares)).divide(BigInteger.valueOf(newShares))
+            .divide(BigInteger.valueOf(Math.max(1, volumeLots)))
+            .max(volume).min(volume.multiply(BigInteger.valueOf(Limits.PRICE_TICKS_MAX)));
+        restore(toTicks.applyAsLong(openTicks), toTicks.applyAsLong(highTicks), toTicks.applyAsLong(lowTicks),
+            toTicks.applyAsLong(closeTicks), volume.longValueExact(), sum.shiftRight(Long.SIZE).longValueExact(),
+            sum.longValue(), tradeCount);
     }
 
     /** Begins a new day. */

@@ -130,6 +130,20 @@ public final class Instruments
         return firstOfBase.get(assetId);
     }
 
+    /** The instruments that trade a base asset and are not delisted, oldest first. */
+    public List<Instrument> listedOfBase(final int assetId)
+    {
+        final List<Instrument> listed = new ArrayList<>();
+        for (Instrument each = firstOfBase(assetId); null != each; each = each.nextOfBase())
+        {
+            if (!each.trading().isDelisted)
+            {
+                listed.add(0, each);
+            }
+        }
+        return listed;
+    }
+
     public SymbolTable symbols()
     {
         return symbols;

@@ -66,7 +66,8 @@ public final class Phases implements Trading.Pauses
             return;
         }
         final TradingPhase before = state.phase();
-        final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId());
+        final boolean isHalted = state.isHalted || venue.markets().isHalted(instrument.instrumentId()) ||
+            venue.corporateAction().freezes(instrument);
         final TradingPhase phase = isHalted ? TradingPhase.HALTED : target;
         final boolean isDayToTell = followDay(instrument, target);
         final boolean isChange = phase != before || phase == TradingPhase.VOLATILITY_AUCTION;

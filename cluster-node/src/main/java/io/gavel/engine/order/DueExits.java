@@ -55,7 +55,7 @@ final class DueExits
     {
         return switch (reason)
         {
-            case REQUESTED, MASS_CANCEL, KILL_SWITCH, DISCONNECTED, DEAD_MAN, ACCOUNT_STATUS -> true;
+            case REQUESTED, MASS_CANCEL, KILL_SWITCH, DISCONNECTED, DEAD_MAN, ACCOUNT_STATUS, CORPORATE_ACTION -> true;
             default -> false;
         };
     }

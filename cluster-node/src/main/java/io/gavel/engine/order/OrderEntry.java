@@ -107,6 +107,7 @@ public final class OrderEntry
         priceTicks = form.priceTicks;
         isReduction = false;
         RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
+            venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
             risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
         reason = NONE != reason ? reason : checkMeansAndRoom(exit.accountId, owner);
         if (NONE == reason)

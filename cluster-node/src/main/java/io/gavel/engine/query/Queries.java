@@ -5,6 +5,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Assets;
+import io.gavel.engine.account.CorporateAction;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.admin.Permissions;
 import io.gavel.engine.calendar.DayRoll;
@@ -24,6 +25,8 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.schema.*;
+import io.gavel.schema.CorporateActionQueryDecoder;
+import io.gavel.schema.CorporateActionReplyEncoder;
 import io.gavel.schema.DayRollQueryDecoder;
 import io.gavel.schema.DayRollReplyEncoder;
 import io.gavel.schema.FeeQueryDecoder;
@@ -113,6 +116,7 @@ public final class Queries
             case GroupQueryDecoder.TEMPLATE_ID -> onGroupQuery(message.decode(new GroupQueryDecoder()));
             case CalendarQueryDecoder.TEMPLATE_ID -> onCalendarQuery(message.decode(new CalendarQueryDecoder()));
             case DayRollQueryDecoder.TEMPLATE_ID -> onDayRollQuery();
+            case CorporateActionQueryDecoder.TEMPLATE_ID -> onCorporateActionQuery();
             case FeeTableQueryDecoder.TEMPLATE_ID -> onFeeTableQuery(message.decode(new FeeTableQueryDecoder()));
             case ApiKeyQueryDecoder.TEMPLATE_ID -> onApiKeyQuery(message.decode(new ApiKeyQueryDecoder()));
             default -> onQueryOfAccounts(message.templateId());
@@ -228,6 +232,28 @@ public final class Queries
         }
         rows.resetCountToIndex();
         send(reply.nextRow(row == total ? 0 : row));
+    }
+
+    private void onCorporateActionQuery()
+    {
+        if (!seesAll)
+        {
+            reject(RejectReason.NOT_PERMITTED);
+            return;
+        }
+        final CorporateAction action = venue.corporateAction();
+        final CorporateAction.Terms terms = action.terms;
+        final CorporateActionReplyEncoder reply = begin(new CorporateActionReplyEncoder());
+        if (null != terms)
+        {
+            reply.actionId(action.actionId).actionType(terms.type()).assetId(terms.assetId())
+                .newShares(terms.newShares()).oldShares(terms.oldShares())
+                .cashAmount(terms.cash().unscaledValue().longValueExact()).cashDecimals((short)terms.cash().scale())
+                .cashAssetId(terms.cashAssetId()).payerAccountId(terms.payerAccountId())
+                .underWay(flag(action.isUnderWay)).lastAccountId(action.lastAccountId)
+                .accountCount(venue.accounts().count()).holders(action.holders).paidMinor(action.paidMinor);
+        }
+        send(reply);
     }
 
     private void onDayRollQuery()

@@ -1,14 +1,18 @@
 package io.gavel.engine.session;
 
 import io.gavel.schema.*;
+import io.gavel.schema.ChangeSymbolDecoder;
+import io.gavel.schema.CorporateActionQueryDecoder;
 import io.gavel.schema.DayRollQueryDecoder;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.FeeQueryDecoder;
 import io.gavel.schema.FeeTableQueryDecoder;
+import io.gavel.schema.PayDividendDecoder;
 import io.gavel.schema.SetDayRollDecoder;
 import io.gavel.schema.SetCapacityDecoder;
 import io.gavel.schema.SetStrictDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
+import io.gavel.schema.SplitAssetDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -48,6 +52,8 @@ public final class InboundMessage
             new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder());
+        add(ADMIN, Kind.ADMIN, 0, new SplitAssetDecoder(), new PayDividendDecoder(), new ChangeSymbolDecoder());
         add(ADMIN, Kind.ADMIN, 0, new DelistInstrumentDecoder(), new SetTickAndLotDecoder(), new SetDayRollDecoder());
         add(ADMIN, Kind.ADMIN, 0,
             new AddInstrumentDecoder(), new AddParticipantDecoder(), new AddAssetDecoder(), new AddAccountDecoder(),

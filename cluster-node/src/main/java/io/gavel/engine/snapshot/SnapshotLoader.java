@@ -34,6 +34,7 @@ import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotCorporateActionDecoder;
 import io.gavel.schema.SnapshotDayRollDecoder;
 import io.gavel.schema.SnapshotCapacityDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
@@ -152,8 +153,7 @@ public final class SnapshotLoader
             case SnapshotHeaderDecoder.TEMPLATE_ID -> loadHeader();
             case SnapshotVenueDecoder.TEMPLATE_ID -> loadVenue();
             case SnapshotEpochDecoder.TEMPLATE_ID -> loadEpoch();
-            case SnapshotAssetDecoder.TEMPLATE_ID -> venue.assets().add(record,
-                BODY + SnapshotAssetDecoder.symbolEncodingOffset(), read(new SnapshotAssetDecoder()).decimals());
+            case SnapshotAssetDecoder.TEMPLATE_ID -> loadAsset();
             case SnapshotParticipantDecoder.TEMPLATE_ID -> loadParticipant();
             case SnapshotClOrdIdsDecoder.TEMPLATE_ID -> loadClOrdIds();
             case SnapshotIdTableDecoder.TEMPLATE_ID -> usedIds.onTable(read(new SnapshotIdTableDecoder()), venue);
@@ -193,6 +193,8 @@ public final class SnapshotLoader
             case SnapshotBracketsDecoder.TEMPLATE_ID -> read(new SnapshotBracketsDecoder()).orders().forEach(
                 (row) -> venue.orders().bracket(venue.pool().find(row.orderId()), row.parentOrderId(),
                 row.takeProfitTicks(), row.stopLossTicks(), row.stopLossLimitTicks()));
+            case SnapshotCorporateActionDecoder.TEMPLATE_ID -> venue.corporateAction().restore(
+                read(new SnapshotCorporateActionDecoder()), venue.accounts().balances());
             default -> require(false, "a known section", section);
         }
     }
@@ -225,6 +227,13 @@ public final class SnapshotLoader
         final SnapshotEpochDecoder from = read(new SnapshotEpochDecoder());
         require(from.epoch() > venue.lineage().epoch(), "a later epoch", from.epoch());
         venue.lineage().add(from.epoch(), from.afterSeq(), from.tradesBefore(), from.block(), from.firstBlockMax());
+    }
+
+    private void loadAsset()
+    {
+        final SnapshotAssetDecoder from = read(new SnapshotAssetDecoder());
+        final int id = venue.assets().add(record, BODY + SnapshotAssetDecoder.symbolEncodingOffset(), from.decimals());
+        venue.assets().tradesBeforeSplit(id, from.tradesBeforeSplit());
     }
 
     private void loadParticipant()
@@ -576,12 +585,16 @@ public final class SnapshotLoader
         }
     }
 
-    /** What is held is what the open orders need. */
+    /** What is held is what the open orders and a corporate action need. */
     private void checkHeld()
     {
         final Orders orders = venue.orders();
         final Ledger ledger = venue.accounts().balances();
         final long[] held = new long[ledger.rowCount()];
+        if (0 != venue.corporateAction().heldMinor)
+        {
+            held[venue.corporateAction().payerRow(ledger)] = venue.corporateAction().heldMinor;
+        }
         for (int slot = 0; slot < venue.pool().slotCount(); slot++)
         {
             if (venue.isOpen(slot))

@@ -5,7 +5,6 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SnapshotOutput;
-import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.RequestKeys;
@@ -36,6 +35,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotCorporateActionEncoder;
 import io.gavel.schema.SnapshotDayRollEncoder;
 import io.gavel.schema.SnapshotCapacityEncoder;
 import io.gavel.schema.SnapshotIdTableEncoder;
@@ -150,6 +150,10 @@ public final class SnapshotWriter
         writeApiKeys();
         writeTraderTimers();
         writeBrackets();
+        if (0 != venue.corporateAction().actionId)
+        {
+            send(venue.corporateAction().write(begin(new SnapshotCorporateActionEncoder())));
+        }
         final long hashOfAll = hash;
         send(begin(new SnapshotEndEncoder()).records(records).hash(hash));
         return hashOfAll;
@@ -251,7 +255,8 @@ public final class SnapshotWriter
         final SnapshotAssetEncoder record = new SnapshotAssetEncoder();
         for (int id = 1; id <= venue.assets().count(); id++)
         {
-            begin(record).assetId(id).decimals((short)venue.assets().decimals(id));
+            begin(record).assetId(id).decimals((short)venue.assets().decimals(id))
+                .tradesBeforeSplit(venue.assets().tradesBeforeSplit(id));
             venue.assets().symbols().encode(id, buffer, BODY + SnapshotAssetEncoder.symbolEncodingOffset());
             send(record);
         }
@@ -530,8 +535,8 @@ public final class SnapshotWriter
             .killed(flag(venue.killSwitches().isKilled(Scope.MARKET, 0)))
             .resumeAuctionUntilNs(null == resume ? 0 : resume.auctionUntilNs)
             .resumedInstrumentId(null == resume ? NOTHING_RESUMED : resume.lastInstrumentId)
-            .timersCount(Timers.COUNT - 1);
-        for (int id = 1; id < Timers.COUNT; id++)
+            .timersCount(venue.timers().lastKind());
+        for (int id = 1; id <= venue.timers().lastKind(); id++)
         {
             timers.next().deadlineNs(venue.timers().deadlineNs(id)).timerId(venue.timers().id(id)).kind(id);
         }

@@ -1,0 +1,238 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.SaltedHash;
+import io.gavel.engine.SymbolTable;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Assets;
+import io.gavel.engine.account.CorporateAction;
+import io.gavel.engine.account.CorporateAction.Terms;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.ChangeSymbolDecoder;
+import io.gavel.schema.CorporateActionBeganEncoder;
+import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.PayDividendDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.SplitAssetDecoder;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.ByteOrder;
+import java.util.List;
+
+import static io.gavel.schema.RejectReason.ACCOUNT_CLOSED;
+import static io.gavel.schema.RejectReason.ACTION_UNDER_WAY;
+import static io.gavel.schema.RejectReason.ASSET_IS_QUOTE;
+import static io.gavel.schema.RejectReason.BALANCE_OVERFLOW;
+import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
+import static io.gavel.schema.RejectReason.INVALID_AMOUNT;
+import static io.gavel.schema.RejectReason.INVALID_PRICE;
+import static io.gavel.schema.RejectReason.INVALID_RATIO;
+import static io.gavel.schema.RejectReason.INVALID_SYMBOL;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.NO_REFERENCE_PRICE;
+import static io.gavel.schema.RejectReason.TOO_MANY;
+import static io.gavel.schema.RejectReason.UNKNOWN_ACCOUNT;
+import static io.gavel.schema.RejectReason.UNKNOWN_ASSET;
+
+/**
+ * Decides on splits, dividends and changes of symbol. No check looks at each holder, as that would hold trading up.
+ * Cash and rows are set aside for the worst case instead, so that no later slice can fail.
+ */
+final class ActionCommands
+{
+    private static final int SHARES_MAX = 1_000_000;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Assets assets;
+    private final Ledger ledger;
+    private final CorporateAction action;
+    private final LedgerCommands requests;
+    private final ActionSlices slices;
+    private final Adjustments adjustments;
+    private final Renames renames;
+
+    ActionCommands(final AdminAdapter admin, final LedgerCommands requests, final ActionSlices slices)
+    {
+        this.admin = admin;
+        this.requests = requests;
+        this.slices = slices;
+        venue = admin.venue;
+        assets = venue.assets();
+        ledger = venue.accounts().balances();
+        action = venue.corporateAction();
+        adjustments = new Adjustments(venue, admin.events);
+        renames = new Renames(venue, admin.events);
+    }
+
+    /** Emits AdminReport, CorporateActionBegan, the halts and cancels, the adjustments, and the first slice. */
+    void onSplit(final SplitAssetDecoder command)
+    {
+        final int assetId = command.assetId();
+        final int newShares = command.newShares();
+        final int oldShares = command.oldShares();
+        final BigDecimal price = BigDecimal.valueOf(command.cashAmount(), command.cashDecimals());
+        if (requests.isAnswered(command.requestKey(), SplitAssetDecoder.TEMPLATE_ID, command.payerAccountId(),
+            digest(price, command.cashAssetId()), assetId, Ledger.key(newShares, oldShares)))
+        {
+            return;
+        }
+        final RejectReason asset = checkAsset(assetId, command.requestKey());
+        if (NONE != asset || !isRatio(newShares, oldShares))
+        {
+            admin.answer(0, NONE != asset ? asset : INVALID_RATIO);
+            return;
+        }
+        final Terms stated = new Terms(CorporateActionType.SPLIT, assetId, newShares, oldShares, price,
+            cashAssetId(assetId, command.cashAssetId()), (int)command.payerAccountId());
+        final Terms terms = 0 != price.signum() || !stated.paysCash() ? stated : new Terms(stated.type(), assetId,
+            newShares, oldShares, adjustments.referencePrice(stated), stated.cashAssetId(), stated.payerAccountId());
+        decide(terms,
+            terms.quantity(ledger.total(assetId), RoundingMode.DOWN) > Ledger.TOTAL_MAX ? BALANCE_OVERFLOW :
+            !adjustments.fit(terms) ? INVALID_PRICE : checkCash(terms, command.payerAccountId()));
+    }
+
+    private static boolean isRatio(final int newShares, final int oldShares)
+    {
+        return newShares != oldShares && Math.min(newShares, oldShares) > 0 &&
+            Math.max(newShares, oldShares) <= SHARES_MAX;
+    }
+
+    /** Emits what a split does. */
+    void onDividend(final PayDividendDecoder command)
+    {
+        final int assetId = command.assetId();
+        final BigDecimal amount = BigDecimal.valueOf(command.cashAmount(), command.cashDecimals());
+        if (requests.isAnswered(command.requestKey(), PayDividendDecoder.TEMPLATE_ID, command.payerAccountId(),
+            digest(amount, command.cashAssetId()), assetId, 0))
+        {
+            return;
+        }
+        final RejectReason asset = checkAsset(assetId, command.requestKey());
+        final Terms terms = new Terms(CorporateActionType.CASH_DIVIDEND, assetId, 1, 1, amount,
+            cashAssetId(assetId, command.cashAssetId()), (int)command.payerAccountId());
+        decide(terms,
+            NONE != asset ? asset : 0 == amount.signum() ? INVALID_AMOUNT : checkCash(terms, command.payerAccountId()));
+    }
+
+    /** Emits AdminReport, CorporateActionBegan, the halts and cancels, AssetRenamed and InstrumentRenamed. */
+    void onChangeSymbol(final ChangeSymbolDecoder command)
+    {
+        final int assetId = command.assetId();
+        final int symbolAt = command.offset() + ChangeSymbolDecoder.symbolEncodingOffset();
+        if (requests.isAnswered(command.requestKey(), ChangeSymbolDecoder.TEMPLATE_ID,
+            command.buffer().getLong(symbolAt, ByteOrder.LITTLE_ENDIAN),
+            command.buffer().getLong(symbolAt + Long.BYTES, ByteOrder.LITTLE_ENDIAN), assetId, 0))
+        {
+            return;
+        }
+        final RejectReason asset = checkAsset(assetId, command.requestKey());
+        final RejectReason reason =
+            NONE != asset ? asset :
+            !SymbolTable.isSymbol(command.buffer(), symbolAt) ? INVALID_SYMBOL :
+            renames.check(assetId, command.symbol());
+        if (admin.answer(action.actionId + 1, reason))
+        {
+            begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
+            renames.apply(assetId, command.symbol());
+            slices.step();
+        }
+    }
+
+    private static long digest(final BigDecimal cash, final int cashAssetId)
+    {
+        return SaltedHash.mix(cash.unscaledValue().longValueExact(), Ledger.key(cash.scale(), cashAssetId));
+    }
+
+    private RejectReason checkAsset(final int assetId, final long requestKey)
+    {
+        boolean isQuote = false;
+        for (int id = 1; id <= venue.instruments().count(); id++)
+        {
+            final Instrument instrument = venue.instruments().get(id);
+            isQuote |= assetId == instrument.quoteAssetId() && !instrument.trading().isDelisted;
+        }
+        return !assets.exists(assetId) ? UNKNOWN_ASSET :
+            requestKey < 0 ? INVALID_AMOUNT :
+            isQuote ? ASSET_IS_QUOTE :
+            action.isUnderWay ? ACTION_UNDER_WAY : NONE;
+    }
+
+    // The stated one, else what the asset's oldest listed instrument is paid in, else 0.
+    private int cashAssetId(final int assetId, final int statedId)
+    {
+        final List<Instrument> listed = venue.instruments().listedOfBase(assetId);
+        return 0 != statedId || listed.isEmpty() ? statedId : listed.get(0).quoteAssetId();
+    }
+
+    // What a split without fractions is given has to be right too.
+    private RejectReason checkCash(final Terms terms, final long payerId)
+    {
+        final boolean pays = terms.paysCash();
+        final boolean isCash = assets.exists(terms.cashAssetId()) && terms.cashAssetId() != terms.assetId();
+        return !isCash && (pays || 0 != terms.cashAssetId()) ? UNKNOWN_ASSET :
+            !isAmount(terms.cash()) ? INVALID_AMOUNT :
+            !venue.accounts().exists(payerId) && (pays || 0 != payerId) ? UNKNOWN_ACCOUNT :
+            !pays ? NONE :
+            AccountStatus.CLOSED == venue.accounts().status((int)payerId) ? ACCOUNT_CLOSED :
+            0 == terms.cash().signum() ? NO_REFERENCE_PRICE : checkMeans(terms);
+    }
+
+    private static boolean isAmount(final BigDecimal cash)
+    {
+        return cash.signum() >= 0 && cash.scale() <= Assets.DECIMALS_MAX &&
+            cash.unscaledValue().bitLength() < Long.SIZE;
+    }
+
+    private RejectReason checkMeans(final Terms terms)
+    {
+        final long availableMinor = ledger.available(ledger.find(terms.payerAccountId(), terms.cashAssetId()));
+        final int rows = newRowsMax(terms);
+        return cashMaxMinor(terms).compareTo(BigDecimal.valueOf(availableMinor)) > 0 ? INSUFFICIENT_BALANCE :
+            ledger.roomFor(rows) && admin.capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
+    }
+
+    // The dividend of all but the payer's own holding, or the largest fraction for each account that has a row.
+    private BigDecimal cashMaxMinor(final Terms terms)
+    {
+        final int assetId = terms.assetId();
+        return terms.isSplit() ?
+            terms.worthMinor(terms.oldShares() - 1, assets).multiply(BigDecimal.valueOf(ledger.rowCountIn(assetId))) :
+            terms.cashMinor(
+                ledger.total(assetId) - ledger.balance(ledger.find(terms.payerAccountId(), assetId)), assets);
+    }
+
+    private int newRowsMax(final Terms terms)
+    {
+        return Math.min(
+            ledger.rowCountIn(terms.assetId()), venue.accounts().count() - ledger.rowCountIn(terms.cashAssetId()));
+    }
+
+    private void decide(final Terms terms, final RejectReason reason)
+    {
+        if (!admin.answer(action.actionId + 1, reason))
+        {
+            return;
+        }
+        begin(terms, "");
+        if (terms.paysCash())
+        {
+            slices.setAside(cashMaxMinor(terms).longValueExact(), newRowsMax(terms));
+        }
+        adjustments.apply(terms);
+        slices.step();
+    }
+
+    private void begin(final Terms terms, final String newSymbol)
+    {
+        action.begin(terms);
+        requests.remember(action.actionId);
+        admin.events.begin(new CorporateActionBeganEncoder()).actionId(action.actionId).actionType(terms.type())
+            .assetId(terms.assetId()).newShares(terms.newShares()).oldShares(terms.oldShares())
+            .cashAmount(terms.cash().unscaledValue().longValueExact()).cashDecimals((short)terms.cash().scale())
+            .cashAssetId(terms.cashAssetId()).symbol(assets.symbols().symbol(terms.assetId())).newSymbol(newSymbol);
+        slices.stopTrading();
+    }
+}

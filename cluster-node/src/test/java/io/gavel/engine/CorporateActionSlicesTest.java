@@ -1,0 +1,131 @@
+package io.gavel.engine;
+
+import static io.gavel.engine.SmallVenue.OPERATOR;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.capacity.Table;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.TimeInForce;
+import java.math.BigDecimal;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Actions on more holders and orders than one slice takes. Account N holds N shares, and only the payer has cash. */
+class CorporateActionSlicesTest
+{
+    private static final int HOLDERS = 2_500;
+    private static final int USD = 1;
+    private static final int SHARE = 2;
+    private static final int PAYER = HOLDERS + 1;
+    private static final long CASH_MINOR = 1L << 50;
+
+    private final SmallVenue small = new SmallVenue(Behaviour.SIXTH);
+    private final AdminEncoder admin = new AdminEncoder(small.encoder);
+    private int trader;
+
+    @BeforeEach
+    void setUp()
+    {
+        for (int account = 1; account <= HOLDERS; account++)
+        {
+            small.send(OPERATOR, small.encoder.addAccount(seq(), OPERATOR));
+            small.send(OPERATOR, small.encoder.adjustBalance(seq(), account, SHARE, account));
+        }
+        trader = small.addTrader();
+        for (int i = 0; i < 1_100; i++)
+        {
+            assertEquals(RejectReason.NONE, small.buy(trader, 1, TimeInForce.GTC));
+        }
+    }
+
+    @Test
+    void shouldPayEachHolderOnceThroughRestartsAndNewLeaders()
+    {
+        assertEquals(RejectReason.NONE,
+            small.send(OPERATOR, admin.dividend(seq(), SHARE, new BigDecimal("0.00015"), 0, PAYER)));
+
+        assertEquals(3, finish());
+        for (int account = 1; account <= HOLDERS; account++)
+        {
+            assertEquals(account * 3L / 2, balance(account, USD));
+        }
+        assertEquals(CASH_MINOR - small.venue().corporateAction().paidMinor, balance(PAYER, USD));
+        assertEquals(0, ledger().held(ledger().find(PAYER, USD)));
+    }
+
+    @Test
+    void shouldSplitEachHoldingOnceThroughRestartsAndNewLeaders()
+    {
+        assertEquals(RejectReason.NONE,
+            small.send(OPERATOR, admin.split(seq(), SHARE, 2, 7, new BigDecimal("70"), 0, PAYER)));
+
+        assertEquals(3, finish());
+        long shares = 0;
+        for (int account = 1; account <= HOLDERS; account++)
+        {
+            assertEquals(account * 2 / 7, balance(account, SHARE));
+            assertEquals(account * 2 % 7 * 100_000L, balance(account, USD));
+            shares += balance(account, SHARE);
+        }
+        assertEquals(shares, ledger().total(SHARE));
+        assertEquals(CASH_MINOR, ledger().total(USD));
+    }
+
+    @Test
+    void shouldRefuseWhereTheHoldersCashBalancesDoNotFit()
+    {
+        small.venue().capacity().measure(small.venue());
+        final long bytes = small.venue().capacity().usedBytes() + (HOLDERS - 1L) * Table.BALANCE_BYTES;
+        small.notice(new NodeNotice(bytes, bytes, false));
+
+        assertEquals(RejectReason.TOO_MANY,
+            small.send(OPERATOR, admin.dividend(seq(), SHARE, BigDecimal.ONE, 0, PAYER)));
+        assertEquals(1_100, small.venue().orders().openCount());
+    }
+
+    // Gives the number of slices after the first.
+    private int finish()
+    {
+        int slices = 0;
+        for (; small.venue().corporateAction().isUnderWay; slices++)
+        {
+            small.restart();
+            small.exchange.onNewLeadershipTerm(1, Behaviour.SIXTH);
+            assertFrozen();
+            small.exchange.onTimer(small.venue().timers().id(Timers.MASS_CANCELS), 1);
+            small.exchange.onTimer(small.venue().timers().id(Timers.CORPORATE_ACTION), 1);
+        }
+        assertEquals(0, small.venue().orders().openCount());
+        assertTrue(small.venue().instruments().get(1).trading().isContinuous());
+        assertTrue(ledger().roomFor(Ledger.ROWS_MAX - ledger().rowCount()));
+        return slices;
+    }
+
+    private void assertFrozen()
+    {
+        assertEquals(RejectReason.ACTION_UNDER_WAY, small.send(OPERATOR, admin.transfer(seq(), HOLDERS, 1, SHARE, 1)));
+        assertEquals(RejectReason.INSTRUMENT_HALTED, small.buy(trader, 1, TimeInForce.GTC));
+        assertEquals(RejectReason.INSUFFICIENT_BALANCE, small.send(OPERATOR, small.encoder.adjustBalance(
+            seq(), PAYER, USD, small.venue().corporateAction().heldMinor - balance(PAYER, USD) - 1)));
+        assertFalse(ledger().roomFor(Ledger.ROWS_MAX - ledger().rowCount()));
+    }
+
+    private long seq()
+    {
+        return small.seq(OPERATOR);
+    }
+
+    private Ledger ledger()
+    {
+        return small.venue().accounts().balances();
+    }
+
+    private long balance(final int account, final int asset)
+    {
+        return ledger().balance(ledger().find(account, asset));
+    }
+}
