@@ -12,6 +12,7 @@ import io.gavel.benchmarks.fix.FixCommand;
 import io.gavel.benchmarks.idle.IdleCommand;
 import io.gavel.benchmarks.observed.ObservedCommand;
 import io.gavel.benchmarks.recovery.RecoveryCommand;
+import io.gavel.benchmarks.reports.ReportsCommand;
 import io.gavel.benchmarks.rest.RestCommand;
 import io.gavel.benchmarks.restart.GatewayRestartCommand;
 import io.gavel.benchmarks.warmup.WarmUpCommand;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Command;
         DurabilityCommand.class, EngineCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, ObservedCommand.class,
-        RecoveryCommand.class, RestCommand.class, WarmUpCommand.class})
+        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class})
 public final class BenchCommand extends CommandGroup
 {
 }

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
@@ -237,7 +238,7 @@ public final class Reporter implements Monitored, AutoCloseable
         final String sentence = cause + ". The reporter skips nothing, so it stops. What it has stays readable. " +
             "To go on from the venue's balances, start it with a new directory and database";
         stopped.complete(sentence);
-        return new IllegalStateException(sentence);
+        return new CancellationException(sentence);
     }
 
     private void file()

@@ -13,6 +13,7 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -47,7 +47,8 @@ public final class ReportedVenue implements EngineOutput, EventSource
     final AdminEncoder admin = new AdminEncoder(encoder);
     private final List<byte[]> batches = Collections.synchronizedList(new ArrayList<>());
     private final Map<Long, Long> timers = new TreeMap<>();
-    private final List<Checkpoint> restores = new CopyOnWriteArrayList<>();
+    // Guarded by the batches.
+    private Epochs lineage = Epochs.NONE;
     private Exchange exchange = new Exchange(this, BEHAVIOUR);
     private RejectReason reason;
     private long nowNs;
@@ -112,11 +113,17 @@ public final class ReportedVenue implements EngineOutput, EventSource
                 synchronized (batches)
                 {
                     final int epoch = reached.epoch();
-                    restores.stream().filter(kept -> kept.epoch() == epoch && kept.eventSeq() < reached.eventSeq())
-                        .findFirst().ifPresent(kept ->
-                        {
-                            throw new LostEventsException(new LostEvents(kept.eventSeq(), reached.eventSeq(), 1, kept));
-                        });
+                    final Epochs epochs = lineage;
+                    if (0 != epoch && epochs.restores().stream().noneMatch(restore -> restore.epoch() == epoch))
+                    {
+                        throw new LostEventsException(new LostEvents(0, reached.eventSeq(), 1, Checkpoint.BEGINNING));
+                    }
+                    final long keptSeq = epochs.keptSeq(epoch);
+                    if (keptSeq < reached.eventSeq())
+                    {
+                        throw new LostEventsException(new LostEvents(
+                            keptSeq, reached.eventSeq(), 1, new Checkpoint(keptSeq, keptSeq, 0, 0, epoch)));
+                    }
                     final long seq = reached.eventSeq() + 1;
                     if (seq > Math.min(batches.size(), lastSeq.getAsLong()))
                     {
@@ -178,6 +185,13 @@ public final class ReportedVenue implements EngineOutput, EventSource
             exchange.onTimer(timerId, nowNs);
         }
         nowNs = Math.max(nowNs, untilNs);
+    }
+
+    /** The same as a venue that was down meanwhile: a timer that is overdue fires once. */
+    public void jumpTo(final Instant time)
+    {
+        nowNs = Math.max(nowNs, ChronoUnit.NANOS.between(Instant.EPOCH, time));
+        advanceTo(time);
     }
 
     public void advance(final Duration duration)
@@ -327,12 +341,12 @@ public final class ReportedVenue implements EngineOutput, EventSource
         synchronized (batches)
         {
             batches.subList((int)backup.place.eventSeq(), batches.size()).clear();
-            restores.add(backup.place);
             timers.clear();
             timers.putAll(backup.timers);
             exchange = RecordedOutput.restore(backup.snapshot, this);
             nowNs += 2_000_000_000L;
             exchange.onNewLeadershipTerm(nowNs, BEHAVIOUR, venue().lineage().events().restores().size() + 1);
+            lineage = venue().lineage().events();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,12 +32,24 @@ public final class VenueCommands
     private final OrderCancelRequestEncoder cancel = new OrderCancelRequestEncoder();
     private final OrderCancelReplaceRequestEncoder replace = new OrderCancelReplaceRequestEncoder();
     private final Long2LongCounterMap clientSeqs = new Long2LongCounterMap(0);
-    private final CommandTape tape;
+    private final Sink tape;
     private int assets;
     private long timeNs = COMMAND_NS;
 
+    /** Takes each command, as {@link CommandTape#add} does. */
+    public interface Sink
+    {
+        void add(long sessionId, long timeNs, DirectBuffer buffer, int offset, int length);
+    }
+
     /** Nothing encoded. */
     public VenueCommands(final CommandTape tape)
+    {
+        this(tape::add);
+    }
+
+    /** For who executes each command at once. */
+    public VenueCommands(final Sink tape)
     {
         this.tape = tape;
     }
@@ -202,14 +215,16 @@ public final class VenueCommands
         add(session(participant), newOrder.encodedLength());
     }
 
-    void cancel(final int participant, final long orderId)
+    /** Cancels an order of a participant, from 0. */
+    public void cancel(final int participant, final long orderId)
     {
         cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(nextSeq(session(participant)))
             .orderId(orderId).origClOrdId("");
         add(session(participant), cancel.encodedLength());
     }
 
-    void replace(final int participant, final long orderId, final long priceTicks, final long lots)
+    /** Replaces one. */
+    public void replace(final int participant, final long orderId, final long priceTicks, final long lots)
     {
         replace.wrapAndApplyHeader(buffer, 0, header).clientSeq(nextSeq(session(participant)))
             .orderId(orderId).priceTicks(priceTicks).orderQtyLots(lots)

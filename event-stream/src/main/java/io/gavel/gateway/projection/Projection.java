@@ -25,6 +25,7 @@ import java.util.Iterator;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -404,6 +405,11 @@ public abstract class Projection<R> implements AutoCloseable
             refusal.complete(unknown);
             return;
         }
+        if (failure instanceof CancellationException)
+        {
+            // The writer gives up, and its process says why.
+            return;
+        }
         final String message = String.valueOf(failure.getMessage()).replaceAll("\\s+", " ");
         if (toldFailures.add(message))
         {
@@ -470,8 +476,8 @@ public abstract class Projection<R> implements AutoCloseable
                 writer = writer(connection);
                 if (eventSeq > kept.eventSeq() && (0 == kept.eventSeq() || !writer.goBack(kept)))
                 {
-                    LOGGER.log(Level.WARNING, name + ": written anew from the events that the venue has");
                     clear();
+                    LOGGER.log(Level.WARNING, name + ": written anew from the events that the venue has");
                 }
                 release();
                 triedNs = System.nanoTime() - RETRY_NS;

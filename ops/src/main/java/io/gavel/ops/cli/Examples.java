@@ -181,6 +181,7 @@ public final class Examples
         bench recovery --orders 100000
         bench fix
         bench fix --sessions 5 --warm-up 20
+        bench reports --orders 1e6 --executions 1e6
         bench rest
         bench rest --traders 100 --warm-up 20
         bench warmup

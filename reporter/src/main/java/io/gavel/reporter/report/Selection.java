@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The part of the ledger that a query means: its days, and the accounts that it may see. For one thread. */
 public final class Selection
@@ -28,6 +29,8 @@ public final class Selection
     private final List<Day> days;
     private final Period.Found period;
     private final Catalog catalog;
+    // A query may name what was added or renamed later.
+    private final Catalog newest;
     private final int participantId;
     private final long participantAddedNs;
     // 0 for all.
@@ -49,7 +52,7 @@ public final class Selection
             throw ReportException.missing("the ledger begins on " + days.get(0).date() + ", with a snapshot");
         }
         catalog = ledger.catalog(range().endDayId());
-        final Catalog newest = range().endDayId() > days.size() ? catalog : ledger.catalog(Integer.MAX_VALUE);
+        newest = range().endDayId() > days.size() ? catalog : ledger.catalog(Integer.MAX_VALUE);
         if (isForTrader() && query.text("participant").isPresent())
         {
             throw ReportException.wrong("participant: a trader gets its own reports only");
@@ -138,7 +141,8 @@ public final class Selection
     /** The asset that a name of the query gives the symbol of. */
     public Optional<Asset> asset(final String name)
     {
-        return query.read(name, "the symbol of an asset", symbol -> catalog.asset(symbol).orElse(null));
+        return query.read(name, "the symbol of an asset",
+            symbol -> catalog.asset(symbol).or(() -> newest.asset(symbol)).orElse(null));
     }
 
     /** Which asset ids {@code asset} means: all, where it is not given. */
@@ -151,7 +155,8 @@ public final class Selection
     /** Which instrument ids {@code symbol} means: all, where it is not given. */
     public IntPredicate instruments()
     {
-        final Optional<Set<Integer>> ids = query.text("symbol").map(symbol -> catalog.instruments().stream()
+        final Optional<Set<Integer>> ids = query.text("symbol").map(symbol -> Stream.of(catalog, newest)
+            .flatMap(each -> each.instruments().stream())
             .filter(listing -> listing.symbol().equals(symbol)).map(Listing::instrumentId).collect(Collectors.toSet()));
         if (ids.isPresent() && ids.get().isEmpty())
         {

@@ -1,0 +1,132 @@
+package io.gavel.benchmarks.reports;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.benchmarks.Benchmark;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Progress;
+import io.gavel.ops.cli.Table;
+import io.gavel.reporter.Reporter;
+import io.gavel.reporter.ledger.Ledger;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+
+/** Measures whether what comes after the trade keeps up with a venue, and stays small and quick as its data grows. */
+@Command(name = "reports", description = "The reporter and the export to Kafka, fed from a recording.")
+public final class ReportsCommand extends Benchmark
+{
+    private static final long COUNT_MIN = 2_000;
+    private static final long COUNT_MAX = 1_000_000_000;
+    private static final double MIB = 1 << 20;
+
+    @Option(names = "--orders", defaultValue = "2e6", paramLabel = "COUNT",
+        description = "Orders of the usual mix, for the rates; 0 for none (default: ${DEFAULT-VALUE}).")
+    private BigDecimal orders;
+
+    @Option(names = "--executions", defaultValue = "1e7", paramLabel = "COUNT",
+        description = "Executions that the statements are out of; 0 for none (default: ${DEFAULT-VALUE}).")
+    private BigDecimal executions;
+
+    @Option(names = "--dir", paramLabel = "DIR",
+        description = "Where recordings and ledgers are written (default: the directory for temporary files).")
+    private Path directory;
+
+    private final ObjectNode document = Output.object();
+    private final Table table = new Table("what", ">measured");
+
+    @Override
+    protected void check()
+    {
+        Map.of("--orders", orders, "--executions", executions).forEach((option, count) ->
+            output.checkRange(option, (long)count.doubleValue(), 0 == count.signum() ? 0 : COUNT_MIN, COUNT_MAX));
+        if (0 == orders.signum() && 0 == executions.signum())
+        {
+            throw output.wrongArgument("--orders and --executions are both 0: expected something to measure");
+        }
+        directory = writable("--dir", directory);
+    }
+
+    @Override
+    protected Report measure(final Progress progress) throws Exception
+    {
+        final Path work = Files.createTempDirectory(directory, "gavel-reports");
+        try
+        {
+            if (0 != orders.signum())
+            {
+                final Recording usual =
+                    new Recording(work.resolve("usual"), Recording.Mix.USUAL, orders.longValue(), progress);
+                measureRates(usual, work.resolve("rates"), progress);
+            }
+            if (0 != executions.signum())
+            {
+                measureGrowth(new Recording(work.resolve("trades"), Recording.Mix.ALL_TRADE, executions.longValue(),
+                    progress), work.resolve("growth"), progress);
+            }
+            return new Report(document, table.toString(), null);
+        }
+        finally
+        {
+            IoUtil.delete(work.toFile(), false);
+        }
+    }
+
+    private void measureRates(final Recording recording, final Path data, final Progress progress)
+        throws IOException, InterruptedException
+    {
+        try (ReporterRun run = new ReporterRun(recording, data, progress))
+        {
+            final double seconds = run.await(recording.events());
+            add("ledgerOrdersPerSecond", "orders a second into the ledger", "%,.0f", recording.orders() / seconds);
+            add("filesOrdersPerSecond", "orders a second into the day's files", "%,.0f",
+                recording.orders() / (run.awaitFiles() - seconds));
+            run.slowestStatement();
+            add("ledgerBytesPerOrder", "bytes of ledger for an order", "%.0f",
+                (double)run.diskBytes(Ledger.FILE_NAME) / recording.orders());
+            add("filesBytesPerOrder", "bytes of files for an order", "%.0f",
+                (double)run.diskBytes(Reporter.DAYS) / recording.orders());
+        }
+    }
+
+    // The day stays open, so that no files are written meanwhile.
+    private void measureGrowth(final Recording recording, final Path data, final Progress progress)
+        throws IOException, InterruptedException
+    {
+        final long lastSeq = recording.events() - Recording.NEXT_DAY_EVENTS;
+        recording.holdAt(lastSeq / 10);
+        try (ReporterRun run = new ReporterRun(recording, data, progress))
+        {
+            run.await(lastSeq / 10);
+            add("heapMibAtATenth", "MiB of heap after a tenth of the executions", "%.1f", heapBytes() / MIB);
+            recording.holdAt(lastSeq);
+            add("executionsPerSecond", "orders a second where each one trades", "%,.0f",
+                recording.executions() / run.await(lastSeq));
+            add("heapMibAtTheEnd", "MiB of heap after all", "%.1f", heapBytes() / MIB);
+            add("ledgerBytesPerExecution", "bytes of ledger for an order that trades", "%.0f",
+                (double)run.diskBytes(Ledger.FILE_NAME) / recording.executions());
+            add("statementSeconds", String.format(Locale.ROOT, "seconds for the slowest statement, of %,d executions",
+                recording.executions()), "%.2f", run.slowestStatement());
+        }
+    }
+
+    /** What a full collection leaves. */
+    static long heapBytes()
+    {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    private void add(final String key, final String what, final String format, final double value)
+    {
+        document.put(key, value);
+        table.row(what, String.format(Locale.ROOT, format, value));
+    }
+}

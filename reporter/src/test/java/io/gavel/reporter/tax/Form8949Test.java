@@ -1,0 +1,178 @@
+package io.gavel.reporter.tax;
+
+import io.gavel.ops.csv.CsvFile;
+import io.gavel.ops.csv.CsvRow;
+import io.gavel.reporter.Kind;
+import io.gavel.reporter.ReportedLedger;
+import io.gavel.reporter.SmallMarket;
+import io.gavel.text.TextFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+class Form8949Test extends SmallMarket
+{
+    private static final Path IRS = Path.of("../../shared/data/wash-sales-irs550");
+    private static final DateTimeFormatter AMERICAN = DateTimeFormatter.ofPattern("M/d/uuuu");
+
+    private String gains(final String... options) throws IOException
+    {
+        final String[] query = Stream.concat(Stream.of("participant", "alice", "to", "today"), Stream.of(options))
+            .toArray(String[]::new);
+        return ReportedLedger.lines(ledger.rows(Kind.TAX, query),
+            "description", "date_acquired", "proceeds", "basis", "code", "adjustment", "gain", "box", "note");
+    }
+
+    @Test
+    void shouldSellTheOldestLotsWithTheirFeesAndShowWhatIsNotKnown() throws IOException
+    {
+        venue.setFees(HOUSE, 10_000, 10_000);
+        aliceBuys(3, 10_000);
+        on("2008-01-03");
+        aliceBuys(3, 11_000);
+        venue.adjust(ALICE, ACME, 5);
+        on("2009-01-03");
+        aliceSells(8, 12_000);
+
+        assertEquals("""
+            3 ACME 2008-01-02 356.40 303.00 53.40 F
+            3 ACME 2008-01-03 356.40 333.30 23.10 C
+            2 ACME unknown 237.60 unknown unknown
+            """, gains());
+    }
+
+    @Test
+    void shouldCountATradeAsItsBustOrCorrectionLeftIt() throws IOException
+    {
+        final long busted = aliceBuys(5, 1_000);
+        final long corrected = aliceBuys(10, 2_000);
+        aliceSells(2, 3_000);
+        on("2008-01-03");
+        venue.bust(busted);
+        venue.correct(corrected, 8, 2_500);
+
+        assertEquals("2 ACME 2008-01-02 60.00 50.00 10.00 C\n", gains());
+    }
+
+    @Test
+    void shouldCarryLotsBetweenAParticipantsAccountsOnly() throws IOException
+    {
+        aliceBuys(2, 1_000);
+        on("2025-02-03");
+        venue.transfer(ALICE, ALICES_OTHER, ACME, 2);
+        venue.transfer(BOB, ALICES_OTHER, ACME, 1);
+        venue.trade(BOB, ALICES_OTHER, 1, 3, 1_500);
+
+        assertEquals("2 ACME 2008-01-02 30.00 20.00 10.00 L\n1 ACME unknown 15.00 unknown unknown\n",
+            gains("account", "4", "digital", "ACME"));
+    }
+
+    @Test
+    void shouldApplyWashSalesOnlyWhereAskedAndKeepALossProvisionalForThirtyDays() throws IOException
+    {
+        aliceBuys(10, 1_000);
+        on("2008-12-20");
+        aliceSells(6, 900);
+        on("2009-01-19");
+        aliceBuys(2, 800);
+
+        assertEquals("6 ACME 2008-01-02 54.00 60.00 -6.00 C\n", gains());
+        assertEquals("6 ACME 2008-01-02 54.00 60.00 W 2.00 -4.00 C provisional through 2009-01-19\n",
+            gains("washSales", "ACME", "to", "2008-12-31"));
+        on("2009-01-20");
+        aliceBuys(2, 800);
+        assertEquals("6 ACME 2008-01-02 54.00 60.00 W 2.00 -4.00 C\n", gains("washSales", "all"));
+    }
+
+    @Test
+    void shouldNotReplaceAPurchaseByItsOwnRest() throws IOException
+    {
+        aliceBuys(10, 1_000);
+        aliceSells(4, 900);
+        on("2008-03-03");
+
+        assertEquals("4 ACME 2008-01-02 36.00 40.00 -4.00 C\n", gains("washSales", "all"));
+    }
+
+    /** What stays open in an example is sold years later, which shows its basis and its holding period. */
+    @ParameterizedTest
+    @CsvSource({"1, 250", "2, 750", "3, 1000", "4, 3300"})
+    void shouldAgreeWithTheExamplesOfPublication550(final int example, final int disallowed) throws IOException
+    {
+        if (!Files.isDirectory(IRS))
+        {
+            System.out.println("skipped: the examples are not in " + IRS);
+            abort();
+        }
+        final Map<LocalDate, List<Runnable>> trades = new TreeMap<>();
+        final Map<LocalDate, long[]> sales = new TreeMap<>();
+        for (final CsvRow lot : lots("irs550_example_" + example + ".csv"))
+        {
+            final long shares = lot.whole("Cnt");
+            final long cents = lot.whole("Basis") * 100 / shares;
+            trades.computeIfAbsent(date(lot, "BuyDate"), day -> new ArrayList<>()).add(() -> aliceBuys(shares, cents));
+            if (!lot.text("SellDate").isEmpty())
+            {
+                sales.merge(date(lot, "SellDate"), new long[]{shares, lot.whole("Proceeds") * 100 / shares},
+                    (first, second) -> new long[]{first[0] + second[0], first[1]});
+            }
+        }
+        sales.forEach((date, sale) ->
+            trades.computeIfAbsent(date, day -> new ArrayList<>()).add(() -> aliceSells(sale[0], sale[1])));
+        trades.forEach((date, ofDay) ->
+        {
+            on(date.toString());
+            ofDay.forEach(Runnable::run);
+        });
+        on("2020-01-02");
+        aliceSells(venue.balance(ALICE, ACME), 20_000);
+
+        final Map<String, BigDecimal> expected = new TreeMap<>();
+        for (final CsvRow lot : lots("irs550_example_" + example + "_out.csv"))
+        {
+            expected.merge("basis " + date(lot, "BuyDate"), lot.decimal("Basis").setScale(2), BigDecimal::add);
+        }
+        expected.put("disallowed", BigDecimal.valueOf(disallowed).setScale(2));
+        final Map<String, BigDecimal> actual = new TreeMap<>();
+        for (final Map<String, String> row : ledger.rows(Kind.TAX, "account", "1", "to", "today", "washSales", "ACME"))
+        {
+            actual.merge("basis " + row.get("date_acquired"), new BigDecimal(row.get("basis")), BigDecimal::add);
+            actual.merge("disallowed", new BigDecimal("0" + row.get("adjustment")), BigDecimal::add);
+        }
+        assertEquals(expected, actual);
+    }
+
+    private static List<CsvRow> lots(final String name) throws IOException
+    {
+        final List<CsvRow> rows = new ArrayList<>();
+        try (CsvFile csv = new CsvFile(TextFile.open(IRS.resolve(name)), name,
+            List.of("Cnt", "BuyDate", "Basis", "SellDate", "Proceeds"), List.of()))
+        {
+            for (CsvRow row = csv.next(); null != row; row = csv.next())
+            {
+                rows.add(row);
+            }
+        }
+        return rows;
+    }
+
+    private static LocalDate date(final CsvRow row, final String column)
+    {
+        return LocalDate.parse(row.text(column), AMERICAN);
+    }
+}
