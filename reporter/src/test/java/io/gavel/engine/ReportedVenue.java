@@ -18,6 +18,7 @@ import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,7 +42,7 @@ public final class ReportedVenue implements EngineOutput, EventSource
     /** A tick of one cent. */
     public static final long CENT = 10_000_000_000L;
 
-    private static final int BEHAVIOUR = Behaviour.FIFTH;
+    private static final int BEHAVIOUR = Behaviour.SIXTH;
 
     final CommandEncoder encoder = new CommandEncoder();
     final AdminEncoder admin = new AdminEncoder(encoder);
@@ -308,6 +309,30 @@ public final class ReportedVenue implements EngineOutput, EventSource
     public RejectReason correct(final long matchId, final long lots, final long priceTicks)
     {
         return send(0, admin.correctTrade(seq(0), matchId, lots, priceTicks));
+    }
+
+    /** Fractions are paid at a price in USD. It is done when this returns. */
+    public RejectReason split(
+        final int assetId, final int newShares, final int oldShares, final String price, final int payerId)
+    {
+        return act(admin.split(seq(0), assetId, newShares, oldShares, new BigDecimal(price), USD, payerId));
+    }
+
+    public RejectReason dividend(final int assetId, final String amount, final int payerId)
+    {
+        return act(admin.dividend(seq(0), assetId, new BigDecimal(amount), USD, payerId));
+    }
+
+    public RejectReason rename(final int assetId, final String symbol)
+    {
+        return act(admin.rename(seq(0), assetId, symbol));
+    }
+
+    private RejectReason act(final int length)
+    {
+        final RejectReason result = send(0, length);
+        advance(Duration.ofSeconds(1));
+        return result;
     }
 
     public void closeDay()

@@ -123,6 +123,28 @@ class ReportsTest extends SmallMarket
     }
 
     @Test
+    void shouldShowCorporateActionsAndKeepTheOldSymbolOnEarlierDays() throws IOException
+    {
+        aliceBuys(5, 10_000);
+        on("2008-01-03");
+        venue.dividend(ACME, "0.25", BOB);
+        venue.split(ACME, 3, 2, "60", BOB);
+        venue.rename(ACME, "APEX");
+
+        assertEquals("""
+            OPENING USD 99500.00
+            OPENING APEX 5
+            DIVIDEND USD 1.25 99501.25 on APEX
+            CASH_IN_LIEU USD 30.00 99531.25 on APEX
+            SPLIT APEX 2 7 3 for 2
+            CLOSING USD 99531.25
+            CLOSING APEX 7
+            """, statement("account", "1"));
+        assertEquals("ACME\n",
+            ReportedLedger.lines(ledger.rows(Kind.TRADES, "day", "yesterday", "symbol", "APEX"), "symbol"));
+    }
+
+    @Test
     void shouldTellWhoHeldAnAssetAtATime() throws IOException
     {
         on("2008-01-03");

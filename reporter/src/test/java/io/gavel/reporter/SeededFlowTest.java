@@ -119,8 +119,8 @@ class SeededFlowTest
                 kinds.add(row.get("kind"));
             }
         }
-        assertTrue(kinds.containsAll(List.of("BUST", "CORRECTION", "FEE", "FEE_EARNED", "RESTORE", "TRANSFER")),
-            kinds::toString);
+        assertTrue(kinds.containsAll(List.of("BUST", "CORRECTION", "FEE", "FEE_EARNED", "RESTORE", "TRANSFER", "SPLIT",
+            "CASH_IN_LIEU", "DIVIDEND")), kinds::toString);
         final List<String> symbols = List.of("USD", "ACME", "F", "BTC", "1INCH");
         for (int accountId = 1; accountId <= SeededVenue.ACCOUNTS; accountId++)
         {

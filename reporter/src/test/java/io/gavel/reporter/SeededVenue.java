@@ -88,14 +88,14 @@ public final class SeededVenue
         {
             venue.closeDay();
         }
+        else if (draw < 199)
+        {
+            venue.split(2 + random.nextInt(2), 1 + random.nextInt(4), 1 + random.nextInt(4), "9.87", FEE_ACCOUNT);
+        }
         else
         {
-            act();
+            venue.dividend(2 + random.nextInt(2), "0.125", FEE_ACCOUNT);
         }
-    }
-
-    private void act()
-    {
     }
 
     private int account()

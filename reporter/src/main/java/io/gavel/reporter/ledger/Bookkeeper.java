@@ -8,6 +8,8 @@ import io.gavel.reporter.ledger.Entry.Kind;
 import io.gavel.reporter.ledger.Entry.Party;
 import io.gavel.reporter.ledger.Entry.Terms;
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.CorporateActionType;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -39,6 +41,7 @@ final class Bookkeeper
         .on(new BalanceAdjustedDecoder(), this::onAdjusted)
         .on(new TransferredDecoder(), moved ->
             move(Kind.TRANSFER, moved.fromAccountId(), moved.toAccountId(), moved.assetId(), moved.amountMinor()))
+        .on(new EntitlementDecoder(), this::onEntitlement)
         .on(new SnapshotBalancesDecoder(), held -> held.rows().forEach(row ->
             move(Kind.BROUGHT_FORWARD, Entry.OUTSIDE, row.accountId(), row.assetId(), row.balanceMinor())));
     // The event whose entry needs the next one of its kind: a trade's first execution, a bust or a correction.
@@ -152,6 +155,24 @@ final class Bookkeeper
         else
         {
             move(Kind.WITHDRAWAL, event.accountId(), Entry.OUTSIDE, event.assetId(), -event.deltaMinor());
+        }
+    }
+
+    // The cash for a fraction comes before its split, so the lots know by then what it was sold for.
+    private void onEntitlement(final EntitlementDecoder event)
+    {
+        final boolean isSplit = CorporateActionType.SPLIT == event.actionType();
+        final Terms terms = new Terms(event.actionId(), 0, 0, event.newShares(), event.oldShares());
+        final Party holder = Party.of(event.accountId(), 0);
+        if (0 != event.cashMinor())
+        {
+            book.add(isSplit ? Kind.CASH_IN_LIEU : Kind.DIVIDEND, terms, new Amount(event.assetId(), 0),
+                new Amount(event.cashAssetId(), -event.cashMinor()), holder, Party.of(event.payerAccountId(), 0));
+        }
+        if (isSplit)
+        {
+            book.add(Kind.SPLIT, terms, new Amount(event.assetId(), event.deltaMinor()),
+                new Amount(event.cashAssetId(), 0), holder, Party.of(Entry.OUTSIDE, 0));
         }
     }
 

@@ -2,9 +2,11 @@ package io.gavel.reporter.ledger;
 
 import io.gavel.events.TypedEvents;
 import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.DayRollSetDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotDayRollDecoder;
@@ -51,6 +53,9 @@ public final class Catalog
     private final TypedEvents changes = new TypedEvents()
         .on(new FeeAccountSetDecoder(), set -> feeAccountId = set.accountId())
         .on(new SnapshotMarketDecoder(), market -> feeAccountId = market.feeAccountId())
+        .on(new AssetRenamedDecoder(), this::onRenamed)
+        .on(new InstrumentRenamedDecoder(),
+            renamed -> add(relisted(instrument(renamed.instrumentId()), renamed.symbol())))
         .on(new DayRollSetDecoder(), set -> roll = Roll.of(set.zone(), set.secondOfDay()))
         .on(new SnapshotDayRollDecoder(), held -> roll = Roll.of(held.zone(), held.secondOfDay()));
 
@@ -96,6 +101,19 @@ public final class Catalog
     private void add(final Listing listing)
     {
         instruments.put(listing.instrumentId(), listing);
+    }
+
+    private void onRenamed(final AssetRenamedDecoder renamed)
+    {
+        add(renamed.assetId(), renamed.symbol(), asset(renamed.assetId()).decimals());
+        instruments.replaceAll((id, listing) -> relisted(listing, listing.symbol()));
+    }
+
+    /** With the symbols that its assets have now. */
+    private Listing relisted(final Listing old, final String symbol)
+    {
+        return new Listing(old.instrumentId(), symbol, asset(old.base().assetId()), asset(old.quote().assetId()),
+            old.tickSize(), old.lotSize());
     }
 
     /** Null where there is none. */

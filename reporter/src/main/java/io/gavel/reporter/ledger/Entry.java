@@ -44,7 +44,11 @@ public record Entry(long id, Stamp stamp, Kind kind, Terms terms, Amount base, A
         }
     }
 
-    /** What a trade or a split says beyond its amounts; 0 where it does not apply. */
+    /**
+     * What a trade or a corporate action says beyond its amounts; 0 where it does not apply.
+     *
+     * @param matchId the trade's id, or the action's.
+     */
     public record Terms(long matchId, int instrumentId, long priceTicks, int newShares, int oldShares)
     {
         static final Terms NONE = new Terms(0, 0, 0, 0, 0);

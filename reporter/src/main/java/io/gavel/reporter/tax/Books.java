@@ -10,13 +10,16 @@ import io.gavel.venue.Listing;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -28,6 +31,9 @@ final class Books
     private final Asset currency;
     private final Set<Integer> assetsWithLots = new HashSet<>();
     private final Map<Long, List<Entry>> changesByMatchId = new HashMap<>();
+    private final Set<Long> splitActionIds = new HashSet<>();
+    // One entry of each, by its id.
+    private final NavigableMap<Long, Entry> splits = new TreeMap<>();
     // Accounts of one participant that have passed lots between them share a set.
     private final Map<Long, NavigableSet<Long>> groups = new HashMap<>();
 
@@ -44,6 +50,7 @@ final class Books
         ledger.entries(Entry.Kind.BUST, this::addChange);
         ledger.entries(Entry.Kind.CORRECTION, this::addChange);
         ledger.entries(Entry.Kind.TRANSFER, this::join);
+        ledger.entries(Entry.Kind.SPLIT, this::addSplit);
     }
 
     private void addChange(final Entry change)
@@ -52,6 +59,20 @@ final class Books
         {
             changesByMatchId.computeIfAbsent(change.terms().matchId(), id -> new ArrayList<>()).add(change);
         }
+    }
+
+    private void addSplit(final Entry split)
+    {
+        if (split.holds() && splitActionIds.add(split.terms().matchId()))
+        {
+            splits.put(split.id(), split);
+        }
+    }
+
+    /** The splits that began behind one entry, and no later than another. */
+    Collection<Entry> splits(final long afterId, final long lastId)
+    {
+        return splits.subMap(afterId, false, lastId, true).values();
     }
 
     private void join(final Entry transfer)

@@ -72,7 +72,7 @@ public final class Form8949 implements Report
         final boolean looksAhead = selection.query().text("washSales").isPresent();
         books.entries(group, looksAhead ? selection.newestDay().id() + 1 : selection.range().endDayId(), entry ->
         {
-            lots.apply(entry).sales().stream().filter(this::isMeant).forEach(waiting::add);
+            lots.apply(entry).sales.stream().filter(this::isMeant).forEach(waiting::add);
             while (!waiting.isEmpty() && !mayChange(waiting.peek(), books.date(entry)))
             {
                 write(waiting.poll(), rows);

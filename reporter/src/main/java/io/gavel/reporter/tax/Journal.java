@@ -118,7 +118,9 @@ public final class Journal implements Report
         {
             rows.add("");
             rows.add(firstDate + " * \"opening balances\"");
-            writeAssets(new Lots.Change(Map.of(), List.of(), lots.all()), plain);
+            final Lots.Change held = new Lots.Change();
+            held.added.addAll(lots.all());
+            writeAssets(held, plain);
             rows.add("  " + OPENING);
         }
     }
@@ -133,7 +135,7 @@ public final class Journal implements Report
         rows.add("  event: \"" + entry.stamp().eventId() + "\"");
         writeAssets(change, plain);
 
-        final List<Sale> gains = change.sales().stream().filter(sale -> null != sale.gainMinor()).toList();
+        final List<Sale> gains = change.sales.stream().filter(sale -> null != sale.gainMinor()).toList();
         final String other = otherAccount(entry, change);
         if (gains.isEmpty())
         {
@@ -144,11 +146,7 @@ public final class Journal implements Report
         final Map<Integer, Long> rest = new TreeMap<>();
         plain.forEach((balance, minor) -> rest.merge(balance.assetId(), -minor, Long::sum));
         gains.forEach(sale -> rest.merge(books.currency().assetId(), sale.proceedsMinor.longValueExact(), Long::sum));
-        if (Entry.Kind.TRADE == entry.kind())
-        {
-            change.added().stream().map(added -> added.getValue().basisMinor).filter(Objects::nonNull).forEach(basis ->
-                rest.merge(books.currency().assetId(), -Lot.rounded(basis).longValueExact(), Long::sum));
-        }
+        rest.merge(books.currency().assetId(), -Lot.rounded(change.addedBasisMinor).longValueExact(), Long::sum);
         rest.values().removeIf(minor -> 0 == minor);
         rest.forEach((assetId, minor) -> rows.add("  " + other + "  " + units(assetId, minor)));
         rows.add("  " + account("Income", gains.get(0).accountId) + ":Gains");
@@ -157,7 +155,7 @@ public final class Journal implements Report
     /** Writes the lots, and then what they leave of the changes to the balances. The map has that afterwards. */
     private void writeAssets(final Lots.Change change, final Map<Balance, Long> plain)
     {
-        change.taken().forEach((balance, minor) ->
+        change.taken.forEach((balance, minor) ->
         {
             if (minor > 0)
             {
@@ -165,12 +163,12 @@ public final class Journal implements Report
                 plain.merge(balance, minor, Long::sum);
             }
         });
-        for (final Map.Entry<Balance, Lot> added : change.added())
+        for (final Map.Entry<Balance, Lot> added : change.added)
         {
             // Without a label, lots of one day and cost would merge.
             final Lot lot = added.getValue();
             post(added.getKey(), "Lots", lot.quantityMinor, " {{" +
-                money(null == lot.basisMinor ? BigDecimal.ZERO : lot.basisMinor) + " " + currency() + ", " +
+                money(lot.knownBasisMinor()) + " " + currency() + ", " +
                 lot.arrived + ", \"" + ++labels + (null == lot.basisMinor ? " unknown basis" : "") + "\"}}");
             plain.merge(added.getKey(), -lot.quantityMinor, Long::sum);
         }
@@ -203,7 +201,7 @@ public final class Journal implements Report
             case DIVIDEND -> DIVIDENDS;
             case TRADE, BUST, CORRECTION ->
                 !group.contains(entry.to().accountId()) && !group.contains(entry.from().accountId()) ? FEES :
-                change.sales().stream().anyMatch(sale -> null == sale.lot.basisMinor) ? UNKNOWN_BASIS : CONVERSIONS;
+                change.sales.stream().anyMatch(sale -> null == sale.lot.basisMinor) ? UNKNOWN_BASIS : CONVERSIONS;
         };
     }
 

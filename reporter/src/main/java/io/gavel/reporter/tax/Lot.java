@@ -36,6 +36,12 @@ final class Lot
         acquired = 0 == orderId ? null : arrived;
     }
 
+    /** 0 where it is not known. */
+    BigDecimal knownBasisMinor()
+    {
+        return null == basisMinor ? BigDecimal.ZERO : basisMinor;
+    }
+
     /** Takes some of it out, with its share of the basis. */
     Lot cut(final long partMinor)
     {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Follows the lots of some accounts through their entries, first in, first out. Fees raise the basis, and lower the
@@ -33,13 +34,15 @@ final class Lots
     private LocalDate date;
     private Change change;
 
-    /**
-     * What an entry has done, in this order.
-     *
-     * @param taken by balance, in minor units.
-     */
-    record Change(Map<Balance, Long> taken, List<Sale> sales, List<Map.Entry<Balance, Lot>> added)
+    /** What an entry has done, in this order. */
+    static final class Change
     {
+        /** In minor units. */
+        final Map<Balance, Long> taken = new TreeMap<>();
+        final List<Sale> sales = new ArrayList<>();
+        final List<Map.Entry<Balance, Lot>> added = new ArrayList<>();
+        /** What the added lots have cost, beyond the taken ones that were not sold. */
+        BigDecimal addedBasisMinor = BigDecimal.ZERO;
     }
 
     Lots(final Books books, final Set<Long> accountIds, final IntPredicate hasWashSales)
@@ -59,7 +62,8 @@ final class Lots
     /** A trade counts as later busts and corrections have left it. What a restore took back does not count. */
     Change apply(final Entry booked)
     {
-        change = new Change(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+        change = new Change();
+        books.splits(null == entry ? 0 : entry.id(), booked.id()).forEach(this::scaleLosses);
         entry = books.asItStands(booked);
         date = books.date(entry);
         if (entry.holds())
@@ -74,6 +78,18 @@ final class Lots
             }
         }
         return change;
+    }
+
+    // Who has sold all has no entry of the split, and its losses still wait for so many shares.
+    private void scaleLosses(final Entry split)
+    {
+        positions.forEach((balance, position) ->
+        {
+            if (balance.assetId() == split.base().assetId() && null != position.washSales)
+            {
+                position.washSales.onSplit(split.terms().newShares(), split.terms().oldShares());
+            }
+        });
     }
 
     private void onTrade()
@@ -97,9 +113,13 @@ final class Lots
     {
         final Balance balance = new Balance(buyer.accountId(), assetId);
         final Lot lot = new Lot(date, buyer.orderId(), quantityMinor, costMinor);
-        if (add(balance, lot) && null != position(balance).washSales)
+        if (add(balance, lot))
         {
-            position(balance).washSales.onPurchase(lot);
+            change.addedBasisMinor = change.addedBasisMinor.add(lot.knownBasisMinor());
+            if (null != position(balance).washSales)
+            {
+                position(balance).washSales.onPurchase(lot);
+            }
         }
     }
 
@@ -151,17 +171,22 @@ final class Lots
         final Position position = position(balance);
         final List<Sale> fractions = new ArrayList<>();
         change.taken.put(balance, position.lots.stream().mapToLong(lot -> lot.quantityMinor).sum());
+        final BigDecimal beforeMinor = knownBasisMinor(position.lots.stream());
         position.split(entry.terms().newShares(), entry.terms().oldShares(), (lot, size) ->
         {
             fractions.add(new Sale(balance, entry, date, lot));
             fractions.get(fractions.size() - 1).quantityMinor = size;
         });
         share(cashMinor, fractions);
+        // Below 0 where a lot went into one of unknown basis.
+        change.addedBasisMinor = knownBasisMinor(
+            Stream.concat(position.lots.stream(), fractions.stream().map(sale -> sale.lot))).subtract(beforeMinor);
         position.lots.forEach(lot -> change.added.add(Map.entry(balance, lot)));
-        if (null != position.washSales)
-        {
-            position.washSales.onSplit(entry.terms().newShares(), entry.terms().oldShares());
-        }
+    }
+
+    private static BigDecimal knownBasisMinor(final Stream<Lot> lots)
+    {
+        return lots.map(Lot::knownBasisMinor).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** What the lots don't cover is a last one, of unknown basis. */

@@ -5,6 +5,7 @@ import io.gavel.ops.csv.CsvRow;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.ReportedLedger;
 import io.gavel.reporter.SmallMarket;
+import io.gavel.schema.RejectReason;
 import io.gavel.text.TextFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,36 @@ class Form8949Test extends SmallMarket
         on("2008-03-03");
 
         assertEquals("4 ACME 2008-01-02 36.00 40.00 -4.00 C\n", gains("washSales", "all"));
+    }
+
+    @Test
+    void shouldKeepBasisAndDatesThroughASplitAndSellItsFraction() throws IOException
+    {
+        aliceBuys(4, 1_000);
+        on("2008-01-03");
+        aliceBuys(1, 2_000);
+        on("2008-01-04");
+        aliceBuys(2, 3_000);
+        assertEquals(RejectReason.NONE, venue.split(ACME, 1, 3, "45", BOB));
+        aliceSells(2, 10_000);
+
+        assertEquals("""
+            0.3333333333333333 ACME 2008-01-02 15.00 10.00 5.00 C fraction of a split
+            1 ACME 2008-01-02 100.00 30.00 70.00 C
+            1 ACME 2008-01-04 100.00 80.00 20.00 C
+            """, gains());
+    }
+
+    @Test
+    void shouldCountAWashSaleInTheSharesOfASplitBetween() throws IOException
+    {
+        aliceBuys(10, 1_000);
+        aliceSells(10, 900);
+        assertEquals(RejectReason.NONE, venue.split(ACME, 2, 1, "1", BOB));
+        aliceBuys(10, 400);
+        on("2008-03-03");
+
+        assertEquals("10 ACME 2008-01-02 90.00 100.00 W 5.00 -5.00 C\n", gains("washSales", "all"));
     }
 
     /** What stays open in an example is sold years later, which shows its basis and its holding period. */
