@@ -194,6 +194,30 @@ class OrderTrailTest
         }
     }
 
+    @Test
+    void shouldMarkARestoreFromABetterCopyWhoseEventsComeWithoutAnEpoch() throws IOException
+    {
+        final TradingFloor better = new TradingFloor("ACME", "BOLT");
+        List.of("alice", "bob").forEach(better::addTrader);
+        better.place(alice, 1, BUY, 7, 100, DAY, 0);
+        final ReportedVenue.Backup backup = venue.backUp();
+        floor.place(alice, 1, BUY, 7, 100, DAY, 0);
+        try (ReportedLedger ledger = new ReportedLedger(venue, directory))
+        {
+            ledger.reports();
+            venue.restore(backup);
+            floor.place(bob, 1, SELL, 1, 100, DAY, 0);
+            ledger.reports();
+        }
+
+        try (ReportedLedger ledger = new ReportedLedger(better.venue, directory))
+        {
+            final Book book = new Book();
+            withoutVoid(csv(ledger, ALL_DAYS)).forEach(book::apply);
+            assertEquals(better.book(), book.lines());
+        }
+    }
+
     private static List<NamedCsvRecord> csv(final ReportedLedger ledger, final Query query) throws IOException
     {
         try (CsvReader<NamedCsvRecord> reader =
