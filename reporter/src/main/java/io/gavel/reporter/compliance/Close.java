@@ -64,6 +64,13 @@ final class Close
         auctionNs = NEVER;
     }
 
+    /** A split or a dividend has moved the price, so earlier trades can't be compared with later ones. */
+    void onAdjusted(final long priceTicks)
+    {
+        slices.clear();
+        lastTicks = priceTicks;
+    }
+
     /** Each side of each trade. The conduct is null where its participant is not examined. */
     void onTrade(final Conduct conduct, final ExecutionReportDecoder report)
     {

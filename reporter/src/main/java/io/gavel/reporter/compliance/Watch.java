@@ -69,6 +69,8 @@ final class Watch
             .on(new OrderTermsDecoder(), this::onTerms)
             .on(new TradingPhaseChangedDecoder(), this::onPhase)
             .on(new DayStatisticsDecoder(), this::onStatistics)
+            .on(new InstrumentAdjustedDecoder(),
+                event -> market(event.instrumentId()).close.onAdjusted(event.lastPriceTicks()))
             .on(new AdminReportDecoder(), this::onAdminReport);
     }
 

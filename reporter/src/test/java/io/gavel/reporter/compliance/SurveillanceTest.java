@@ -10,6 +10,7 @@ import io.gavel.reporter.report.Query;
 import io.gavel.reporter.report.ReportException;
 import io.gavel.reporter.report.Selection;
 import io.gavel.reporter.report.Sheet;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -231,6 +232,10 @@ class SurveillanceTest
         }
 
         venue.advanceTo(Instant.parse("2026-03-03T03:00:00Z"));
+        venue.trade(account("beforeSplit"), account("other"), DUSK, 1, FAIR);
+        assertEquals(RejectReason.NONE, venue.split(1 + DUSK, 2, 1, "50", account("other")));
+        floor.place(account("other"), DUSK, BUY, 100, FAIR / 2, DAY, 0);
+        floor.place(account("afterSplit"), DUSK, SELL, 100, FAIR / 2, IOC, 0);
         honest.begin(COIN);
         floor.place(account("other"), COIN, BUY, 100, FAIR - 150, DAY, 0);
         floor.place(account("dumper"), COIN, SELL, 5_000, FAIR - 150, IOC, 0);
