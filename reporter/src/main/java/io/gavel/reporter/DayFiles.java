@@ -20,6 +20,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -32,6 +33,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 final class DayFiles
 {
+    private static final System.Logger LOGGER = System.getLogger(DayFiles.class.getName());
     private static final String CHECKSUMS = "SHA256SUMS";
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -68,11 +70,7 @@ final class DayFiles
     /** Writes the days that are over and have no files yet. */
     void writeDue() throws IOException
     {
-        final List<Day> days;
-        try (LedgerReader ledger = reports.open())
-        {
-            days = ledger.days();
-        }
+        final List<Day> days = read(LedgerReader::days);
         if (filedDayId > 0 && filedDayId <= days.size() && !days.get(filedDayId - 1).name().equals(filedName))
         {
             throw new IOException(directory + " has the days of another ledger: move it away");
@@ -81,10 +79,7 @@ final class DayFiles
         {
             if (day.isOver() && day.id() > filedDayId)
             {
-                if (!Files.exists(directory.resolve(day.name())))
-                {
-                    write(day);
-                }
+                fileOnce(day);
                 final Path next = directory.resolve(".written.new");
                 writeSynced(next, day.id() + " " + day.name() + "\n");
                 Files.move(next, mark, StandardCopyOption.ATOMIC_MOVE);
@@ -94,9 +89,42 @@ final class DayFiles
         }
     }
 
-    private void write(final Day day) throws IOException
+    private void fileOnce(final Day day) throws IOException
     {
+        final Path folder = directory.resolve(day.name());
+        if (Files.exists(folder))
+        {
+            return;
+        }
+        if (!read(ledger -> ledger.hasEvents(day)))
+        {
+            LOGGER.log(System.Logger.Level.WARNING, "no files are written for " + day.name() + " in " + directory +
+                ": another reporter of this database has written them, and deleted that day's events");
+            return;
+        }
+        // A restore gives lost accounts other ids, which must not happen between two pages of a file.
         final Path draft = directory.resolve(".draft");
+        int epoch;
+        do
+        {
+            epoch = read(ledger -> ledger.reached().epoch());
+            write(day, draft);
+        }
+        while (epoch != read(ledger -> ledger.reached().epoch()));
+        Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
+        sync(directory);
+    }
+
+    private <T> T read(final Function<LedgerReader, T> question)
+    {
+        try (LedgerReader ledger = reports.open())
+        {
+            return question.apply(ledger);
+        }
+    }
+
+    private void write(final Day day, final Path draft) throws IOException
+    {
         IoUtil.delete(draft.toFile(), false);
         Files.createDirectory(draft);
         final Query query = Query.of("day", day.date() + "." + day.part());
@@ -118,8 +146,6 @@ final class DayFiles
             }
         }
         sync(draft);
-        Files.move(draft, directory.resolve(day.name()), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
     }
 
     /** Gives the file's SHA-256. */

@@ -1,6 +1,7 @@
 package io.gavel.reporter;
 
 import io.gavel.events.EventSource;
+import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
 import io.gavel.events.RestorePolicy;
 import io.gavel.gateway.feed.Checkpoint;
@@ -181,7 +182,8 @@ public final class Reporter implements Monitored, AutoCloseable
         Ledger.prepare(reports().database());
         dayFiles = new DayFiles(reports(), directory.resolve(DAYS));
         driver = null == context.source ? new FeedDriver(DriverDirectory.create(), "gavel-reporter") : null;
-        ledger = new Ledger(reports().database(), null == driver ? context.source : this::follow,
+        final EventSource source = null == driver ? context.source : this::follow;
+        ledger = new Ledger(reports().database(), (from, listener) -> withoutGaps(source.apply(from, listener)),
             context.commitInterval, new Surroundings());
         ledger.refusal().thenAccept(refusal -> stopped.complete(refusal.getMessage()));
         if (null != driver)
@@ -202,7 +204,12 @@ public final class Reporter implements Monitored, AutoCloseable
         final EventFeed events =
             new EventFeed(listener.takesSnapshot() ? feed.beginWithPrivateSnapshot(Long.MAX_VALUE) : feed);
         counters = events.counters();
-        final Projection.Stream stream = Projection.Stream.of(events);
+        return Projection.Stream.of(events);
+    }
+
+    /** The same stream, which stops the reporter where it can't give the next event. */
+    private Projection.Stream withoutGaps(final Projection.Stream stream)
+    {
         return new Projection.Stream()
         {
             @Override
@@ -215,6 +222,11 @@ public final class Reporter implements Monitored, AutoCloseable
                 catch (final PurgedEventsException e)
                 {
                     throw stop("the nodes have purged the events behind " + e.place().eventSeq());
+                }
+                catch (final LostEventsException e)
+                {
+                    // Only a restore tells its epoch.
+                    throw 0 == e.lost().epoch() ? stop("the nodes have other events than the ledger") : e;
                 }
             }
 
@@ -262,6 +274,12 @@ public final class Reporter implements Monitored, AutoCloseable
             filingTriedNs = System.nanoTime();
             LOGGER.log(filing.isShutdown() ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
                 "a day's files are not written yet: " + e.getMessage());
+        }
+        catch (final Error e)
+        {
+            // The executor would only never call again.
+            stopped.complete("a day's files can't be written: " + e);
+            throw e;
         }
     }
 

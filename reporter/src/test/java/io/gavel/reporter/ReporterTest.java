@@ -15,6 +15,7 @@ import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -68,6 +69,20 @@ class ReporterTest extends SmallMarket
     }
 
     @Test
+    void shouldGiveLotsBackForABustOfATradeFromBeforeItsSnapshot() throws IOException
+    {
+        final long matchId = aliceBuys(10, 10_000);
+        final VenueSnapshot snapshot = venue.snapshot();
+        venue.bust(matchId);
+        aliceBuys(1, 100);
+        aliceSells(1, 300);
+        try (ReportedLedger late = new ReportedLedger(venue, context(behindSnapshot(snapshot))))
+        {
+            assertEquals("2.00\n", ReportedLedger.lines(late.rows(Kind.TAX, "account", "1"), "gain"));
+        }
+    }
+
+    @Test
     void shouldStopRatherThanSkipAnEvent() throws Exception
     {
         final long lastSeq = venue.eventSeq();
@@ -107,7 +122,12 @@ class ReporterTest extends SmallMarket
     @Test
     void shouldKeepItsLedgerFromAnotherVenue() throws Exception
     {
-        final List<Map<String, String>> holders = ledger.rows(Kind.HOLDERS);
+        final ReportedVenue.Backup backup = venue.backUp();
+        aliceBuys(1, 100);
+        ledger.reports();
+        venue.restore(backup);
+        aliceBuys(2, 100);
+        final List<Map<String, String>> trades = ledger.rows(Kind.TRADES);
         ledger.close();
         final EventSource other = (from, listener) -> new Projection.Stream()
         {
@@ -134,7 +154,7 @@ class ReporterTest extends SmallMarket
         assertTrue(ledger.reporter.stopped().toCompletableFuture().get(60, TimeUnit.SECONDS).contains("other events"));
         ledger.close();
         ledger = new ReportedLedger(venue, directory.resolve("reporter"));
-        assertEquals(holders, ledger.rows(Kind.HOLDERS));
+        assertEquals(trades, ledger.rows(Kind.TRADES));
     }
 
     @Test
@@ -161,6 +181,14 @@ class ReporterTest extends SmallMarket
         {
             await().until(() -> brief.reporter.filedDays() > 1);
             assertFalse(Files.exists(day));
+        }
+
+        // As a second reporter of a shared database finds it.
+        IoUtil.delete(day.getParent().toFile(), false);
+        try (ReportedLedger brief = new ReportedLedger(venue, context))
+        {
+            await().until(() -> Files.exists(day.resolveSibling("2008-01-09")));
+            assertTrue(brief.reporter.isReady());
         }
     }
 

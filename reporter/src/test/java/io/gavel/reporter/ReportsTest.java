@@ -145,6 +145,22 @@ class ReportsTest extends SmallMarket
     }
 
     @Test
+    void shouldKeepLostParticipantsAndAssetsApartFromThoseThatGetTheirIds() throws IOException
+    {
+        final ReportedVenue.Backup backup = venue.backUp();
+        venue.addAsset("ABC", 0);
+        venue.addAsset("XYZ", 0);
+        venue.adjust(venue.addAccount(venue.addTrader("lost")), ReportedVenue.USD, 700);
+        ledger.reports();
+        venue.restore(backup);
+        venue.adjust(venue.addAccount(venue.addTrader("carol")), venue.addAsset("XYZ", 0), 3);
+
+        assertEquals("DEPOSIT XYZ 3 3\nCLOSING XYZ 3\n", statement("participant", "carol"));
+        assertEquals("carol 3\n",
+            ReportedLedger.lines(ledger.rows(Kind.HOLDERS, "asset", "XYZ"), "participant", "balance"));
+    }
+
+    @Test
     void shouldTellWhoHeldAnAssetAtATime() throws IOException
     {
         on("2008-01-03");
@@ -180,13 +196,15 @@ class ReportsTest extends SmallMarket
     void shouldGiveATraderItsOwnSideOnly() throws IOException
     {
         aliceBuys(10, 10_000);
+        venue.transfer(BOB, ALICE, ACME, 1);
 
         assertEquals("alice 1 o2 TAKER\n", ReportedLedger.lines(ledger.rows(Kind.TRADES, asTrader(ALICE)),
             "buy_participant", "buy_account", "buy_cl_ord_id", "buy_liquidity", "sell_participant", "sell_account",
             "sell_order_id", "sell_cl_ord_id"));
         for (final Kind kind : Stream.of(Kind.values()).filter(Kind::isForTraders).toList())
         {
-            assertFalse(ledger.text(kind, asTrader(ALICE), Format.JSON).matches("(?s).*(bob|Account2|\"o1\").*"));
+            assertFalse(ledger.text(kind, asTrader(ALICE), Format.JSON)
+                .matches("(?s).*(bob|Account2|account 2|\"o1\").*"));
             assertEquals(refusal(kind, asTrader(ALICE, "account", "9")).replace('9', '2'),
                 refusal(kind, asTrader(ALICE, "account", "2")));
             refusal(kind, asTrader(ALICE, "participant", "bob"));

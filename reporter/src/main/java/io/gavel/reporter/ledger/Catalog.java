@@ -31,7 +31,12 @@ import java.util.TreeMap;
 /** The names and units that ids stand for, as they were at the end of a day. For one thread. */
 public final class Catalog
 {
+    /** Owns the accounts of the participants that a restore has lost, as their ids are given out again. */
+    static final int LOST_PARTICIPANT_ID = Integer.MAX_VALUE;
+
     private final Map<Integer, Asset> assets = new TreeMap<>();
+    // The id that each symbol was given to last.
+    private final Map<String, Integer> assetIds = new HashMap<>();
     private final Map<Integer, Listing> instruments = new TreeMap<>();
     private final Map<Integer, Participant> participants = new HashMap<>();
     private final Set<Long> feeAccountIds = new HashSet<>();
@@ -68,6 +73,7 @@ public final class Catalog
     Catalog(final Statements sql, final int endDayId)
     {
         add(0, "operator", 0L);
+        add(LOST_PARTICIPANT_ID, "(lost)", 0L);
         sql.list(row -> Map.entry(row.getBytes(1), 0 != row.getInt(2) && row.getInt(2) < endDayId),
             "SELECT body, lost_day_id FROM report_catalog WHERE day_id < ? ORDER BY id", endDayId)
             .forEach(row -> apply(new UnsafeBuffer(row.getKey()), 0, row.getValue()));
@@ -91,6 +97,7 @@ public final class Catalog
     private void add(final int assetId, final String symbol, final int decimals)
     {
         assets.put(assetId, new Asset(assetId, symbol, decimals));
+        assetIds.put(symbol, assetId);
     }
 
     private void add(final int participantId, final String name, final long addedNs)
@@ -148,7 +155,7 @@ public final class Catalog
 
     public Optional<Asset> asset(final String symbol)
     {
-        return assets().stream().filter(asset -> asset.symbol().equals(symbol)).reduce((older, newer) -> newer);
+        return Optional.ofNullable(assetIds.get(symbol)).map(assets::get).filter(now -> now.symbol().equals(symbol));
     }
 
     public Optional<Participant> participant(final String name)

@@ -167,11 +167,20 @@ public final class LedgerReader implements AutoCloseable
     public void entries(
         final Range days, final Set<Long> accountIds, final Catalog catalog, final Consumer<Entry> consumer)
     {
+        final Set<Integer> activeDayIds = new TreeSet<>();
+        accountIds.forEach(accountId -> activeDayIds.addAll(sql.list(row -> row.getInt(1),
+            "SELECT DISTINCT day_id FROM report_changes WHERE account_id = ? AND day_id >= ? AND day_id < ?",
+            accountId, days.firstDayId, days.endDayId)));
         final boolean isLookedUp =
             accountIds.size() <= LOOKED_UP_MAX && accountIds.stream().noneMatch(catalog::hasEarnedFees);
-        if (!isLookedUp)
+        for (final int dayId : activeDayIds)
         {
-            entries(days, entry ->
+            if (isLookedUp)
+            {
+                entries.of(accountIds, firstEntryId(dayId), firstEntryId(dayId + 1), consumer);
+                continue;
+            }
+            entries(new Range(dayId, dayId + 1), entry ->
             {
                 if (accountIds.contains(entry.to().accountId()) || accountIds.contains(entry.from().accountId()) ||
                     accountIds.contains(entry.feeAccountId()))
@@ -179,13 +188,7 @@ public final class LedgerReader implements AutoCloseable
                     consumer.accept(entry);
                 }
             });
-            return;
         }
-        final Set<Integer> activeDayIds = new TreeSet<>();
-        accountIds.forEach(accountId -> activeDayIds.addAll(sql.list(row -> row.getInt(1),
-            "SELECT DISTINCT day_id FROM report_changes WHERE account_id = ? AND day_id >= ? AND day_id < ?",
-            accountId, days.firstDayId, days.endDayId)));
-        activeDayIds.forEach(dayId -> entries.of(accountIds, firstEntryId(dayId), firstEntryId(dayId + 1), consumer));
     }
 
     /** All entries of a kind other than TRADE, in order. */
@@ -213,6 +216,13 @@ public final class LedgerReader implements AutoCloseable
     private Optional<Day> day(final int dayId)
     {
         return sql.first(Day::of, Day.SELECT + "WHERE id = ?", dayId);
+    }
+
+    /** Whether all of a day's events are still kept. */
+    public boolean hasEvents(final Day day)
+    {
+        return day.firstBlockId() == firstBlockId(day.id() + 1) ||
+            1 == sql.number("SELECT COUNT(*) FROM report_blocks WHERE id = ?", day.firstBlockId());
     }
 
     /**

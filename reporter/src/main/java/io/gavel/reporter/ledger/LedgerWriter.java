@@ -17,6 +17,7 @@ import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.EpochBeganEncoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotAccountsDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
@@ -278,6 +279,11 @@ final class LedgerWriter implements ProjectionWriter
         writeChanges();
         sql.list(row -> row.getLong(1), "SELECT id FROM report_accounts WHERE id > 0 AND event_seq > ? ORDER BY id",
             keptSeq).forEach(accountId -> retire(accountId, firstLostId[0]));
+        final TypedEvents lostParticipants = new TypedEvents().on(new ParticipantAddedDecoder(), lost -> sql.update(
+            "UPDATE report_accounts SET participant_id = ? WHERE participant_id = ?",
+            Catalog.LOST_PARTICIPANT_ID, lost.participantId()));
+        sql.list(row -> row.getBytes(1), "SELECT body FROM report_catalog WHERE event_seq > ? AND lost_day_id IS NULL",
+            keptSeq).forEach(body -> lostParticipants.onMessage(new UnsafeBuffer(body), 0));
         sql.update("UPDATE report_catalog SET lost_day_id = ? WHERE event_seq > ? AND lost_day_id IS NULL",
             day.id(), keptSeq);
         catalog = new Catalog(sql, Integer.MAX_VALUE);

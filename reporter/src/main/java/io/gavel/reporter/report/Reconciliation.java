@@ -17,7 +17,6 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -161,8 +160,6 @@ public final class Reconciliation implements Report
     private NavigableMap<Balance, Long> readFile(final Selection selection, final Rows rows)
     {
         final IntPredicate assets = selection.assets();
-        final Map<String, Asset> bySymbol = new HashMap<>();
-        selection.catalog().assets().forEach(asset -> bySymbol.put(asset.symbol(), asset));
         try (Reader text = TextFile.open(file); CsvFile csv = new CsvFile(text, file.toString(), COLUMNS, List.of()))
         {
             long count = 0;
@@ -172,7 +169,7 @@ public final class Reconciliation implements Report
                 {
                     throw row.problem("more than " + ROWS_MAX + " rows: give one participant's at a time");
                 }
-                read(selection, row, bySymbol, assets);
+                read(selection, row, assets);
             }
             if (0 == count)
             {
@@ -190,13 +187,12 @@ public final class Reconciliation implements Report
         return Holders.later(selection);
     }
 
-    private void read(
-        final Selection selection, final CsvRow row, final Map<String, Asset> bySymbol, final IntPredicate assets)
-        throws TextException
+    private void read(final Selection selection, final CsvRow row, final IntPredicate assets) throws TextException
     {
         final long accountId = row.whole("account");
         final String symbol = TextFile.strip(row.text("asset"));
-        final Asset asset = bySymbol.getOrDefault(symbol, bySymbol.get(symbol.toUpperCase(Locale.ROOT)));
+        final Asset asset = selection.catalog().asset(symbol)
+            .or(() -> selection.catalog().asset(symbol.toUpperCase(Locale.ROOT))).orElse(null);
         final BigDecimal amount = row.decimal("balance");
         if (null == asset || null == amount)
         {

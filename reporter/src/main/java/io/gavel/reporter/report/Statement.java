@@ -106,12 +106,18 @@ public final class Statement implements Report
         return Entry.Kind.TRADE != entry.kind() ? entry.kind() : posting.party() == entry.to() ? Line.BUY : Line.SELL;
     }
 
+    private String name(final Entry.Party other)
+    {
+        final boolean isHidden = selection.isForTrader() &&
+            selection.ledger().participantId(other.accountId()) != selection.query().traderId();
+        return isHidden ? "another participant" : "account " + other.accountId();
+    }
+
     private String detail(final Entry entry, final Entry.Posting posting)
     {
         return switch (entry.kind())
         {
-            case TRANSFER -> posting.minor() > 0 ?
-                "from account " + entry.from().accountId() : "to account " + entry.to().accountId();
+            case TRANSFER -> posting.party() == entry.to() ? "from " + name(entry.from()) : "to " + name(entry.to());
             case SPLIT -> entry.terms().newShares() + " for " + entry.terms().oldShares();
             case DIVIDEND, CASH_IN_LIEU -> "on " + selection.catalog().asset(entry.base().assetId()).symbol();
             default -> null;

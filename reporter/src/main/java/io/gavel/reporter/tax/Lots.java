@@ -7,6 +7,7 @@ import io.gavel.reporter.report.ReportException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ final class Lots
     private final Set<Long> accountIds;
     private final IntPredicate hasWashSales;
     private final Map<Balance, Position> positions = new TreeMap<>();
+    private final Set<Long> changedMatchIds = new HashSet<>();
     private long lotNumber;
     // The cash for the fraction of the split that comes next.
     private long cashInLieuMinor;
@@ -66,15 +68,22 @@ final class Lots
         books.splits(null == entry ? 0 : entry.id(), booked.id()).forEach(this::scaleLosses);
         entry = books.asItStands(booked);
         date = books.date(entry);
+        if (entry != booked)
+        {
+            changedMatchIds.add(entry.terms().matchId());
+        }
         if (entry.holds())
         {
             switch (entry.kind())
             {
                 case TRADE -> onTrade();
                 case DEPOSIT, WITHDRAWAL, TRANSFER, BROUGHT_FORWARD -> onMove();
-                case CASH_IN_LIEU -> cashInLieuMinor = -entry.quote().minor();
+                case CASH_IN_LIEU -> onCashInLieu();
                 case SPLIT -> onSplit();
-                case BUST, CORRECTION, DIVIDEND -> cashInLieuMinor = 0;
+                case DIVIDEND -> post(entry.postings());
+                // A trade that was seen has counted this already. Others are from before the ledger began.
+                case BUST, CORRECTION ->
+                    post(changedMatchIds.contains(entry.terms().matchId()) ? List.of() : entry.postings());
             }
         }
         return change;
@@ -102,6 +111,31 @@ final class Lots
         sell(new Balance(entry.to().accountId(), quote.assetId()), costMinor, money(base, base.minor()));
         buy(entry.to(), base.assetId(), base.minor(), money(quote, costMinor));
         buy(entry.from(), quote.assetId(), proceedsMinor, money(base, base.minor()));
+        post(entry.postings().stream().filter(posting -> null == posting.party()).toList());
+    }
+
+    private void onCashInLieu()
+    {
+        cashInLieuMinor = accountIds.contains(entry.to().accountId()) ? -entry.quote().minor() : 0;
+        post(entry.postings());
+    }
+
+    /** What comes has no known basis, and what goes is no sale. */
+    private void post(final List<Entry.Posting> postings)
+    {
+        final Map<Balance, Long> sums = new TreeMap<>();
+        postings.forEach(each -> sums.merge(new Balance(each.accountId(), each.assetId()), each.minor(), Long::sum));
+        sums.forEach((balance, minor) ->
+        {
+            if (minor > 0)
+            {
+                add(balance, new Lot(date, 0, minor, null));
+            }
+            else if (isFollowed(balance))
+            {
+                take(balance, -minor);
+            }
+        });
     }
 
     private BigDecimal money(final Entry.Amount paidIn, final long minor)

@@ -1,5 +1,6 @@
 package io.gavel.reporter.tax;
 
+import io.gavel.engine.ReportedVenue;
 import io.gavel.ops.csv.CsvFile;
 import io.gavel.ops.csv.CsvRow;
 import io.gavel.reporter.Kind;
@@ -138,6 +139,33 @@ class Form8949Test extends SmallMarket
         on("2008-03-03");
 
         assertEquals("10 ACME 2008-01-02 90.00 100.00 W 5.00 -5.00 C\n", gains("washSales", "all"));
+    }
+
+    @Test
+    void shouldNotSellThePayersFractionForAnotherHoldersCash() throws IOException
+    {
+        aliceBuys(9, 1_000);
+        assertEquals(RejectReason.NONE, venue.split(ACME, 1, 10, "100", BOB));
+
+        assertEquals("alice 0.9 ACME 90.00\nbob 0.1 ACME 0.00\n", ReportedLedger.lines(ledger.rows(Kind.TAX).stream()
+            .filter(row -> row.get("trade_id").isEmpty()).toList(), "participant", "description", "proceeds"));
+    }
+
+    @Test
+    void shouldKeepAPurchasesBasisAfterEarnedFeesOfThatAssetWereWithdrawn() throws IOException
+    {
+        final int coin = venue.addAsset("COIN", 0);
+        venue.addInstrument("COIN/ACME", coin, ACME, 100 * ReportedVenue.CENT, 1);
+        venue.setFees(ALICES_OTHER, 0, 100_000);
+        venue.adjust(HOUSE, coin, 1);
+        venue.trade(BOB, HOUSE, 2, 1, 20);
+        assertEquals(RejectReason.NONE, venue.adjust(ALICES_OTHER, ACME, -2));
+        venue.setFees(HOUSE, 0, 0);
+        venue.adjust(ALICES_OTHER, ReportedVenue.USD, 2_000);
+        venue.trade(ALICES_OTHER, BOB, 1, 2, 1_000);
+        venue.trade(BOB, ALICES_OTHER, 1, 2, 1_100);
+
+        assertEquals("2 ACME 2008-01-02 22.00 20.00 2.00 C\n", gains());
     }
 
     /** What stays open in an example is sold years later, which shows its basis and its holding period. */
