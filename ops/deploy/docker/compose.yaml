@@ -1,4 +1,5 @@
-# Three nodes, both gateways, the console and a backup on one machine. docs/operating/containers.md has the steps.
+# Three nodes, both gateways, the console, the reporter and a backup on one machine.
+# docs/operating/containers.md has the steps.
 name: gavel
 
 x-gavel: &gavel
@@ -62,13 +63,20 @@ services:
       --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
     secrets: [door, master-key]
     ports: ["127.0.0.1:8091:8091"]
-    volumes: ["client-gateway:/var/lib/gavel"]
+    volumes: ["client-gateway:/var/lib/gavel", "reports:/reports"]
   console:
     <<: *gavel
     command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed
     environment: *follower
     ports: ["127.0.0.1:8070:8070"]
-    volumes: ["console:/var/lib/gavel"]
+    volumes: ["console:/var/lib/gavel", "reports:/reports"]
+  # Its volume shares a disk with the nodes', so it pauses before they would refuse orders.
+  reporter:
+    <<: *gavel
+    hostname: reporter
+    command: reporter --data /reports --space-min 2g
+    environment: *follower
+    volumes: ["reports:/reports"]
   backup:
     <<: *gavel
     hostname: backup
@@ -83,6 +91,7 @@ services:
     environment:
       GAVEL_VENUE: /venue
       GAVEL_PASSWORD: ${OPERATOR_PASSWORD:?see docs/operating/containers.md}
+    volumes: ["reports:/reports"]
 
 configs:
   node:
@@ -106,10 +115,11 @@ configs:
       gavel.members=node0:9000,node1:9000,node2:9000
       gavel.gateway.url=http://gateway:8080/
       gavel.client.gateway.url=http://client-gateway:8091/
+      gavel.reports=/reports
 
 secrets:
   operator: {environment: OPERATOR_PASSWORD}
   door: {environment: DOOR_PASSWORD}
   master-key: {environment: MASTER_KEY}
 
-volumes: {node0: {}, node1: {}, node2: {}, gateway: {}, client-gateway: {}, console: {}, backup: {}}
+volumes: {node0: {}, node1: {}, node2: {}, gateway: {}, client-gateway: {}, console: {}, reports: {}, backup: {}}

@@ -86,7 +86,7 @@ spec:
         - namespaceSelector:
             matchLabels: {gavel/monitoring: "true"}
       ports:
-        - {port: 9101, endPort: 9105}
+        - {port: 9101, endPort: 9106}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

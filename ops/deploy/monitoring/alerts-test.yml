@@ -20,6 +20,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="GavelNoLeader"}', value: 1}
           - {labels: '{alertname="GavelProcessDown", instance="a"}', value: 1}
+  - name: reporter r stops after two minutes, and is seen once more
+    interval: 1m
+    input_series:
+      - {series: 'gavel_engine_event_seq{venue="v"}', values: 0+100x15}
+      - {series: 'gavel_database_event_seq{venue="v", instance="r", process="reporter"}', values: 0+100x2 stale _x4 200 stale}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 11m, exp_samples: []}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="GavelReporterStalled", instance="r"}', value: 1}
   - name: venue v fills up, and venue w has no capacity yet
     interval: 1m
     input_series:

@@ -134,6 +134,14 @@ groups:
           summary: Process {{ $labels.instance }} gets its events more than two seconds late.
           action: Look at its CPU and its clock, or add a gateway.
 
+      # A reporter that stops and is started again is seen only now and then.
+      - alert: GavelReporterStalled
+        expr: max_over_time(gavel_database_event_seq{process="reporter"}[10m]) < on (venue) group_left max by (venue) (gavel_engine_event_seq offset 10m)
+        labels: {severity: critical}
+        annotations:
+          summary: Reporter {{ $labels.instance }} is ten minutes behind, and stops for good once the nodes purge what it lacks.
+          action: Read its log. It pauses while its disk has less than --space-min free.
+
       - alert: GavelDatabaseBehind
         expr: gavel_database_event_seq < on (venue) group_left max by (venue) (gavel_engine_event_seq offset 1m)
         for: 2m

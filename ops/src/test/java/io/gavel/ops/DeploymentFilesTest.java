@@ -36,7 +36,7 @@ class DeploymentFilesTest
     private Path dir;
 
     @ParameterizedTest
-    @ValueSource(strings = { "node", "gateway", "client-gateway", "console", "backup" })
+    @ValueSource(strings = { "node", "gateway", "client-gateway", "console", "backup", "reporter" })
     void shouldTakeTheCommandOfAUnit(final String unit) throws IOException
     {
         String command = find("systemd/gavel-" + unit + ".service", "^ExecStart=/usr/bin/gavel (.*)").get(0);
@@ -88,6 +88,7 @@ class DeploymentFilesTest
         {
             assertNotNull(VenueFile.read(file).gateway());
             assertNotNull(VenueFile.read(file).clientGateway());
+            assertNotNull(VenueFile.read(file).reports());
         }
         for (final String file : List.of(COMPOSE, KUBERNETES, PAGE))
         {

@@ -39,13 +39,16 @@ final class DayFiles
 
     private final Reports reports;
     private final Path directory;
+    // Throws where the disk has too little room.
+    private final Runnable checkRoom;
     // Names the newest day that was written, by id and name.
     private final Path mark;
     private volatile int filedDayId;
     private String filedName = "";
 
-    DayFiles(final Reports reports, final Path directory) throws IOException
+    DayFiles(final Reports reports, final Path directory, final Runnable checkRoom) throws IOException
     {
+        this.checkRoom = checkRoom;
         this.reports = reports;
         this.directory = Files.createDirectories(directory);
         mark = directory.resolve(".written");
@@ -186,12 +189,20 @@ final class DayFiles
         }
     }
 
-    private static final class QuickGzip extends GZIPOutputStream
+    private final class QuickGzip extends GZIPOutputStream
     {
         QuickGzip(final OutputStream out) throws IOException
         {
             super(out, BUFFER_BYTES);
             def.setLevel(Deflater.BEST_SPEED);
+        }
+
+        // One file may be larger than the room that is left for a node.
+        @Override
+        public void write(final byte[] bytes, final int offset, final int length) throws IOException
+        {
+            checkRoom.run();
+            super.write(bytes, offset, length);
         }
     }
 }

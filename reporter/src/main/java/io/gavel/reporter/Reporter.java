@@ -180,7 +180,7 @@ public final class Reporter implements Monitored, AutoCloseable
             throw new IOException("another reporter uses " + directory);
         }
         Ledger.prepare(reports().database());
-        dayFiles = new DayFiles(reports(), directory.resolve(DAYS));
+        dayFiles = new DayFiles(reports(), directory.resolve(DAYS), this::checkRoom);
         driver = null == context.source ? new FeedDriver(DriverDirectory.create(), "gavel-reporter") : null;
         final EventSource source = null == driver ? context.source : this::follow;
         ledger = new Ledger(reports().database(), (from, listener) -> withoutGaps(source.apply(from, listener)),

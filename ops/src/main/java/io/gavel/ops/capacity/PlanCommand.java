@@ -38,6 +38,7 @@ public final class PlanCommand extends GavelCommand
         addNode(node);
         addBandwidth(demand);
         addGateways(gateways);
+        addReporter(new ReporterPlan(demand));
 
         document.putObject("assumed").put("tradingDayMinutes", demand.tradingDay().toMinutes())
             .put("openOrders", demand.openOrders()).put("positions", demand.positions())
@@ -85,6 +86,13 @@ public final class PlanCommand extends GavelCommand
         count("restGateways", "client gateways", gateways.rest(), "if the whole peak comes by REST; one is spare");
         count("fixGateways", "  or", gateways.fix(), "if it comes by FIX; the SDK needs none");
         bytes("recordsBytes", "  disk of each", gateways.recordsBytes(), "orders and executions");
+    }
+
+    private void addReporter(final ReporterPlan reporter)
+    {
+        bytes("reporterBytes", "disk of a reporter", reporter.diskBytes(),
+            "after the days that are kept; " + text(reporter.eventBytes()) + " of it are events");
+        bytes("reporterDailyBytes", "  and more each day", reporter.dailyBytes(), "ledger and days' files stay");
     }
 
     private void count(final String field, final String what, final double value, final String note)

@@ -92,7 +92,7 @@ final class Demo implements AutoCloseable
                 directory.resolve("users"), Users.line(DemoAccounts.PERSON, userKey)).toString());
         });
         final Demo demo = new Demo(seed, symbols, progress, userKey,
-            LocalVenue.start(context.withFix().startTimeout(START_TIMEOUT).progress(progress)));
+            LocalVenue.start(context.withFix().withReporter().startTimeout(START_TIMEOUT).progress(progress)));
         try
         {
             demo.startTraders(rate);
@@ -140,6 +140,7 @@ final class Demo implements AutoCloseable
         walk.start();
         traders.forEach(DemoTrader::start);
         venue.clientGateway().awaitReady(START_TIMEOUT);
+        Optional.ofNullable(venue.reporter().awaitEvent(1, SETTLE_TIMEOUT)).ifPresent(progress);
         keeper = venue.keeper(progress);
     }
 
@@ -250,7 +251,8 @@ final class Demo implements AutoCloseable
     /** What keeps the demo from going on: one line, or null where all is well. */
     String failure()
     {
-        if (keeper.restarts() > RESTARTS_MAX)
+        // The venue trades without its reporter.
+        if (keeper.restarts() - venue.reporter().restarts() > RESTARTS_MAX)
         {
             return "more than " + RESTARTS_MAX + " restarts: see the logs in " + venue.directory();
         }
@@ -287,6 +289,7 @@ final class Demo implements AutoCloseable
         check(problems, hash.areEqual(), "the nodes' state hashes differ, or a node does not answer");
         check(problems, gateway.isPresent(), "the gateway does not answer");
         check(problems, awaitRecords(eventSeq), "the client gateway's records did not reach event " + eventSeq);
+        Optional.ofNullable(venue.reporter().awaitEvent(eventSeq, SETTLE_TIMEOUT)).ifPresent(problems::add);
         gateway.ifPresent(status ->
         {
             check(problems, status.path("eventSeq").asLong() >= eventSeq, "the gateway is at event " +

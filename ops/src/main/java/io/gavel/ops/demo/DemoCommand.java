@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 /** Runs a whole exchange on this machine, with simulated traders, until Ctrl-C or for a time. */
 @Command(
     name = "demo",
-    description = "Run three nodes, both gateways and simulated traders on this machine.",
+    description = "Run three nodes, both gateways, the reporter and simulated traders on this machine.",
     footer = {
         "",
         "A node or gateway that dies (try kill -9) is started again after a moment, and trading goes on.",
         "With --for, the exit status is 0 only where every command was answered once, all nodes have the same state",
-        "hash, and the gateways have every event without a gap."
+        "hash, and gateways and reporter have every event without a gap."
     })
 public final class DemoCommand extends GavelCommand
 {
@@ -64,7 +64,7 @@ public final class DemoCommand extends GavelCommand
         output.checkRange("--symbols", symbols, 1, DemoMarket.symbolsMax());
         output.checkRange("--rate", rate, 1, RATE_MAX);
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
-        output.progress("seed " + chosen + "; starting three nodes and two gateways");
+        output.progress("seed " + chosen + "; starting three nodes, two gateways and the reporter");
         final VenueContext context = new VenueContext().keep(isKept)
             .withClientGateway(isTls ? new String[]{ "--tls-self-signed" } : new String[0]);
         try (Demo demo = Demo.start(chosen, symbols, rate, context, this::progress))
@@ -151,6 +151,7 @@ public final class DemoCommand extends GavelCommand
             "  ./gavel book AAPL --live\n" +
             "  ./gavel order new AAPL buy 100 325.00\n" +
             "  ./gavel fix order AAPL buy 10\n" +
+            "  ./gavel report statement --of alice\n" +
             "Or paste into node, after npm install ccxt (scripts find address and key in .gavel/demo.json):\n" +
             access.ccxt().indent(2) +
             "Or the README's example of the SDK, whose arguments are:\n" +

@@ -1,5 +1,7 @@
 package io.gavel.ops.venue;
 
+import io.gavel.gateway.projection.Retention;
+
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -34,6 +36,7 @@ final class ChildProcess
     private final NodePlacement placement;
     private final Path aotCache;
     private Process process;
+    private int starts;
 
     /**
      * Describes a process, without starting it.
@@ -126,11 +129,28 @@ final class ChildProcess
             .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(log.toString())));
         builder.environment().putAll(placement.environment);
         process = builder.start();
+        starts++;
+    }
+
+    synchronized int starts()
+    {
+        return starts;
+    }
+
+    /** Of the largest heap. */
+    long heapBytes()
+    {
+        return Retention.parseSize(placement.heapOr(heap));
     }
 
     String name()
     {
         return name;
+    }
+
+    Path config()
+    {
+        return config;
     }
 
     boolean isNode()

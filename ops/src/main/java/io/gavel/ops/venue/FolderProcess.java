@@ -22,6 +22,7 @@ record FolderProcess(String name, String heap, List<String> command, List<String
     static final String GATEWAY = "gateway";
     static final String CLIENT_GATEWAY = "client-gateway";
     static final String CONSOLE = "console";
+    static final String REPORTER = "reporter";
 
     static List<FolderProcess> read(final Path file) throws IOException
     {
@@ -81,7 +82,7 @@ record FolderProcess(String name, String heap, List<String> command, List<String
     /** {@code host:port} of the port that an option names; null where the command has none. */
     String address(final String portOption)
     {
-        final String host = option("--host");
+        final String host = option("--metrics-port".equals(portOption) ? "--metrics-host" : "--host");
         return option(portOption) == null ? null : (host == null ? "127.0.0.1" : host) + ":" + option(portOption);
     }
 

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
@@ -18,6 +19,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,11 +71,22 @@ final class FolderVenue implements AutoCloseable
         for (final FolderProcess service : processes.stream().filter(each -> !each.is(FolderProcess.NODE)).toList())
         {
             final Path arguments = folder.data().resolve(service.name() + ".arguments");
-            Secrets.write(arguments, String.join("\n", service.command()));
+            Secrets.write(arguments, String.join("\n", command(service)));
             services.put(service, child(service, VenueChild.COMMAND, arguments, followerKey));
             children.addService(services.get(service));
         }
         keeper = new VenueKeeper(children, progress);
+    }
+
+    // The nodes' settings may change, so the room that a reporter leaves them is worked out at each start.
+    private List<String> command(final FolderProcess service)
+    {
+        final List<String> command = new ArrayList<>(service.command());
+        if (service.is(FolderProcess.REPORTER) && service.option("--space-min") == null && !children.nodes().isEmpty())
+        {
+            command.add("--space-min=" + NodePlan.setting(children.reporterSpaceMinBytes()));
+        }
+        return command;
     }
 
     // Another venue on these ports would be taken for this one.
@@ -203,6 +216,11 @@ final class FolderVenue implements AutoCloseable
         if (service.is(FolderProcess.GATEWAY))
         {
             return file.gateway() == null || NodeStatus.json(file.gateway().resolve("/v1/status")).isPresent();
+        }
+        if (service.is(FolderProcess.REPORTER) && service.option("--metrics-port") != null)
+        {
+            return NodeStatus.json(URI.create("http://" + service.address("--metrics-port") + "/health/live"))
+                .isPresent();
         }
         if (service.url() == null || service.url().getPort() <= 0 ||
             !service.is(FolderProcess.CLIENT_GATEWAY) && !service.is(FolderProcess.CONSOLE))

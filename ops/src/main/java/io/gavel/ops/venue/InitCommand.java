@@ -6,6 +6,7 @@ import io.gavel.ops.capacity.Demand;
 import io.gavel.ops.capacity.DemandOptions;
 import io.gavel.ops.capacity.GatewayPlan;
 import io.gavel.ops.capacity.NodePlan;
+import io.gavel.ops.capacity.ReporterPlan;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.Members;
@@ -89,6 +90,8 @@ public final class InitCommand extends GavelCommand
             settings.gateway.put(GatewayContext.HISTORY_SIZE, NodePlan.setting(2 * gateways.historyBytes()));
             settings.clientGateway.put("--records-days", days);
             settings.clientGateway.put("--records-size", NodePlan.setting(2 * gateways.recordsBytes()));
+            settings.reporter.put("--events-days", days);
+            settings.reporter.put("--events-size", NodePlan.setting(2 * new ReporterPlan(demand).eventBytes()));
             gateways.warnings().forEach(output::progress);
         }
         return settings;

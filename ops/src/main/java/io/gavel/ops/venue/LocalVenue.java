@@ -40,6 +40,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     private final LocalClientGateway clientGateway;
     private volatile boolean isJvmEnding;
     private final Thread shutdownHook = new Thread(this::endWithJvm, "local-venue-shutdown");
+    private volatile LocalReporter reporter;
     private boolean isClosed;
 
     private LocalVenue(final VenueContext context, final ProcessDirectory directory)
@@ -125,6 +126,10 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         {
             children.setGateway(configurations.gateway());
             children.launch(children.gateway());
+        }
+        if (context.withReporter)
+        {
+            reporter = addReporter(LocalReporter.NAME);
         }
         if (hasClientGateway())
         {
@@ -240,6 +245,21 @@ public final class LocalVenue implements Supervisor, AutoCloseable
             name, context, children, directory.path(), URI.create("http://" + HOST + ":" + FreePorts.blocks(1)));
         added.start(this, operator);
         added.awaitReady(context.startTimeout);
+        return added;
+    }
+
+    /** The reporter of a venue that was started {@linkplain VenueContext#withReporter with one}. */
+    public LocalReporter reporter()
+    {
+        return Objects.requireNonNull(reporter, "the venue was started without a reporter");
+    }
+
+    /** Starts one more reporter, with a directory of this name. Returns at once. */
+    public LocalReporter addReporter(final String name) throws IOException
+    {
+        final LocalReporter added =
+            new LocalReporter(directory.path().resolve(name), context, children, configurations.followerKey());
+        added.start(members, children.reporterSpaceMinBytes());
         return added;
     }
 

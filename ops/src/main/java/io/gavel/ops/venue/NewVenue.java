@@ -25,6 +25,7 @@ public final class NewVenue
 {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String TRADER = "alice";
+    private static final String REPORTS = "data/reporter";
 
     private final Settings settings;
     private final Ports ports;
@@ -42,6 +43,7 @@ public final class NewVenue
         public String gatewayHeap = "1g";
         public String clientGatewayHeap = "1g";
         public String consoleHeap = "256m";
+        public String reporterHeap = "512m";
         /** Keys of each node's file. */
         public final Map<String, String> node = new TreeMap<>(Map.of(
             NodeSetting.DURABILITY.key(), "sync",
@@ -52,25 +54,28 @@ public final class NewVenue
         public final Map<String, String> gateway = new LinkedHashMap<>();
         /** Options of {@code client-gateway serve}, with their values. */
         public final Map<String, String> clientGateway = new LinkedHashMap<>();
+        /** The same of {@code reporter}. */
+        public final Map<String, String> reporter = new LinkedHashMap<>();
     }
 
     /** The first node's base, and the ports of the other processes. Three for metrics begin at {@code metrics}. */
-    record Ports(int node, int gateway, int clientGateway, int sdk, int fix, int console, int metrics)
+    record Ports(int node, int gateway, int clientGateway, int sdk, int fix, int console, int metrics, int reporter)
     {
         /** Those that the manual and the firewall's rules name. */
-        static final Ports USUAL = new Ports(9000, 8080, 8091, 8443, 9878, 8070, 9101);
+        static final Ports USUAL = new Ports(9000, 8080, 8091, 8443, 9878, 8070, 9101, 9106);
 
         /** Ten ports for the other processes, and the nodes' behind them. */
         static Ports from(final int first)
         {
             return new Ports(first + Members.PORTS_PER_NODE, first, first + 1, first + 2, first + 3, first + 4,
-                first + 5);
+                first + 5, first + 8);
         }
 
         boolean areFree(final int nodes)
         {
             return FreePorts.isFree(node, nodes * Members.PORTS_PER_NODE) && FreePorts.isFree(metrics, 3) &&
-                IntStream.of(gateway, clientGateway, sdk, fix, console).allMatch(port -> FreePorts.isFree(port, 1));
+                IntStream.of(gateway, clientGateway, sdk, fix, console, reporter)
+                    .allMatch(port -> FreePorts.isFree(port, 1));
         }
     }
 
@@ -128,7 +133,7 @@ public final class NewVenue
         Files.writeString(folder.path().resolve("gateway.properties"), gateway(members, local));
         Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(nodes, local));
         new VenueFile(members.toString(), url(local, ports.gateway), url(host, ports.clientGateway), passwords, TRADER,
-            Path.of("data", "fix")).write(folder.venueFile());
+            Path.of("data", "fix"), REPORTS).write(folder.venueFile());
         if (nodes.get(0).nodeId() == 0)
         {
             writeMarket(folder);
@@ -195,6 +200,7 @@ public final class NewVenue
         final StringBuilder text = new StringBuilder("""
             # What "./gavel up" runs. Each command is one of ./gavel, and its paths start at this folder.
             # A node's heap decides how many orders it can hold. javaOptions adds flags to a process's JVM.
+            # A reporter without --space-min pauses before a node of this folder would lack room on the disk.
             processes:
             """);
         for (final Members.Node node : nodes)
@@ -208,20 +214,25 @@ public final class NewVenue
             "--participant gateway --password-file secrets/gateway.password --connection " + nodes.get(0).nodeId(),
             "--master-key-file secrets/master.key --data data/client-gateway --fix-dir data/fix",
             "--host " + host + " --port " + ports.clientGateway + " --fix-port " + ports.fix + " --sdk-port " +
-            ports.sdk, tls, "--market-data " + url(local, ports.gateway), metrics(local, 1)));
+            ports.sdk, tls, "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics + 1)));
         settings.clientGateway.forEach((option, value) -> clientGateway.add(option + " " + value));
+        final List<String> reporter = new ArrayList<>(
+            List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, ports.reporter)));
+        settings.reporter.forEach((option, value) -> reporter.add(option + " " + value));
         return text
             .append(process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties")))
             .append(process("client-gateway", settings.clientGatewayHeap, clientGateway))
             .append(process("console", settings.consoleHeap, List.of(
                 "console --venue " + VenueFile.NAME + " --data data/console",
-                "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + tls), metrics(local, 2))))
+                "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + tls),
+                metrics(local, ports.metrics + 2))))
+            .append(process("reporter", settings.reporterHeap, reporter))
             .toString();
     }
 
-    private String metrics(final String local, final int offset)
+    private static String metrics(final String local, final int port)
     {
-        return "--metrics-host " + local + " --metrics-port " + (ports.metrics + offset);
+        return "--metrics-host " + local + " --metrics-port " + port;
     }
 
     private static String process(final String name, final String heap, final List<String> lines)

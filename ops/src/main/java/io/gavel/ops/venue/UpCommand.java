@@ -151,10 +151,16 @@ public final class UpCommand extends GavelCommand
         addresses.add("members", "nodes", venue.file().members());
         addresses.add("venueFile", "passwords", folder.venueFile());
         addresses.add("certificates", "certificates", folder.path().resolve(VenueFolder.CERTIFICATES));
+        addresses.add("reports", "reports", venue.file().reports());
         addresses.add("logs", "logs", folder.logs());
+        if (venue.file().reports() == null)
+        {
+            text.append("It has no reports: docs/operating/upgrade.md says how to add the reporter.\n");
+        }
         final String aim = isDefault ? "" : " --venue " + directory;
         output.print(document, text + "Try, in another terminal:\n  ./gavel status" + aim +
             "\n  ./gavel instrument list" + aim + "\n" +
+            (venue.file().reports() == null ? "" : "  ./gavel report statement" + aim + "\n") +
             (duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s."));
     }
 

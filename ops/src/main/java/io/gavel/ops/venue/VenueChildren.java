@@ -1,5 +1,8 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.ops.capacity.ReporterPlan;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +101,18 @@ final class VenueChildren
         {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** What a reporter has to leave free on a disk that it shares with the nodes. */
+    long reporterSpaceMinBytes()
+    {
+        long bytes = 0;
+        for (final ChildProcess node : nodes)
+        {
+            bytes = Math.max(bytes, ReporterPlan.spaceMinBytes(
+                NodeContext.load(node.config()).concludeSettings().dataSpaceMinBytes(), node.heapBytes()));
+        }
+        return bytes;
     }
 
     List<ChildProcess> all()

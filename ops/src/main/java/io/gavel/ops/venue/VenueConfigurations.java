@@ -124,7 +124,8 @@ final class VenueConfigurations
     {
         new VenueFile(members.toString(), context.withGateway ? gateway : null,
             clientGateway == null ? null : URI.create(clientGateway.url()), passwords, defaultParticipant,
-            clientGateway != null && clientGateway.hasFix() ? clientGateway.fixDirectory() : null).write(venueFile());
+            clientGateway != null && clientGateway.hasFix() ? clientGateway.fixDirectory() : null,
+            context.withReporter ? LocalReporter.NAME : null).write(venueFile());
     }
 
     /** The file by which commands find the venue: absolute path. */

@@ -31,6 +31,7 @@ public final class VenueContext
     // Null where there is no client gateway.
     List<String> clientGatewayOptions;
     boolean withFix;
+    boolean withReporter;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
     private Path aotCache = ofLauncher();
     int nodes = 3;
@@ -62,6 +63,13 @@ public final class VenueContext
     public VenueContext withFix()
     {
         withFix = true;
+        return this;
+    }
+
+    /** Adds a reporter, which the venue's file names: by default there is none. */
+    public VenueContext withReporter()
+    {
+        withReporter = true;
         return this;
     }
 

@@ -72,7 +72,7 @@ class DemoProcessTest
         await().atMost(PATIENCE).until(() -> Files.exists(pointer()) || !process.isAlive());
         assertTrue(process.isAlive(), () -> "the demo ended: " + log());
         final List<ProcessHandle> children = process.children().toList();
-        assertEquals(5, children.size());
+        assertEquals(6, children.size());
         return children;
     }
 

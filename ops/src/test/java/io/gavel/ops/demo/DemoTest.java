@@ -313,6 +313,15 @@ class DemoTest
         assertEquals(3, hash.path("nodes").size());
     }
 
+    @Test
+    @Order(6)
+    void shouldReportWithoutOptionsAndReconcile() throws Exception
+    {
+        assertTrue(json("report", "statement").path("rows").findValuesAsText("participant").contains("alice"));
+        final Run reconciled = gavel("report", "reconcile");
+        assertTrue(reconciled.out().strip().endsWith(" balances, 0 breaks"), reconciled.out() + reconciled.err());
+    }
+
     private static ClientScript script(final String name) throws Exception
     {
         try (GavelClient operator = demo.venue().connectOperator())

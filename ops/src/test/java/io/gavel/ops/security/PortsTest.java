@@ -62,7 +62,7 @@ class PortsTest
     void shouldOpenTheTablesTcpPortsInTheFirewall() throws IOException
     {
         final String rules = Files.readString(Path.of("deploy/firewall/gavel.nft"))
-            .replace("9101-9105", "9101, 9102, 9103, 9104, 9105");
+            .replace("9101-9106", "9101, 9102, 9103, 9104, 9105, 9106");
         final Set<String> opened = Pattern.compile("(?m)^define (?!INGRESS|CONSENSUS|ARCHIVE)\\w+_PORTS? = (.*)")
             .matcher(rules).results().flatMap(line -> Pattern.compile("\\d+").matcher(line.group(1)).results())
             .map(MatchResult::group).collect(Collectors.toSet());
@@ -90,6 +90,7 @@ class PortsTest
                 venue.clientGateway().pid(), "client gateway",
                 serve(venue, 9103, "console", "--port=" + port(8070), "--data=" + dir.resolve("console")), "console",
                 serve(venue, 9104, "backup", "--dir=" + dir.resolve("backup")), "backup",
+                serve(venue, 9106, "reporter", "--data=" + dir.resolve("reporter")), "reporter",
                 serve(venue, 9105, "drop-copy", "serve", "--port=" + port(8090)), "drop copy"));
             for (final Members.Node node : venue.members().nodes())
             {

@@ -76,7 +76,7 @@ class MonitoringTest
     static void start() throws Exception
     {
         final int base = FreePorts.blocks(1);
-        List.of("gateway", "client-gateway", "drop-copy", "backup", "console")
+        List.of("gateway", "client-gateway", "drop-copy", "backup", "console", "reporter")
             .forEach(process -> PORTS.put(process, base + PORTS.size()));
         venue = LocalVenue.start(new VenueContext().nodes(1).directoryIn(dir).startTimeout(BOUND)
             .gatewayProperty("gavel.gateway.metrics.port", PORTS.get("gateway").toString())
@@ -84,6 +84,7 @@ class MonitoringTest
         PORTS.put("node", venue.members().nodes().get(0).statusPort());
         serve("drop-copy", "serve");
         serve("backup", "--any-node\n--dir=" + dir.resolve("backup"));
+        serve("reporter", "--data=" + dir.resolve("reporter"));
         consolePort = base + PORTS.size();
         serve("console", "--port=" + consolePort + "\n--data=" + dir.resolve("console"));
         PORTS.keySet().forEach(process -> awaitProbe(process, "ready", 200));
@@ -265,7 +266,7 @@ class MonitoringTest
         awaitProbe("node", "leader", 200);
         venue.killNode(0);
 
-        for (final String process : List.of("client-gateway", "gateway", "drop-copy"))
+        for (final String process : List.of("client-gateway", "gateway", "drop-copy", "reporter"))
         {
             awaitProbe(process, "ready", 503);
             awaitProbe(process, "live", 200);

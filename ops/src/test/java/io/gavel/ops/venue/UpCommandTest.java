@@ -49,6 +49,9 @@ class UpCommandTest
         assertTrue(log().contains("The venue is open."), log());
         ok("order new AAPL sell 10 320.00 --participant bob");
         ok("order new AAPL buy 10 320.00");
+        await().atMost(PATIENCE).until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* AAPL +10 .*"));
+        // Three times the node's 256m, and its heap.
+        assertTrue(Files.readString(folder.resolve("data/reporter.arguments")).contains("--space-min=2816m"));
         ok("fees set --maker 7 --taker 7 --auction 7 --why changed");
         assertTrue(ok("fix session list").contains("ALICE"));
         assertTrue(ok("apply \"" + folder.resolve(VenueFolder.MARKET) + "\" --dry-run").contains("1 change planned"));
@@ -57,7 +60,7 @@ class UpCommandTest
             .contains("apply them on its machine"));
         assertTrue(Run.of("up", folder.toString()).err().contains("is up already"));
         final List<ProcessHandle> children = up.children().toList();
-        assertEquals(4, children.size());
+        assertEquals(5, children.size());
 
         up.destroy();
         assertTrue(up.waitFor(1, TimeUnit.MINUTES));
