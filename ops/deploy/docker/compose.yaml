@@ -60,7 +60,7 @@ services:
     command: >-
       client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/
       --participant door --password-file /run/secrets/door --master-key-file /run/secrets/master-key
-      --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+      --reports /reports --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
     secrets: [door, master-key]
     ports: ["127.0.0.1:8091:8091"]
     volumes: ["client-gateway:/var/lib/gavel", "reports:/reports"]

@@ -13,6 +13,7 @@ import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.relay.SdkRelay;
+import io.gavel.trading.v1.TraderReports;
 import io.gavel.trading.v1.TradingRoutes;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
@@ -60,6 +61,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public FixAcceptor.Settings fix;
         /** Of the SDK over TLS, which needs a certificate: 0 for any that is free, null to serve none. */
         public Integer sdkPort;
+        /** Null to serve no reports. */
+        public TraderReports reports;
     }
 
     private ClientGateway(
@@ -114,7 +117,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
             final WebServer server = new WebServer(settings, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
-                return List.of(new TradingRoutes(service, requests), alpaca,
+                return List.of(new TradingRoutes(service, requests, settings.reports), alpaca,
                     new BinanceDialect(service, requests, settings.marketData, alpaca::onStream));
             });
             return new ClientGateway(directory, service, fix, relay, server);

@@ -4,6 +4,7 @@ import {Api, isUnanswered} from './api.js';
 import {Blotter} from './blotter.js';
 import {grouped, nearest} from './decimals.js';
 import {Portfolio} from './portfolio.js';
+import {ReportDialog} from './reports.js';
 import {Ticket} from './ticket.js';
 import {describe, explain, reasonOf, wordOf} from './words.js';
 
@@ -30,6 +31,7 @@ export class Desk
         this.ticket = new Ticket((order, onUnanswered) => this.followed(this.api.place(order, onUnanswered)));
         this.blotter = new Blotter(this);
         this.blotter.show('open');
+        this.reports = new ReportDialog(() => this.api);
         this.listen();
         this.useKey(JSON.parse(sessionStorage.getItem(STORED)));
     }
@@ -51,7 +53,7 @@ export class Desk
         ['ticket-account', 'blotter-here'].forEach(id => byId(id).addEventListener('change', () => this.draw()));
         byId('blotter-cancel').addEventListener('click', () => this.askToCancelAll());
         byId('help-open').addEventListener('click', () => byId('help').showModal());
-        document.querySelectorAll('dialog button')
+        document.querySelectorAll('dialog button:not(form button)')
             .forEach(button => button.addEventListener('click', () => button.closest('dialog').close()));
         document.addEventListener('keydown', event => this.onKey(event));
         this.panels.ladder.onPrice(price => this.toTicket().takePrice(price));

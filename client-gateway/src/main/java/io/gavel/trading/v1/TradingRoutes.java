@@ -9,6 +9,7 @@ import io.gavel.trading.OrderRequest;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Dialect;
+import io.gavel.trading.http.Download;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.NewKey;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +50,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 public final class TradingRoutes implements Dialect
 {
     private static final String PAGED = "accountId startTime endTime limit cursor";
+    private static final String REPORT = "/v1/reports/{kind}";
 
     private final TradingService service;
     private final Requests requests;
     private final SignedRequests signed;
+    private final TraderReports reports;
     private final List<Route> routes = new ArrayList<>();
 
     /**
@@ -81,8 +85,16 @@ public final class TradingRoutes implements Dialect
     {
     }
 
+    /** Without reports. */
     public TradingRoutes(final TradingService service, final Requests requests)
     {
+        this(service, requests, null);
+    }
+
+    /** The reports are null where the gateway has none. */
+    public TradingRoutes(final TradingService service, final Requests requests, final TraderReports reports)
+    {
+        this.reports = reports;
         this.service = service;
         this.requests = requests;
         signed = new SignedRequests(requests);
@@ -107,6 +119,9 @@ public final class TradingRoutes implements Dialect
         add(GET, "/v1/transfers", READ, PAGED,
             call -> page("transfers", query(call), RecordsReader::movements, Documents::transfer));
         add(POST, "/v1/transfers", TRADE, "", this::transfer);
+        add(GET, "/v1/reports", READ, "", call -> completedFuture(Map.of("kinds", reports().kinds())));
+        add(GET, REPORT, READ, "format rows day from to year at account symbol asset currency washSales digital",
+            this::report);
         add(GET, "/v1/keys", READ, "",
             call -> list("keys", key -> Documents.key(key, null), service.keys().of(call.participantId())));
         add(POST, "/v1/keys", TRADE, "", this::addKey);
@@ -176,7 +191,15 @@ public final class TradingRoutes implements Dialect
             {
                 throw ApiException.invalidParameter("a " + route.method + " has no body: put parameters in the query");
             }
-            requests.answer(context, route.handler.apply(new Call(context, key, body)));
+            final CompletableFuture<?> answer = route.handler.apply(new Call(context, key, body));
+            if (REPORT.equals(route.path))
+            {
+                context.future(() -> answer.thenAccept(download -> ((Download)download).sendTo(context)));
+            }
+            else
+            {
+                requests.answer(context, answer);
+            }
         }));
         requests.webSocket(server, PrivateStream.PATH, peer -> new PrivateStream(service, signed, peer));
     }
@@ -266,6 +289,23 @@ public final class TradingRoutes implements Dialect
         final String name, final Function<T, ?> document, final CompletableFuture<List<T>> rows)
     {
         return rows.thenApply(all -> Map.of(name, all.stream().map(document).toList()));
+    }
+
+    private TraderReports reports()
+    {
+        if (reports == null)
+        {
+            throw new ApiException(404, "NO_REPORTS", "this gateway was started without --reports, and has none");
+        }
+        return reports;
+    }
+
+    private CompletableFuture<?> report(final Call call)
+    {
+        final Map<String, String> parameters = new HashMap<>();
+        call.context().queryParamMap().forEach((name, values) -> parameters.put(name, String.join("", values)));
+        return reports().write(call.participantId(), service.epochs(), call.context().pathParam("kind"), parameters,
+            Download.takesGzip(call.context()));
     }
 
     private CompletableFuture<?> transfer(final Call call)

@@ -280,7 +280,8 @@ class TradingRoutesTest
             }
             final String encoded = URLEncoder.encode(poison, StandardCharsets.UTF_8);
             new TradingRoutes(null, null).routes().forEach(route -> route.parameters().forEach(
-                name -> requests.add(route.method().name() + " " + route.path() + "?" + name + "=" + encoded)));
+                name -> requests.add(route.method().name() + " " + route.path().replace("{kind}", "statement") + "?" +
+                    name + "=" + encoded)));
             requests.addAll(List.of("DELETE /v1/order/" + encoded, "DELETE /v1/keys/" + encoded));
         }
         for (final String request : requests)
@@ -418,6 +419,7 @@ class TradingRoutesTest
             final String request = route.method().name() + " " + route.path().replaceFirst("\\{.*", "1");
             assertEquals(!request.startsWith("GET"), send(viewer, request).status() == 403, request);
         }
+        refused(404, "NO_REPORTS", send(viewer, "GET /v1/reports/statement"));
         refused(403, "ADDRESS_NOT_ALLOWED",
             send(newKey("`rights`:`READ`,`addresses`:[`192.0.2.0/24`]"), "GET /v1/keys"));
         final SigningClient local = newKey("`rights`:`TRADE`,`addresses`:[`::1`,`127.0.0.0/8`]");

@@ -11,6 +11,9 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.report.ReportsPlace;
+import io.gavel.reporter.Reports;
+import io.gavel.reporter.serve.OwnReports;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.keys.MasterKey;
 import picocli.CommandLine.Command;
@@ -60,6 +63,10 @@ public final class ClientGatewayServeCommand extends VenueCommand
     @Option(names = "--records-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
         description = "What the records may take, such as 100g, or unlimited.")
     private Long recordsBytes;
+
+    @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = ReportsPlace.class,
+        description = "The reporter's directory or database, from which traders then get their own reports.")
+    private Reports reports;
 
     @Option(names = "--replay-all",
         description = "Fill blank records with all events that the venue has, however long that takes (default: " +
@@ -170,6 +177,7 @@ public final class ClientGatewayServeCommand extends VenueCommand
         settings.recordsBytes = kept.bytes();
         settings.consumer = consumer.name();
         settings.replaysAll = replaysAll;
+        settings.reports = reports == null ? null : new OwnReports(reports);
         settings.patience = patience;
         server.applyTo(settings, data, output);
         if (sdkPort != null)

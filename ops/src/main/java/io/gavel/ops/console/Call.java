@@ -54,6 +54,12 @@ final class Call
         return client().operator().because(why);
     }
 
+    /** All of them, unchecked. */
+    Map<String, String> arguments()
+    {
+        return arguments;
+    }
+
     boolean has(final String name)
     {
         return arguments.get(name) != null && !arguments.get(name).isBlank();

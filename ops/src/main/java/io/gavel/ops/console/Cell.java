@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** A value on a page: text, a badge, a link to a view, or a button for an action. It is never markup. */
+/** A value on a page: text, a badge, a link to a view or a file, or a button for an action. Never markup. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Cell(String text, Tone tone, String view, String action, Map<String, String> arguments)
+record Cell(String text, Tone tone, String view, String action, String download, Map<String, String> arguments)
 {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
@@ -27,26 +27,32 @@ record Cell(String text, Tone tone, String view, String action, Map<String, Stri
 
     static Cell badge(final Object text, final Tone tone)
     {
-        return new Cell(words(text), tone, null, null, null);
+        return new Cell(words(text), tone, null, null, null, null);
     }
 
     /** The parameters are names and values by turns. */
     static Cell link(final Object text, final String view, final Object... parameters)
     {
-        return new Cell(words(text), null, view, null, pairs(parameters));
+        return new Cell(words(text), null, view, null, null, pairs(parameters));
     }
 
     /** The arguments are names and values by turns. */
     static Cell button(final String text, final String action, final Object... arguments)
     {
-        return new Cell(text, null, null, action, pairs(arguments));
+        return new Cell(text, null, null, action, null, pairs(arguments));
+    }
+
+    /** A link to what a view {@linkplain View#download makes} of these parameters. */
+    static Cell download(final String text, final String view, final Map<String, String> parameters)
+    {
+        return new Cell(text, null, null, null, view, parameters);
     }
 
     /** A cell, a list of them, or any value as its words. */
     static List<Cell> of(final Object value)
     {
         return value instanceof List<?> list ? list.stream().flatMap(each -> of(each).stream()).toList() :
-            List.of(value instanceof Cell cell ? cell : new Cell(words(value), null, null, null, null));
+            List.of(value instanceof Cell cell ? cell : new Cell(words(value), null, null, null, null, null));
     }
 
     /** Decimals are grouped and times are in UTC. Whole numbers stay as they are, since most are ids. */

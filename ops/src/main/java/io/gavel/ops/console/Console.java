@@ -6,6 +6,7 @@ import io.gavel.monitoring.Monitored;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.Supervisor;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.reporter.Reports;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -59,6 +60,8 @@ public final class Console implements Monitored, AutoCloseable
         public Supervisor supervisor;
         /** The backup's directory or the address of its metrics port; null where there is none. */
         public URI backup;
+        /** Null for those that the venue's file names, if it names any. */
+        public Reports reports;
         /** Runs a drill, given its name and options. */
         public List<String> drillCommand = List.of(System.getProperty("gavel.launcher", "./gavel"), "drill");
         /** Of the drills' reports; null for a directory in the console's own. */
@@ -104,6 +107,8 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new MarketsView(settings.venue.gateway()));
         views.add(new ParticipantsView());
         views.add(new OrdersView(members));
+        final boolean isOfFile = settings.reports == null && settings.venue.reports() != null;
+        views.add(new ReportsView(isOfFile ? Reports.at(settings.venue.reports()) : settings.reports, members));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
         final AuditAdapter adapter = new AuditAdapter(members, settings.follower, audit, sessions::onAccessChanged);

@@ -8,6 +8,8 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.report.ReportsPlace;
+import io.gavel.reporter.Reports;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,6 +43,10 @@ public final class ConsoleCommand extends VenueCommand
     @Option(names = "--audit-size", paramLabel = "SIZE", converter = StoreSizeConverter.class,
         description = "What the audit trail may take, such as 5g, or unlimited.")
     private Long auditBytes;
+
+    @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = ReportsPlace.class,
+        description = "The reporter's directory or database (default: the one that the venue's file names).")
+    private Reports reports;
 
     @Option(names = "--session-idle", defaultValue = "30m", paramLabel = "DURATION",
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
@@ -77,6 +83,7 @@ public final class ConsoleCommand extends VenueCommand
         settings.directory = data != null ? data : Path.of(System.getProperty("user.home"), ".local", "state", "gavel",
             "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
         settings.connectionId = venue.connectionId(output, settings.connectionId);
+        settings.reports = reports;
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);

@@ -11,6 +11,7 @@ import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.console.Sessions.Session;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Dialect;
+import io.gavel.trading.http.Download;
 import io.gavel.trading.http.Requests;
 import io.gavel.venue.Why;
 import io.javalin.config.RoutesConfig;
@@ -56,6 +57,11 @@ final class ConsoleRoutes implements Dialect
     // Pages that wait for the venue must leave the server threads for actions.
     private final Semaphore readers = new Semaphore(16);
 
+    private interface Reading<T>
+    {
+        T of(View view, Call call) throws IOException, InterruptedException;
+    }
+
     private record Logon(String name, String password)
     {
     }
@@ -99,7 +105,9 @@ final class ConsoleRoutes implements Dialect
     {
         routes.before(this::admit);
         routes.get("/api/session", context -> answer(context, () -> describe(context.attribute(SESSION))));
-        routes.get("/api/views/{name}", context -> answer(context, () -> page(context)));
+        routes.get("/api/views/{name}", context -> answer(context, () -> read(context, View::page)));
+        routes.get("/api/downloads/{name}", context -> refusing(() ->
+            read(context, (view, call) -> view.download(call, Download.takesGzip(context)))).sendTo(context));
         routes.post("/api/logon", context -> answer(context, () -> logOn(context)));
         routes.post("/api/logoff", context -> answer(context, () -> logOff(context)));
         routes.post("/api/plans/{name}", context -> answer(context, () -> plan(context)));
@@ -168,7 +176,7 @@ final class ConsoleRoutes implements Dialect
             "token", session.token(), "views", views.values().stream().map(View::title).toList(), "actions", actions);
     }
 
-    private Page page(final Context context) throws IOException, InterruptedException
+    private <T> T read(final Context context, final Reading<T> reading) throws IOException, InterruptedException
     {
         final Map<String, String> parameters = new HashMap<>();
         context.queryParamMap().keySet().forEach(name -> parameters.put(name, context.queryParam(name)));
@@ -179,7 +187,7 @@ final class ConsoleRoutes implements Dialect
         }
         try
         {
-            return named(views, context).page(call);
+            return reading.of(named(views, context), call);
         }
         finally
         {

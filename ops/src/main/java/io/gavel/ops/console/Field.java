@@ -19,6 +19,12 @@ record Field(String name, String label, String hint, List<String> choices)
         return new Field(name, label, hint, List.of());
     }
 
+    /** Sends a value that nobody types. The page knows it by its empty label. */
+    static Field hidden(final String name, final String value)
+    {
+        return new Field(name, "", value, List.of());
+    }
+
     static Field choice(final String name, final String label, final Object... choices)
     {
         return new Field(name, label, "",

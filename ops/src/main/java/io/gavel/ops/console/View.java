@@ -1,5 +1,8 @@
 package io.gavel.ops.console;
 
+import io.gavel.gateway.republish.ApiException;
+import io.gavel.trading.http.Download;
+
 import java.io.IOException;
 import java.util.List;
 
@@ -11,6 +14,12 @@ interface View extends AutoCloseable
 
     /** What it shows now; the call has the parameters of the address. It must change nothing. */
     Page page(Call call) throws IOException, InterruptedException;
+
+    /** The file behind a {@link Cell#download}. It must change nothing. */
+    default Download download(final Call call, final boolean takesGzip)
+    {
+        throw new ApiException(404, "NOT_FOUND", "there is nothing to download here");
+    }
 
     /** Any page may have a button for them. */
     default List<Action> actions()

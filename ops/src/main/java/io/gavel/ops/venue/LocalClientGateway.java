@@ -65,6 +65,10 @@ public final class LocalClientGateway
         {
             arguments.addAll(List.of("--fix-port=" + fixPort(), "--fix-dir=" + fixDirectory()));
         }
+        if (context.withReporter)
+        {
+            arguments.add("--reports=" + venue.reporter().data());
+        }
         arguments.addAll(context.clientGatewayOptions);
         if (hasTls())
         {

@@ -213,6 +213,7 @@ public final class NewVenue
         final List<String> clientGateway = new ArrayList<>(List.of("client-gateway serve --venue " + VenueFile.NAME,
             "--participant gateway --password-file secrets/gateway.password --connection " + nodes.get(0).nodeId(),
             "--master-key-file secrets/master.key --data data/client-gateway --fix-dir data/fix",
+            "--reports " + REPORTS,
             "--host " + host + " --port " + ports.clientGateway + " --fix-port " + ports.fix + " --sdk-port " +
             ports.sdk, tls, "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics + 1)));
         settings.clientGateway.forEach((option, value) -> clientGateway.add(option + " " + value));

@@ -17,6 +17,10 @@ export function words(constant)
 
 export function field({name, label, hint, choices}, value)
 {
+    if (!label)
+    {
+        return element('input', {name, type: 'hidden', value: hint});
+    }
     const type = name.startsWith('password') ? 'password' : 'text';
     return element('label', {}, label, choices.length === 0 ?
         element('input', {name, type, value, placeholder: hint, autocomplete: 'off', spellcheck: 'false'}) :

@@ -17,7 +17,7 @@ export async function drawPage(root, page, parameters)
         .map(async (each, index) => (await import(`./${each.module}.js`)).draw(places[index], each.data)));
 }
 
-function cell({text, tone, view, action, arguments: values})
+function cell({text, tone, view, action, download, arguments: values})
 {
     const query = new URLSearchParams(values);
     if (action)
@@ -28,6 +28,10 @@ function cell({text, tone, view, action, arguments: values})
             'data-key': `${action}?${query}`}, text);
         button.onclick = () => openAction(session.actions[action], values);
         return button;
+    }
+    if (download)
+    {
+        return element('a', {href: `api/downloads/${download}?${query}`, target: '_blank'}, text);
     }
     return view ? element('a', {href: `#${view}?${query}`}, text) :
         tone ? element('span', {class: 'tag', 'data-tone': tone}, text) : text;

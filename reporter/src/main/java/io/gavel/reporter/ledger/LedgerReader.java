@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -77,6 +78,10 @@ public final class LedgerReader implements AutoCloseable
     // SQLite's log grows for as long as any transaction is open.
     private void betweenPages()
     {
+        if (Thread.currentThread().isInterrupted())
+        {
+            throw new CancellationException("nobody waits for the report any more");
+        }
         try
         {
             if (readsOnlyThePast)

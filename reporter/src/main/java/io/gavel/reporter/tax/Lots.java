@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 final class Lots
 {
-    /** Of lots, and of sales that wait for their wash sales, that are in memory at once. */
-    static final int HELD_MAX = 1_000_000;
+    /** Of lots, and of sales that wait for their wash sales, that are in memory at once. A server needs its heap. */
+    static final int HELD_MAX = (int)Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 2_048);
 
     private final Books books;
     private final Set<Long> accountIds;
