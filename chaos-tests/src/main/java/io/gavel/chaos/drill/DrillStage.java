@@ -1,6 +1,7 @@
 package io.gavel.chaos.drill;
 
 import io.gavel.chaos.check.VenueCheck;
+import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.venue.LocalVenue;
@@ -157,6 +158,12 @@ public final class DrillStage
         restAndCheck();
         progress(when + ": " + checked.violations());
         load().trade();
+    }
+
+    /** Counts what a check of this drill's own has found. It follows {@link #checkVenue}. */
+    public void count(final Violations found)
+    {
+        checked.violations().addAll(found);
     }
 
     void restAndCheck() throws Exception

@@ -74,6 +74,13 @@ class DrillsTest
 
     @TestFactory
     @Tag("long")
+    Stream<DynamicTest> shouldLeaveTheSameReports()
+    {
+        return tests(Set.of("reporter-kill"));
+    }
+
+    @TestFactory
+    @Tag("long")
     Stream<DynamicTest> shouldRunUnattended()
     {
         return tests(Set.of("unattended"));

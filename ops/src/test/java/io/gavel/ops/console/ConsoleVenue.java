@@ -4,6 +4,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.reporter.Reports;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.trading.TradedVenue;
@@ -12,6 +13,7 @@ import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
@@ -36,11 +38,18 @@ final class ConsoleVenue implements AutoCloseable
         final Console.Settings settings = new Console.Settings();
         settings.venue = new VenueFile(venue.cluster().membersText(), URI.create(venue.url()), null, Map.of(), null);
         settings.directory = venue.cluster().dir().resolve("console-" + connectionId);
+        settings.reports = Reports.at(reporterDirectory().toString());
         settings.follower = TestCluster.FOLLOWER;
         settings.connectionId = connectionId;
         settings.logonTimeout = Duration.ofSeconds(60);
         settings.requestsPerSecond = 0;
         return settings;
+    }
+
+    /** What the console reads. A test that needs reports starts a reporter on it. */
+    Path reporterDirectory()
+    {
+        return venue.cluster().dir().resolve("reporter");
     }
 
     static String name(final TradedVenue.Trader trader)

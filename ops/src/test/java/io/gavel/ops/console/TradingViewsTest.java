@@ -1,25 +1,36 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.Account;
+import io.gavel.cluster.TestCluster;
+import io.gavel.reporter.Reporter;
+import io.gavel.reporter.serve.OwnReports;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import io.gavel.trading.ClientGateway;
+import io.gavel.trading.SigningClient;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
+import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
 import static io.gavel.ops.console.ConsoleVenue.name;
 import static io.gavel.ops.console.ConsoleVenue.place;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What an operator does to markets, participants and trades, in a browser. Pictures are kept in target/page. */
@@ -28,11 +39,14 @@ class TradingViewsTest extends ConsoleFixture
 {
     private static ConsoleVenue rig;
     private static Trader maker;
+    private static Reporter reporter;
 
     @BeforeAll
     static void start() throws IOException
     {
         rig = new ConsoleVenue();
+        reporter = Reporter.launch(new Reporter.Context().directory(rig.reporterDirectory())
+            .venue(Members.parse(rig.venue.cluster().membersText()), TestCluster.FOLLOWER));
         maker = rig.venue.trader();
         for (int level = 1; level <= 6; level++)
         {
@@ -46,7 +60,7 @@ class TradingViewsTest extends ConsoleFixture
     @AfterAll
     static void stop()
     {
-        CloseHelper.close(rig);
+        CloseHelper.closeAll(reporter, rig);
     }
 
     @Test
@@ -127,6 +141,84 @@ class TradingViewsTest extends ConsoleFixture
         assertTrue(confirm("clearly erroneous", "bust 3").contains("-10 AAPL, +3,206.4000 USD"));
         see("tbody", "Trade 3 busted");
         assertEquals(before, Call.await(buyer.sdk().account(buyer.accountId())));
+    }
+
+    @Test
+    void shouldShowDownloadAndReconcileReports() throws IOException
+    {
+        awaitLedger();
+        click("Reports");
+        click("Trades");
+        fill("Participant", "nobody");
+        click("Search");
+        see(".banner", "participant is \"nobody\"");
+        fill("Participant", name(maker));
+        click("Search");
+        see("tbody", "320.23");
+        picture("console-reports", 1440);
+        final String csv = new Visitor(rig.console).logOn("rita").get("/" + attribute("a[href*=csv]", "href")).body();
+        assertTrue(csv.startsWith("time,kind,trade_id") && csv.contains(",AAPL,320.23,40,"), csv);
+        assertEquals(401, new Visitor(rig.console).get("/api/downloads/reports").statusCode());
+
+        click("Reconcile");
+        click("Take a snapshot");
+        confirm("to reconcile", null);
+        click("Compare");
+        see(".note", " balances, 0 breaks");
+    }
+
+    @Test
+    void shouldGiveATraderOnlyItsOwnReportsOverRestAndOnThePage(@TempDir final Path downloads) throws Exception
+    {
+        final Trader trader = rig.venue.trader();
+        awaitLedger();
+        try (OwnReports own = new OwnReports(reporter.reports());
+            ClientGateway gateway = rig.venue.launch(settings -> settings.reports = own))
+        {
+            final SigningClient client = new SigningClient(gateway.url(), trader.keyId(), trader.secret());
+            for (final String kind : own.kinds().keySet())
+            {
+                final SigningClient.Answer answer = client.send("GET", "/v1/reports/" + kind, "");
+                assertEquals(kind, answer.text("report"), answer::toString);
+                assertFalse(answer.body().toString().contains('"' + name(maker) + '"'), answer::toString);
+            }
+            for (final String wrong : List.of(
+                "account=" + maker.accountId(), "participant=t1", "symbol=AAPL", "day=", "format=xml", "rows=0"))
+            {
+                assertEquals(400, client.send("GET", "/v1/reports/statement?" + wrong, "").status(), wrong);
+            }
+            assertEquals(404, client.send("GET", "/v1/reports/surveillance", "").status());
+            browser().get(gateway.url() + "/#apiKey=" + trader.keyId() + "&secret=" + trader.secret());
+            showDownloadAndPrint(downloads);
+        }
+        finally
+        {
+            logOn(rig.console.url(), "olga", PASSWORD);
+        }
+    }
+
+    private static void showDownloadAndPrint(final Path downloads) throws IOException
+    {
+        browser().executeCdpCommand(
+            "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+        click("Reports");
+        see("#report-table tr", "DEPOSITUSD1000000.0000");
+        picture("reports", 390, 1440);
+        click("Download");
+        see("#report-note", "Downloaded statement-");
+        final Path file = downloads.resolve(text("#report-note").replaceFirst("Downloaded (.*csv).*", "$1"));
+        until(true, () -> Files.exists(file) && Files.readString(file).contains("DEPOSIT,USD,1000000.0000"));
+        click("Print");
+        see("#report-note", "for printing");
+        assertEquals("700", browser().executeScript(
+            "return frames[0].getComputedStyle(frames[0].document.querySelector('.closing')).fontWeight"));
+        assertNothingFromElsewhereAndNoError();
+    }
+
+    private static void awaitLedger()
+    {
+        final long eventSeq = rig.venue.gateway().service().eventSeq().join();
+        until(true, () -> reporter.eventSeq() >= eventSeq);
     }
 
     @Test

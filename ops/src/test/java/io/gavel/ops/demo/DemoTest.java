@@ -7,6 +7,7 @@ import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.trading.NodeClients;
+import io.gavel.trading.SigningClient;
 import io.gavel.trading.keys.NewKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -318,6 +319,8 @@ class DemoTest
     void shouldReportWithoutOptionsAndReconcile() throws Exception
     {
         assertTrue(json("report", "statement").path("rows").findValuesAsText("participant").contains("alice"));
+        assertEquals("statement", new SigningClient(demo.access().url(), demo.access().apiKey(), demo.access().secret())
+            .send("GET", "/v1/reports/statement", "").text("report"));
         final Run reconciled = gavel("report", "reconcile");
         assertTrue(reconciled.out().strip().endsWith(" balances, 0 breaks"), reconciled.out() + reconciled.err());
     }

@@ -49,7 +49,8 @@ class UpCommandTest
         assertTrue(log().contains("The venue is open."), log());
         ok("order new AAPL sell 10 320.00 --participant bob");
         ok("order new AAPL buy 10 320.00");
-        await().atMost(PATIENCE).until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* AAPL +10 .*"));
+        await().atMost(PATIENCE)
+            .until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* AAPL +10 .*"));
         // Three times the node's 256m, and its heap.
         assertTrue(Files.readString(folder.resolve("data/reporter.arguments")).contains("--space-min=2816m"));
         ok("fees set --maker 7 --taker 7 --auction 7 --why changed");

@@ -50,6 +50,7 @@ public final class DrillCatalog
         OutsideBroker.drill(),
         OutageRetries.drill(),
         PausedWriter.drill(),
+        ReporterKill.drill(),
         ManyFeeds.drill(),
         new Drill("broker-kill",
             "kill -9 of a broker's process; it comes back with its journal, resolves all, and gets what it missed",

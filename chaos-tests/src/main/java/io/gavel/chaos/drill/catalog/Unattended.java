@@ -10,6 +10,7 @@ import io.gavel.chaos.upgrade.Build;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.LocalReporter;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueContext;
@@ -55,7 +56,7 @@ final class Unattended
         return new Drill("unattended",
             "thirty short days with kills and small retention; then a blank node, blank gateways and a restore work",
             60, stage -> new Unattended(stage).run())
-            .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix()
+            .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix().withReporter()
                 // Bursts on a busy machine are not to be taken for a dead leader.
                 .nodeProperty(NodeSetting.LEADER_HEARTBEAT_TIMEOUT.key(), "2s")
                 .nodeProperty(NodeSetting.ELECTION_TIMEOUT.key(), "1s")
@@ -82,6 +83,8 @@ final class Unattended
         }
         checkPurged();
         stage.checkVenue("after " + DAYS + " days");
+        // The first events are gone, so this one begins with a snapshot.
+        final LocalReporter late = venue.addReporter("late-reporter");
         rebuildNode();
         replaceGateways(regulars, true);
         replaceGateways(regulars, false);
@@ -95,6 +98,8 @@ final class Unattended
             clients.trade(4);
             RestoreWithGateways.loseAndRestore(stage, clients, 2, true);
         }
+        ReporterKill.reconcile(stage, venue.reporter());
+        ReporterKill.reconcile(stage, late);
     }
 
     private void tradeADay(final int day, final BulkTrader bulk, final RestoredClients regulars) throws Exception
