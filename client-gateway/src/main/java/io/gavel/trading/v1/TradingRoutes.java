@@ -120,7 +120,7 @@ public final class TradingRoutes implements Dialect
             call -> page("transfers", query(call), RecordsReader::movements, Documents::transfer));
         add(POST, "/v1/transfers", TRADE, "", this::transfer);
         add(GET, "/v1/reports", READ, "", call -> completedFuture(Map.of("kinds", reports().kinds())));
-        add(GET, REPORT, READ, "format rows day from to year at account symbol asset currency washSales digital",
+        add(GET, REPORT, READ, "format rows day from to year at account symbol order asset currency washSales digital",
             this::report);
         add(GET, "/v1/keys", READ, "",
             call -> list("keys", key -> Documents.key(key, null), service.keys().of(call.participantId())));

@@ -42,7 +42,7 @@ public final class NewVenue
         public String nodeHeap = "2g";
         public String gatewayHeap = "1g";
         public String clientGatewayHeap = "1g";
-        public String consoleHeap = "256m";
+        public String consoleHeap = "512m";
         public String reporterHeap = "512m";
         /** Keys of each node's file. */
         public final Map<String, String> node = new TreeMap<>(Map.of(
