@@ -36,7 +36,7 @@ final class ReportsView implements View
     private static final String COMPARE = "compare";
     // A reconciliation holds a snapshot, and the balances in it, in memory.
     private static final int HEAP_PER_SNAPSHOT_BYTE = 8;
-    private static final Map<String, String> HINTS = Map.of("day", "2026-03-02, today or yesterday",
+    private static final Map<String, String> HINTS = Map.of("day", "a date, or yesterday",
         "from", "2026-03-02", "to", "2026-03-31", "year", "2026", "at", "2026-03-02T16:00:00Z",
         "participant", "a name", "account", "an id", "washSales", "symbols, or all", "digital", "symbols, or all");
 
