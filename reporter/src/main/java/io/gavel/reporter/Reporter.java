@@ -335,7 +335,7 @@ public final class Reporter implements Monitored, AutoCloseable
         ledger.register(meters);
         FeedCounters.register(meters, () -> counters);
         meters.disk(context.directory.toFile());
-        meters.gauge("gavel_reporter_filed_days", "Days whose files are written.", this::filedDays);
+        meters.gauge("gavel_reporter_filed_folders", "Days whose files are written.", this::filedDays);
     }
 
     @Override
