@@ -212,7 +212,8 @@ final class SourceSelector implements Runnable, AutoCloseable
                     lost.set(found);
                     return;
                 }
-                if (0 != (unexplained.getAndUpdate(before -> before & ~bit) & bit) && counters.isProven)
+                // A search that was cut short by the feed's end has found nothing, and proves nothing.
+                if (running && 0 != (unexplained.getAndUpdate(before -> before & ~bit) & bit) && counters.isProven)
                 {
                     counters.mismatches.incrementAndGet();
                     LOGGER.log(Level.ERROR,
