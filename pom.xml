@@ -54,6 +54,9 @@
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <fastcsv.version>4.4.0</fastcsv.version>
+    <kafka.version>4.4.0</kafka.version>
+    <!-- The one that Kafka's broker brings. -->
+    <scala.version>2.13.18</scala.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>5.12.2</junit.version>
     <quickfixj.version>2.3.1</quickfixj.version>
@@ -297,6 +300,34 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka_2.13</artifactId>
+        <version>${kafka.version}</version>
+        <exclusions>
+          <!-- Annotations alone, of another version than Micrometer's. -->
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The broker's own parts ask for two versions of these. -->
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-library</artifactId>
+        <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-reflect</artifactId>
+        <version>${scala.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

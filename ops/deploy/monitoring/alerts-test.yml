@@ -44,3 +44,13 @@ tests:
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="GavelCapacityFilling", venue="v"}', value: 1}
+  - name: the broker of exporter k is gone after two minutes
+    interval: 1m
+    input_series:
+      - {series: 'gavel_kafka_lag_seconds{venue="v", instance="k"}', values: 0+0x2 60+60x3}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 3m, exp_samples: []}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="GavelKafkaLagging", instance="k"}', value: 1}

@@ -150,6 +150,14 @@ groups:
           summary: The database of {{ $labels.instance }} is more than a minute behind.
           action: Read its log, and look at its disk or its database server.
 
+      - alert: GavelKafkaLagging
+        expr: gavel_kafka_lag_seconds > 60
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Kafka lacks more than a minute of the events that {{ $labels.instance }} exports.
+          action: Read the exporter's log, and look at the brokers. The nodes keep the events meanwhile.
+
       - alert: GavelBackupLagging
         expr: gavel_backup_lag_bytes > 64 * 1024 * 1024
         for: 5m

@@ -33,6 +33,7 @@ import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
+import io.gavel.ops.kafka.KafkaExportCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
 import io.gavel.ops.market.CloseDayCommand;
@@ -112,6 +113,7 @@ import java.time.Instant;
         NodeCommand.class,
         GatewayCommand.class,
         DropCopyCommand.class,
+        KafkaExportCommand.class,
         ClientGatewayCommand.class,
         FixCommand.class,
         ConsoleCommand.class,

@@ -130,7 +130,8 @@ class LauncherTest
     @Test
     void shouldEndEveryServerThatIsOutOfMemory() throws Exception
     {
-        for (final String server : List.of("node", "gateway", "client-gateway", "drop-copy", "console", "backup", "up"))
+        for (final String server : List.of(
+            "node", "gateway", "client-gateway", "drop-copy", "kafka-export", "console", "backup", "up"))
         {
             assertTrue(run(root.resolve("gavel"), path(), server).out.containsAll(
                 List.of("-XX:OnOutOfMemoryError=kill -9 %p", "-XX:+ExitOnOutOfMemoryError")), server);

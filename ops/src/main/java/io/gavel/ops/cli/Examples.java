@@ -24,6 +24,8 @@ public final class Examples
         gateway --config gateway.properties
         drop-copy serve --port 8090
         drop-copy read --url ws://127.0.0.1:8090/v1/drop-copy --participant alice-copy --from 1
+        kafka-export --bootstrap 127.0.0.1:9092
+        kafka-export --bootstrap kafka1:9093,kafka2:9093 --client-properties kafka.properties --replicas 3
         client-gateway serve --participant web --master-key-file master.key --data data --port 8091
         fix session add BOB --for bob
         fix session add BOB-COPY --for bob --drop-copy --address 10.1.0.0/16 --fix-dir data/fix
@@ -181,7 +183,7 @@ public final class Examples
         bench recovery --orders 100000
         bench fix
         bench fix --sessions 5 --warm-up 20
-        bench reports --orders 1e6 --executions 1e6
+        bench reports --orders 1e6 --executions 1e6 --kafka-orders 1e6
         bench rest
         bench rest --traders 100 --warm-up 20
         bench warmup

@@ -19,7 +19,7 @@ public final class Tasks
         Run the day: phase halt resume kill release bust correct close-day
         After the trade: report
         Watch: status top doctor capacity hash explain
-        Run one process: node gateway client-gateway drop-copy console reporter
+        Run one process: node gateway client-gateway drop-copy kafka-export console reporter
         Back up and repair: snapshot snapshots backup restore rebuild-node purge consumer
         Look into stored data: verify audit describe diff log
         Upgrade: upgrade activate strict

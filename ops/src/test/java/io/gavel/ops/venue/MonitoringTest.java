@@ -88,6 +88,10 @@ class MonitoringTest
         consolePort = base + PORTS.size();
         serve("console", "--port=" + consolePort + "\n--data=" + dir.resolve("console"));
         PORTS.keySet().forEach(process -> awaitProbe(process, "ready", 200));
+        // It has no broker, so it waits, and is not ready.
+        PORTS.put("kafka-export", consolePort + 1);
+        serve("kafka-export", "--bootstrap=127.0.0.1:" + (consolePort + 2));
+        awaitProbe("kafka-export", "ready", 503);
         // This one is there only while a consumer is.
         soon().until(() -> get(PORTS.get("node"), "/metrics").body().contains("gavel_consumer_lag_bytes{"));
     }
@@ -200,7 +204,7 @@ class MonitoringTest
             "--storage.tsdb.path=" + dir.resolve("series"), "--web.listen-address=127.0.0.1:" + port));
 
         soon().untilAsserted(() ->
-            assertEquals(PORTS.keySet(), Set.copyOf(query(port, "gavel_ready == 1").findValuesAsText("process"))));
+            assertEquals(PORTS.keySet(), Set.copyOf(query(port, "gavel_ready").findValuesAsText("process"))));
         for (final String panel :
             Output.JSON.readTree(FILES.resolve("dashboard.json").toFile()).findValuesAsText("expr"))
         {

@@ -1,0 +1,81 @@
+package io.gavel.reporter.kafka;
+
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.InvalidTxnTimeoutException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Sorts and words what Kafka's clients throw. */
+final class KafkaFailures
+{
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final List<Class<?>> REFUSALS = List.of(AuthenticationException.class, AuthorizationException.class,
+        InvalidPartitionsException.class, InvalidReplicationFactorException.class, InvalidTopicException.class,
+        InvalidTxnTimeoutException.class, PolicyViolationException.class, RecordTooLargeException.class,
+        UnsupportedVersionException.class);
+
+    private KafkaFailures()
+    {
+    }
+
+    /** Waits for an answer, and fails only by a {@link KafkaException}. */
+    static <T> T await(final Future<T> answer)
+    {
+        try
+        {
+            return answer.get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        catch (final ExecutionException e)
+        {
+            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+        }
+        catch (final java.util.concurrent.TimeoutException e)
+        {
+            throw new TimeoutException("no answer in " + ANSWER_TIMEOUT.toSeconds() + " s");
+        }
+        catch (final InterruptedException e)
+        {
+            throw new InterruptException(e);
+        }
+    }
+
+    /** Whether trying again is of no use. */
+    static boolean isRefusal(final KafkaException failure)
+    {
+        return causes(failure).anyMatch(cause -> REFUSALS.stream().anyMatch(type -> type.isInstance(cause)));
+    }
+
+    /** The first cause in one line, without a secret. */
+    static String describe(final RuntimeException failure)
+    {
+        // The parser of that property quotes the words that it fails on.
+        if (causes(failure).anyMatch(cause -> String.valueOf(cause.getMessage()).contains("JAAS config")))
+        {
+            return "sasl.jaas.config is missing or malformed: expected MODULE required KEY=\"VALUE\" ...;";
+        }
+        final Throwable first = causes(failure).reduce((outer, inner) -> inner).orElseThrow();
+        return first instanceof KafkaException && null != first.getMessage() ? first.getMessage() : first.toString();
+    }
+
+    private static Stream<Throwable> causes(final Throwable failure)
+    {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+    }
+}

@@ -1,0 +1,78 @@
+package io.gavel.reporter.kafka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gavel.gateway.feed.Checkpoint;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Where an export stands, as its compacted topic keeps it.
+ *
+ * @param checkpoint behind the last event in Kafka. Its time and epoch tell that event from a restored venue's.
+ * @param listings   the messages of a {@link ListingLog}, each under a key of its own.
+ */
+record Position(Checkpoint checkpoint, List<byte[]> listings)
+{
+    static final String KEY = "position";
+    static final Position BEGINNING = new Position(Checkpoint.BEGINNING, List.of());
+
+    private static final int FORMAT = 1;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static String listingKey(final int index)
+    {
+        return "listing-" + index;
+    }
+
+    /** The value of {@link #KEY}. Listings beyond its count are left over from before a restore. */
+    byte[] encode()
+    {
+        return JSON.createObjectNode().put("format", FORMAT)
+            .put("eventSeq", Long.toString(checkpoint.eventSeq()))
+            .put("position", Long.toString(checkpoint.position()))
+            .put("timeNs", Long.toString(checkpoint.timeNs()))
+            .put("venueId", Long.toString(checkpoint.venueId()))
+            .put("epoch", checkpoint.epoch())
+            .put("listings", listings.size()).toString().getBytes(UTF_8);
+    }
+
+    /** Reads the newest value of each key of a topic. */
+    static Position decode(final String topic, final Map<String, byte[]> values)
+    {
+        final JsonNode stored = parse(topic, values.get(KEY));
+        if (FORMAT != stored.path("format").asInt())
+        {
+            throw new ExportException("the position in " + topic + " has format " + stored.path("format").asInt() +
+                ", and this build reads " + FORMAT + ": run the build that wrote it");
+        }
+        final List<byte[]> listings = new ArrayList<>();
+        for (int i = 0; i < stored.path("listings").asInt(); i++)
+        {
+            if (null == values.get(listingKey(i)))
+            {
+                throw new ExportException(topic + " has lost its record " + listingKey(i) + ": take another --prefix");
+            }
+            listings.add(values.get(listingKey(i)));
+        }
+        return new Position(new Checkpoint(stored.path("eventSeq").asLong(), stored.path("position").asLong(),
+            stored.path("timeNs").asLong(), stored.path("venueId").asLong(), stored.path("epoch").asInt()), listings);
+    }
+
+    private static JsonNode parse(final String topic, final byte[] value)
+    {
+        try
+        {
+            return JSON.readTree(value);
+        }
+        catch (final IOException e)
+        {
+            throw new ExportException("the position in " + topic + " is no JSON: take another --prefix");
+        }
+    }
+}

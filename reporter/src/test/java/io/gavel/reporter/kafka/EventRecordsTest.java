@@ -1,0 +1,296 @@
+package io.gavel.reporter.kafka;
+
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import io.gavel.engine.RandomEvents;
+import io.gavel.gateway.EventEncoder;
+import io.gavel.reporter.kafka.EventField.Kind;
+import io.gavel.schema.*;
+import io.gavel.venue.EventStream;
+import io.gavel.venue.Listing;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.*;
+
+class EventRecordsTest
+{
+    private static final Path SCHEMA = Path.of("../docs/reference/kafka-events.schema.json");
+    private static final byte[] PUBLISHED = EventSchema.text().getBytes(UTF_8);
+    private static final ObjectMapper JSON =
+        JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+
+    private final List<Written> written = new ArrayList<>();
+    private final Map<String, JsonSchema> schemas = new HashMap<>();
+    private final ListingLog listings = new ListingLog(List.of());
+    private final EventRecords records = new EventRecords(listings, 0,
+        (isPublic, key, value) -> written.add(new Written(isPublic, new String(key, UTF_8), parse(value))));
+    private final EventEncoder events = new EventEncoder();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
+
+    private record Written(boolean isPublic, String key, JsonNode json)
+    {
+        String text(final String field)
+        {
+            return json.path(field).asText("absent");
+        }
+    }
+
+    @Test
+    @Tag("docs")
+    void shouldPublishTheSchemaOfThisBuild() throws IOException
+    {
+        if (null != System.getProperty("docs.write"))
+        {
+            Files.writeString(SCHEMA, EventSchema.text());
+        }
+        assertTrue(EventSchema.text().lines().toList().equals(Files.readAllLines(SCHEMA)),
+            SCHEMA + " is stale: rewrite it by ./gavel test -Dgroups=docs -Ddocs.write");
+    }
+
+    @Test
+    void shouldWriteATradeAsTheManualShowsIt() throws IOException
+    {
+        feed(events.instrument(1, "AAPL", 1).executed(1, 7, Side.BUY, 32_014, 10, 90));
+
+        assertEquals("AAPL", last().key);
+        assertEquals(JSON.readTree(Files.readString(Path.of("../docs/operating/kafka.md")).split("```(json)?")[1]),
+            last().json);
+    }
+
+    @Test
+    void shouldKeyByAccountAndElseByTheVenue()
+    {
+        feed(events.instrument(1, "AAPL", 1).deposit(17, -5));
+        assertEquals(List.of("USD", "SHARE", "AAPL", "17"), written.stream().map(Written::key).toList());
+        assertEquals(List.of("-0.05", "USD"), List.of(last().text("delta"), last().text("asset")));
+
+        new TransferredEncoder().wrapAndApplyHeader(buffer, 0, header).fromAccountId(3).toAccountId(4).assetId(1);
+        assertEquals("3", feed(buffer).key);
+        final KillSwitchSetEncoder kill = new KillSwitchSetEncoder().wrapAndApplyHeader(buffer, 0, header).ownerId(5);
+        kill.scope(Scope.ACCOUNT);
+        assertEquals("5", feed(buffer).key);
+        kill.scope(Scope.PARTICIPANT);
+        assertEquals("venue", feed(buffer).key);
+    }
+
+    @Test
+    void shouldAddTheEpochToEachIdAfterARestore()
+    {
+        feed(events.deposit(1, 1).epoch(9, 0).deposit(1, 1));
+
+        assertEquals(List.of("1", "90000002", "90000003"), written.stream().map(each -> each.text("id")).toList());
+    }
+
+    @Test
+    void shouldForgetAListingThatARestoreHasLost()
+    {
+        feed(events.instrument(1, "AAPL", 1).instrument(2, "LOST", 1));
+        assertNotNull(listings.instrument(2));
+
+        listings.takeBackAfter(3);
+
+        assertNull(listings.instrument(2));
+        assertEquals("AAPL", new ListingLog(listings.messages()).instrument(1).listing().symbol());
+    }
+
+    @Test
+    void shouldEndTheOldKeyWithARenameThatARestoreCanTakeBack()
+    {
+        feed(events.instrument(1, "FB", 1));
+        new InstrumentRenamedEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(4).instrumentId(1).symbol("META");
+
+        assertEquals(List.of("FB", "META"), List.of(feed(buffer).key, last().text("symbol")));
+        feed(events.deleted(1, 1, 1));
+        assertEquals(List.of("META", "META"), List.of(last().key, last().text("symbol")));
+        listings.takeBackAfter(3);
+        feed(events.deleted(1, 1, 1));
+        assertEquals("FB", last().key);
+    }
+
+    @Test
+    void shouldStopAtAnEventOfANewerBuild()
+    {
+        new DayRolledEncoder().wrapAndApplyHeader(buffer, 0, header);
+        header.version(DayRolledEncoder.SCHEMA_VERSION + 1);
+        assertThrows(ExportException.class, () -> feed(buffer));
+
+        header.version(DayRolledEncoder.SCHEMA_VERSION).templateId(999);
+        assertThrows(ExportException.class, () -> feed(buffer));
+    }
+
+    @Test
+    void shouldWriteEachEventOfARandomFlowOnceAndAsTheSchemaSays()
+    {
+        RandomEvents.play(1, 1_500, (templateId, event, offset, length, eventSeq) ->
+            records.onEvent(event, offset, length, eventSeq));
+
+        for (int i = 0; i < written.size(); i++)
+        {
+            final Written each = written.get(i);
+            assertEquals(Integer.toString(i + 1), each.text("eventSeq"));
+            assertValid(each.json);
+            if ("OrderTerms".equals(each.text("type")))
+            {
+                final Written report = written.get(i + 1);
+                assertEquals(List.of(report.text("orderId"), report.text("accountId"), report.text("symbol")),
+                    List.of(each.text("orderId"), each.key, each.text("symbol")));
+            }
+        }
+        assertTrue(schemas.keySet().containsAll(List.of("OrderTerms", "OrderExecuted")), schemas.keySet()::toString);
+    }
+
+    /** The generated decoders and {@link Listing} are the oracle, over random bytes. */
+    @Test
+    void shouldWriteEachFieldOfEachTypeAsItsDecoderReadsIt() throws ReflectiveOperationException
+    {
+        final SplittableRandom random = new SplittableRandom(1);
+        for (final EventLayout layout : EventLayout.all())
+        {
+            for (int round = 0; round < 20; round++)
+            {
+                listings.takeBackAfter(0);
+                feed(new EventEncoder().asset(1, "USD", 2).asset(2, "BTC", 8)
+                    .instrument(1, "BTC/USD", 2, 1, 50 * EventEncoder.CENT, 2_000_000));
+                final MessageDecoderFlyweight decoder = randomEvent(layout, random);
+                final EventFormat format = new EventFormat(layout, listings, new JsonText());
+                final JsonNode json = parse(format.value(1, buffer, 0, listings.instrument(1)));
+                for (final EventField field : layout.fields())
+                {
+                    assertField(layout, field, decoder.getClass().getMethod(field.name()).invoke(decoder), json);
+                }
+                if (null != layout.field("instrumentId"))
+                {
+                    assertValid(json);
+                }
+                assertValid(parse(format.value(1, buffer, 0, null)));
+            }
+        }
+    }
+
+    private MessageDecoderFlyweight randomEvent(final EventLayout layout, final SplittableRandom random)
+        throws ReflectiveOperationException
+    {
+        final MessageDecoderFlyweight decoder = (MessageDecoderFlyweight)Class
+            .forName("io.gavel.schema." + layout.name() + "Decoder").getConstructor().newInstance();
+        random.nextBytes(buffer.byteArray());
+        header.wrap(buffer, 0).blockLength(decoder.sbeBlockLength());
+        for (final EventField field : layout.fields())
+        {
+            if (Kind.ASSET_ID == field.kind())
+            {
+                buffer.putInt(field.offset(), field.name().startsWith("cash") ? 1 : 2);
+            }
+            else if (Kind.ENUM == field.kind())
+            {
+                buffer.setMemory(field.offset(), field.type().length(), (byte)0);
+                buffer.putByte(field.offset(), field.type().values().keySet().iterator().next().byteValue());
+            }
+            else if ("int64".equals(field.type().primitive()))
+            {
+                buffer.putLong(field.offset(), random.nextLong() >> random.nextInt(Long.SIZE));
+            }
+        }
+        decoder.wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH, decoder.sbeBlockLength(), decoder.sbeSchemaVersion());
+        return decoder;
+    }
+
+    private void assertField(final EventLayout layout, final EventField field, final Object read, final JsonNode json)
+    {
+        final Listing listing = listings.instrument(1).listing();
+        final boolean isCash = null == layout.field("assetId") ||
+            Set.of("cashMinor", "cashBalanceMinor", "payerBalanceMinor").contains(field.name());
+        final Object expected = switch (field.kind())
+        {
+            case PRICE -> listing.price((Long)read);
+            case AVERAGE_PRICE -> listing.price((Long)read).scaleByPowerOfTen(-4);
+            case QUANTITY -> listing.quantity((Long)read);
+            case AMOUNT -> (isCash ? listing.quote() : listing.base()).toDecimal((Long)read);
+            case TICK_SIZE -> BigDecimal.valueOf((Long)read, Listing.TICK_SIZE_DECIMALS).stripTrailingZeros();
+            case LOT_SIZE -> listing.base().toDecimal((Long)read).stripTrailingZeros();
+            case DECIMAL -> BigDecimal.valueOf((Long)read, json.path("cashDecimals").asInt());
+            case UNSIGNED_LONG -> Long.toUnsignedString((Long)read);
+            case ASSET_ID -> listings.asset((Integer)read).symbol();
+            // Random bytes are no text. That they make JSON is enough.
+            case TEXT, VARIABLE_TEXT -> json.get(field.name()).textValue();
+            default -> read;
+        };
+        assertEquals(expected instanceof BigDecimal decimal ? decimal.toPlainString() : expected.toString(),
+            json.path(field.plainName()).asText(), layout.name() + "." + field.name());
+    }
+
+    @Test
+    void shouldKeepTextAsText()
+    {
+        final String why = "Überweisung \"88\" \\ 1";
+        new AdminReportEncoder().wrapAndApplyHeader(buffer, 0, header).why(why);
+
+        assertEquals(why, feed(buffer).text("why"));
+    }
+
+    /** The published schema lets later builds add fields. Here it does not. */
+    private void assertValid(final JsonNode json)
+    {
+        final JsonSchema schema = schemas.computeIfAbsent(json.path("type").asText(), type ->
+        {
+            final ObjectNode root = (ObjectNode)parse(PUBLISHED);
+            root.put("$ref", "#/$defs/" + type).remove("oneOf");
+            root.withObject("/$defs/" + type).put("additionalProperties", false);
+            return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(root);
+        });
+        assertEquals(Set.of(), schema.validate(json), json::toString);
+    }
+
+    private void feed(final EventEncoder encoder)
+    {
+        final byte[] batch = encoder.batch();
+        EventStream.forEachEvent(new MessageHeaderDecoder(), new UnsafeBuffer(batch), 0, batch.length,
+            (templateId, event, offset, length, eventSeq) -> records.onEvent(event, offset, length, eventSeq));
+    }
+
+    private Written feed(final DirectBuffer event)
+    {
+        records.onEvent(event, 0, EventStream.eventLength(event, 0, event.capacity()), 1);
+        return last();
+    }
+
+    private Written last()
+    {
+        return written.get(written.size() - 1);
+    }
+
+    private static JsonNode parse(final byte[] text)
+    {
+        try
+        {
+            return JSON.readTree(text);
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(new String(text, UTF_8), e);
+        }
+    }
+}
