@@ -86,6 +86,13 @@ class DrillsTest
         return tests(Set.of("unattended"));
     }
 
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> shouldExportEachEventOnce()
+    {
+        return tests(Set.of("kafka-export"));
+    }
+
     private Stream<DynamicTest> tests(final Set<String> names)
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);

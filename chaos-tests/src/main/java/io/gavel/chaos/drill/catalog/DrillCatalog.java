@@ -132,6 +132,7 @@ public final class DrillCatalog
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
             .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
         RestoreWithGateways.drill(),
+        KafkaExport.drill(),
         Unattended.drill(),
         new Drill("purge-under-load",
             "the log behind two snapshots is purged while brokers trade; then nodes are killed and start again",

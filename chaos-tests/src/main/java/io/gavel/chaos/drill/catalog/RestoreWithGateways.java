@@ -81,7 +81,7 @@ final class RestoreWithGateways
         stage.progress("SDK, stream and FIX have taken back " + voided + " reports, and agree with the venue");
     }
 
-    private static Path backUp(final DrillStage stage, final Path directory) throws Exception
+    static Path backUp(final DrillStage stage, final Path directory) throws Exception
     {
         final LocalVenue venue = stage.venue();
         final NodeStatus leader = stage.status(stage.awaitLeader());
@@ -94,7 +94,7 @@ final class RestoreWithGateways
         return directory;
     }
 
-    private static void restore(final DrillStage stage, final Path backup, final boolean killsGateways) throws Exception
+    static void restore(final DrillStage stage, final Path backup, final boolean killsGateways) throws Exception
     {
         final LocalVenue venue = stage.venue();
         stage.fault("kill -9 of all nodes" + (killsGateways ? " and gateways" : "") + ", and a restore of the backup");

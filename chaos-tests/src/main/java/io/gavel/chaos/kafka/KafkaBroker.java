@@ -1,0 +1,141 @@
+package io.gavel.chaos.kafka;
+
+import io.gavel.ops.venue.FreePorts;
+import io.gavel.ops.venue.Jvm;
+import io.gavel.ops.venue.Patience;
+import io.gavel.ops.venue.VenueChild;
+import kafka.Kafka;
+import kafka.tools.StorageTool;
+import org.apache.kafka.common.Uuid;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** One Kafka broker on the loopback address, in a process that ends with this one. */
+public final class KafkaBroker implements AutoCloseable
+{
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final long POLL_MS = 50;
+    private static final Logger CLIENT_LOG = Logger.getLogger("org.apache.kafka");
+    private static final String CONFIGURATION = """
+        process.roles=broker,controller
+        node.id=1
+        log.dirs=%1$s
+        controller.quorum.voters=1@127.0.0.1:%3$d
+        controller.listener.names=CONTROLLER
+        inter.broker.listener.name=PLAINTEXT
+        listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL
+        listeners=PLAINTEXT://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d%4$s
+        auto.create.topics.enable=false
+        offsets.topic.replication.factor=1
+        offsets.topic.num.partitions=1
+        transaction.state.log.replication.factor=1
+        transaction.state.log.num.partitions=1
+        transaction.state.log.min.isr=1
+        group.initial.rebalance.delay.ms=0
+        broker.heartbeat.interval.ms=500
+        broker.session.timeout.ms=6000
+        log.cleaner.dedupe.buffer.size=4194304
+        num.network.threads=1
+        num.io.threads=2
+        """;
+
+    private final int port = FreePorts.blocks(1);
+    private final Path configuration;
+    private final Path log;
+    private final String clusterId = Uuid.randomUuid().toString();
+    private Process process;
+
+    /**
+     * Starts a broker with its data and its log in a directory.
+     *
+     * @param security lines of configuration for a further listener, SASL_SSL; none for no such listener.
+     */
+    public KafkaBroker(final Path directory, final String... security) throws IOException, InterruptedException
+    {
+        CLIENT_LOG.setLevel(Level.OFF);
+        log = Files.createDirectories(directory).resolve("broker.log");
+        configuration = Files.writeString(directory.resolve("broker.properties"),
+            CONFIGURATION.formatted(directory.toAbsolutePath().resolve("data"), port, port + 1,
+                0 == security.length ? "" : ",SASL_SSL://" + secureBootstrap()) + String.join("\n", security));
+        start();
+    }
+
+    public String bootstrap()
+    {
+        return "127.0.0.1:" + port;
+    }
+
+    public String secureBootstrap()
+    {
+        return "127.0.0.1:" + (port + 2);
+    }
+
+    /** Starts it with the data that it has, and returns when it listens. */
+    public void start() throws IOException, InterruptedException
+    {
+        final List<String> command = Jvm.command(Main.class, "-Xmx512m",
+            "-XX:TieredStopAtLevel=" + (Boolean.getBoolean("tests.quick.start") ? 1 : 4));
+        command.addAll(List.of(configuration.toString(), clusterId));
+        process = new ProcessBuilder(command).redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+        if (!new Patience(START_TIMEOUT, POLL_MS).await(() -> !process.isAlive() || listens()) || !process.isAlive())
+        {
+            kill();
+            throw new IllegalStateException("Kafka's broker did not start: " + Files.readString(log));
+        }
+    }
+
+    private boolean listens()
+    {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port))
+        {
+            return socket.isConnected();
+        }
+        catch (final IOException notYet)
+        {
+            return false;
+        }
+    }
+
+    /** SIGKILL. */
+    public void kill()
+    {
+        process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close()
+    {
+        kill();
+    }
+
+    /** The broker's process. */
+    public static final class Main
+    {
+        private Main()
+        {
+        }
+
+        /** Takes the configuration file and the cluster's id. */
+        public static void main(final String[] args)
+        {
+            VenueChild.watchParent();
+            Logger.getLogger("").setLevel(Level.WARNING);
+            final int status = StorageTool.execute(
+                new String[]{"format", "--ignore-formatted", "--config", args[0], "--cluster-id", args[1]}, System.out);
+            if (0 != status)
+            {
+                System.exit(status);
+            }
+            Kafka.main(new String[]{args[0]});
+        }
+    }
+}
