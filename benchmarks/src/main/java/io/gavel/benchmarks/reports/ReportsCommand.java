@@ -25,6 +25,8 @@ public final class ReportsCommand extends Benchmark
 {
     private static final long COUNT_MIN = 2_000;
     private static final long COUNT_MAX = 1_000_000_000;
+    // The check has one bit for each event.
+    private static final long KAFKA_ORDERS_MAX = 100_000_000;
     private static final double MIB = 1 << 20;
 
     @Option(names = "--orders", defaultValue = "2e6", paramLabel = "COUNT",
@@ -34,6 +36,10 @@ public final class ReportsCommand extends Benchmark
     @Option(names = "--executions", defaultValue = "1e7", paramLabel = "COUNT",
         description = "Executions that the statements are out of; 0 for none (default: ${DEFAULT-VALUE}).")
     private BigDecimal executions;
+
+    @Option(names = "--kafka-orders", defaultValue = "2e6", paramLabel = "COUNT",
+        description = "Orders of the usual mix, for the export to Kafka; 0 for none (default: ${DEFAULT-VALUE}).")
+    private BigDecimal kafkaOrders;
 
     @Option(names = "--dir", paramLabel = "DIR",
         description = "Where recordings and ledgers are written (default: the directory for temporary files).")
@@ -47,9 +53,11 @@ public final class ReportsCommand extends Benchmark
     {
         Map.of("--orders", orders, "--executions", executions).forEach((option, count) ->
             output.checkRange(option, (long)count.doubleValue(), 0 == count.signum() ? 0 : COUNT_MIN, COUNT_MAX));
-        if (0 == orders.signum() && 0 == executions.signum())
+        output.checkRange("--kafka-orders", (long)kafkaOrders.doubleValue(), 0 == kafkaOrders.signum() ? 0 : COUNT_MIN,
+            KAFKA_ORDERS_MAX);
+        if (0 == orders.signum() && 0 == executions.signum() && 0 == kafkaOrders.signum())
         {
-            throw output.wrongArgument("--orders and --executions are both 0: expected something to measure");
+            throw output.wrongArgument("all counts are 0: expected something to measure");
         }
         directory = writable("--dir", directory);
     }
@@ -70,6 +78,11 @@ public final class ReportsCommand extends Benchmark
             {
                 measureGrowth(new Recording(work.resolve("trades"), Recording.Mix.ALL_TRADE, executions.longValue(),
                     progress), work.resolve("growth"), progress);
+            }
+            if (0 != kafkaOrders.signum())
+            {
+                measureExport(new Recording(work.resolve("export"), Recording.Mix.USUAL, kafkaOrders.longValue(),
+                    progress), work.resolve("kafka"), progress);
             }
             return new Report(document, table.toString(), null);
         }
@@ -114,6 +127,24 @@ public final class ReportsCommand extends Benchmark
                 (double)run.diskBytes(Ledger.FILE_NAME) / recording.executions());
             add("statementSeconds", String.format(Locale.ROOT, "seconds for the slowest statement, of %,d executions",
                 recording.executions()), "%.2f", run.slowestStatement());
+        }
+    }
+
+    // The clock starts once the exporter has made its topics, and stands while the heap is measured.
+    private void measureExport(final Recording recording, final Path data, final Progress progress)
+        throws IOException, InterruptedException
+    {
+        recording.holdAt(0);
+        try (KafkaRun run = new KafkaRun(recording, data, progress))
+        {
+            run.export(0);
+            double seconds = run.export(recording.events() / 10);
+            add("kafkaHeapMibAtATenth", "MiB of the export's heap after a tenth", "%.1f", heapBytes() / MIB);
+            seconds += run.export(recording.events());
+            add("kafkaHeapMibAtTheEnd", "MiB of the export's heap after all", "%.1f", heapBytes() / MIB);
+            run.check();
+            add("kafkaOrdersPerSecond", "orders a second into Kafka", "%,.0f", recording.orders() / seconds);
+            add("kafkaEventsPerSecond", "events a second into Kafka", "%,.0f", recording.events() / seconds);
         }
     }
 

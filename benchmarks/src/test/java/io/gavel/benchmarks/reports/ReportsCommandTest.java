@@ -23,10 +23,12 @@ class ReportsCommandTest
         final StringWriter err = new StringWriter();
 
         assertEquals(0, Gavel.commandLine(new PrintWriter(out, true), new PrintWriter(err, true))
-            .execute("bench", "reports", "--orders", "2000", "--executions", "2000", "--json"), err::toString);
+            .execute("bench", "reports", "--orders=2000", "--executions=2000", "--kafka-orders=2000", "--json"),
+            err::toString);
 
         final JsonNode figures = Output.JSON.readTree(out.toString());
         assertTrue(figures.path("filesBytesPerOrder").asDouble() > 0, figures::toString);
+        assertTrue(figures.path("kafkaEventsPerSecond").asDouble() > 0, figures::toString);
         assertTrue(figures.path("statementSeconds").asDouble() > 0, figures::toString);
     }
 }
