@@ -325,6 +325,17 @@ class DemoTest
         assertTrue(reconciled.out().strip().endsWith(" balances, 0 breaks"), reconciled.out() + reconciled.err());
     }
 
+    @Test
+    @Order(6)
+    void shouldRaiseNoAlarmOnItsHonestMakers() throws Exception
+    {
+        for (final String maker : List.of("maker1", "maker2"))
+        {
+            final JsonNode rows = json("report", "surveillance", "--from", "yesterday", "--of", maker).path("rows");
+            assertEquals(List.of("info"), rows.findValuesAsText("level").stream().distinct().toList(), rows::toString);
+        }
+    }
+
     private static ClientScript script(final String name) throws Exception
     {
         try (GavelClient operator = demo.venue().connectOperator())
