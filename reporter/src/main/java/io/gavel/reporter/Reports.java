@@ -28,6 +28,8 @@ import java.util.function.Function;
 public final class Reports
 {
     private static final String POSTGRESQL = "jdbc:postgresql://";
+    private static final String NOT_OVER = "The day is not over.";
+    private static final String FROM_SNAPSHOT = "The ledger began with a snapshot";
 
     private final Database database;
     private final Path file;
@@ -57,6 +59,12 @@ public final class Reports
                 "expected " + POSTGRESQL + "host/database?user=name, with the password in ~/.pgpass");
         }
         return new Reports(new PostgresDatabase(place), null);
+    }
+
+    /** Whether a note says that a report lacks events of its days. */
+    public static boolean saysPartial(final String note)
+    {
+        return note.startsWith(NOT_OVER) || note.startsWith(FROM_SNAPSHOT);
     }
 
     Database database()
@@ -130,12 +138,12 @@ public final class Reports
         final LedgerReader ledger = selection.ledger();
         if (!selection.isOver())
         {
-            rows.note("The day is not over. The ledger has events up to " + ledger.reached().eventSeq() + ", at " +
+            rows.note(NOT_OVER + " The ledger has events up to " + ledger.reached().eventSeq() + ", at " +
                 Selection.time(Math.abs(ledger.reached().timeNs())).truncatedTo(ChronoUnit.SECONDS) + ".");
         }
         if (1 == selection.range().firstDayId() && 0 != ledger.snapshotSeq())
         {
-            rows.note("The ledger began with a snapshot, and lacks events 1 to " + ledger.snapshotSeq() + ".");
+            rows.note(FROM_SNAPSHOT + ", and lacks events 1 to " + ledger.snapshotSeq() + ".");
         }
         report.write(selection, rows);
         return rows;

@@ -161,6 +161,18 @@ class ReportsTest extends SmallMarket
     }
 
     @Test
+    void shouldShowNoLostOrdersToATraderWhomTheLedgerDoesNotKnowYet() throws IOException
+    {
+        final ReportedVenue.Backup backup = venue.backUp();
+        final int participantId = venue.addTrader("lost");
+        venue.order(venue.addAccount(participantId), 1, Side.BUY, 1, 100, "secret");
+        assertTrue(ledger.text(Kind.ORDERS, asTrader(participantId), Format.CSV).contains("secret"));
+        venue.restore(backup);
+
+        assertFalse(ledger.text(Kind.ORDERS, asTrader(participantId), Format.CSV).contains("secret"));
+    }
+
+    @Test
     void shouldTellWhoHeldAnAssetAtATime() throws IOException
     {
         on("2008-01-03");

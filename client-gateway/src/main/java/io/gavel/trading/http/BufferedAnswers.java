@@ -18,6 +18,8 @@ final class BufferedAnswers extends Handler.Wrapper
 {
     // While so much waits for its readers, only small answers are sent.
     private static final long UNSENT_BYTES_MAX = 64 * 1024 * 1024;
+    // Downloads are large, and must leave room for the answers that trading needs.
+    private static final long UNSENT_BEFORE_DOWNLOAD_BYTES_MAX = UNSENT_BYTES_MAX / 2;
     private static final int SMALL_BYTES = 8 * 1024;
 
     private final AtomicLong unsentBytes = new AtomicLong();
@@ -41,13 +43,19 @@ final class BufferedAnswers extends Handler.Wrapper
         }, Callback.from(() -> send(response, body.toByteArray(), callback), callback::failed));
     }
 
+    private static long unsentBytesMax(final Response response)
+    {
+        return response.getHeaders().contains("Content-Disposition") ?
+            UNSENT_BEFORE_DOWNLOAD_BYTES_MAX : UNSENT_BYTES_MAX;
+    }
+
     private void send(final Response response, final byte[] body, final Callback callback)
     {
         if (body.length == 0)
         {
             callback.succeeded();
         }
-        else if (body.length > SMALL_BYTES && unsentBytes.get() > UNSENT_BYTES_MAX)
+        else if (body.length > SMALL_BYTES && unsentBytes.get() > unsentBytesMax(response))
         {
             response.reset();
             response.setStatus(503);

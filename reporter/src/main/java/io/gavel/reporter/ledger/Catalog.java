@@ -39,6 +39,8 @@ public final class Catalog
     private final Map<String, Integer> assetIds = new HashMap<>();
     private final Map<Integer, Listing> instruments = new TreeMap<>();
     private final Map<Integer, Participant> participants = new HashMap<>();
+    // Each is lost until the changes take it out, which they do unless a restore has lost its event.
+    private final Set<Integer> lostParticipantIds = new HashSet<>();
     private final Set<Long> feeAccountIds = new HashSet<>();
     private long feeAccountId;
     private Roll roll = Roll.MIDNIGHT_UTC;
@@ -52,12 +54,14 @@ public final class Catalog
         .on(new SnapshotInstrumentDecoder(), held -> add(new Listing(held.instrumentId(), held.symbol(),
             asset(held.baseAssetId()), asset(held.quoteAssetId()), held.tickSize(), held.lotSize())))
         .on(new ParticipantAddedDecoder(), added -> add(added.participantId(), added.name(), added.timeNs()))
+        .on(new ParticipantAddedDecoder(), added -> lostParticipantIds.add(added.participantId()))
         .on(new SnapshotParticipantDecoder(), held -> add(held.participantId(), held.name(), 0L))
         .on(new FeeAccountSetDecoder(), set -> feeAccountIds.add(set.accountId()))
         .on(new SnapshotMarketDecoder(), market -> feeAccountIds.add((long)market.feeAccountId()));
     private final TypedEvents changes = new TypedEvents()
         .on(new FeeAccountSetDecoder(), set -> feeAccountId = set.accountId())
         .on(new SnapshotMarketDecoder(), market -> feeAccountId = market.feeAccountId())
+        .on(new ParticipantAddedDecoder(), added -> lostParticipantIds.remove(added.participantId()))
         .on(new AssetRenamedDecoder(), this::onRenamed)
         .on(new InstrumentRenamedDecoder(),
             renamed -> add(relisted(instrument(renamed.instrumentId()), renamed.symbol())))
@@ -139,6 +143,13 @@ public final class Catalog
     public Participant participant(final int participantId)
     {
         return participants.get(participantId);
+    }
+
+    /** Since what log time an id means its present owner; Long.MAX_VALUE where the ledger knows of none. */
+    public long ownedSinceNs(final int participantId)
+    {
+        return null == participant(participantId) || lostParticipantIds.contains(participantId) ?
+            Long.MAX_VALUE : participant(participantId).addedNs;
     }
 
     /** By id. */

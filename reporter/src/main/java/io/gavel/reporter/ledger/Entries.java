@@ -83,6 +83,7 @@ final class Entries
         {
             page.forEach(consumer);
             afterId = page.get(page.size() - 1).id();
+            betweenPages.run();
         }
     }
 

@@ -59,8 +59,7 @@ public final class Selection
         }
         participantId = query.read("participant", "the name of one", name -> newest.participant(name).orElse(null))
             .map(Catalog.Participant::id).orElse(query.traderId());
-        participantAddedNs = ALL == participantId ? Long.MIN_VALUE :
-            null == newest.participant(participantId) ? Long.MAX_VALUE : newest.participant(participantId).addedNs();
+        participantAddedNs = ALL == participantId ? Long.MIN_VALUE : newest.ownedSinceNs(participantId);
         accountId = query.read("account", ALL == participantId ? "the id of one" : "one of the participant's",
             text -> isOwned(Long.parseLong(text)) ? Long.valueOf(text) : null).orElse(0L);
     }

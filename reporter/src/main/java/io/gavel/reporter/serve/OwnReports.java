@@ -66,7 +66,7 @@ public final class OwnReports implements TraderReports, AutoCloseable
         });
     }
 
-    // In another venue's ledger, and in one that has not seen a restore yet, the trader's id may be somebody else's.
+    // In another venue's ledger, and on the other side of a restore, the trader's id may be somebody else's.
     private void checkLedger(final Epochs epochs)
     {
         try (LedgerReader ledger = reports.open())
@@ -76,9 +76,9 @@ public final class OwnReports implements TraderReports, AutoCloseable
             {
                 throw notReady("the ledger is that of another venue");
             }
-            if (0 == reached.eventSeq() || reached.epoch() < epochs.current())
+            if (0 == reached.eventSeq() || reached.epoch() != epochs.current())
             {
-                throw notReady("the ledger is blank, or has not reached the venue's last restore");
+                throw notReady("the ledger is blank, or it and this gateway have not seen the same restores");
             }
         }
         catch (final ReportException | DatabaseException e)

@@ -1,6 +1,7 @@
 package io.gavel.reporter.serve;
 
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.reporter.Reports;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
@@ -67,10 +68,13 @@ public final class ReportFile
     private Map<String, String> headers(final List<String> notes)
     {
         final String ending = Format.TABLE == format ? "txt" : format.name().toLowerCase(Locale.ROOT);
+        // A saved CSV file has no other place to say so.
+        final boolean isPartial = Format.CSV == format && notes.stream().anyMatch(Reports::saysPartial);
         final Map<String, String> headers = new HashMap<>(Map.of(
             "Content-Type", format.contentType(),
             "Content-Disposition",
-            (Format.HTML == format ? "inline" : "attachment") + "; filename=\"" + name + "." + ending + "\"",
+            (Format.HTML == format ? "inline" : "attachment") + "; filename=\"" + name +
+            (isPartial ? "-partial." : ".") + ending + "\"",
             "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"));
         if (isGzip)
         {
