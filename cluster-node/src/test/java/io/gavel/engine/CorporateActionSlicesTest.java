@@ -9,6 +9,7 @@ import io.gavel.engine.account.Ledger;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,47 @@ class CorporateActionSlicesTest
         assertEquals(RejectReason.TOO_MANY,
             small.send(OPERATOR, admin.dividend(seq(), SHARE, BigDecimal.ONE, 0, PAYER)));
         assertEquals(1_100, small.venue().orders().openCount());
+    }
+
+    @Test
+    void shouldHoldThePayersCashBeforeAnExitOfItsOwnCanTakeIt()
+    {
+        for (int i = 0; i < 300; i++)
+        {
+            small.addInstrument();
+        }
+        small.send(OPERATOR, small.encoder.adjustBalance(seq(), PAYER, SHARE + 1, 2));
+        small.order.instrument = 2;
+        small.order.side = Side.SELL;
+        small.order.tif = TimeInForce.DAY;
+        small.order.lots = 2;
+        small.order.price = 100_000;
+        small.order.takeProfit = 50_000;
+        small.order.clOrdId = "entry";
+        assertEquals(RejectReason.NONE, small.send(trader, small.encoder.newOrder(small.seq(trader), small.order)));
+        small.order.lots = 1;
+        small.order.takeProfit = 0;
+        assertEquals(RejectReason.NONE, small.buy(small.addTrader(), 100_000, TimeInForce.IOC));
+        assertEquals(RejectReason.NONE, small.send(OPERATOR, small.encoder.adjustBalance(
+            seq(), PAYER, USD, ledger().total(SHARE) - ledger().available(ledger().find(PAYER, USD)))));
+
+        // It comes with the roll of the day, whose cancels wait until all instruments have had their turn.
+        small.exchange.onMessage(OPERATOR, small.encoder.buffer, 0,
+            admin.dividend(seq(), SHARE, new BigDecimal("0.0001"), 0, PAYER), small.venue().markets().nextRollNs());
+
+        assertEquals(ledger().total(SHARE), small.venue().corporateAction().heldMinor);
+    }
+
+    @Test
+    void shouldRefuseAReopeningAuctionThatTheActionWouldDrop()
+    {
+        small.send(OPERATOR, admin.halt(seq(), 1));
+        small.send(OPERATOR, admin.halt(seq(), 0));
+        small.send(OPERATOR, admin.split(seq(), SHARE, 2, 1, BigDecimal.ZERO, 0, 0));
+
+        assertEquals(RejectReason.ACTION_UNDER_WAY, small.send(OPERATOR, admin.resumeTrading(seq(), 1, 1_000)));
+        assertEquals(RejectReason.ACTION_UNDER_WAY, small.send(OPERATOR, admin.resumeTrading(seq(), 0, 1_000)));
+        assertEquals(RejectReason.NONE, small.send(OPERATOR, admin.resumeTrading(seq(), 1, 0)));
     }
 
     // Gives the number of slices after the first.

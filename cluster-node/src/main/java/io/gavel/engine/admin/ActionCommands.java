@@ -136,6 +136,7 @@ final class ActionCommands
         if (admin.answer(action.actionId + 1, reason))
         {
             begin(new Terms(CorporateActionType.SYMBOL_CHANGE, assetId, 1, 1, BigDecimal.ZERO, 0, 0), command.symbol());
+            slices.stopTrading();
             renames.apply(assetId, command.symbol());
             slices.step();
         }
@@ -221,6 +222,8 @@ final class ActionCommands
         {
             slices.setAside(cashMaxMinor(terms).longValueExact(), newRowsMax(terms));
         }
+        // Only now, as this may place an exit of the payer's, which must not get that cash.
+        slices.stopTrading();
         adjustments.apply(terms);
         slices.step();
     }
@@ -233,6 +236,5 @@ final class ActionCommands
             .assetId(terms.assetId()).newShares(terms.newShares()).oldShares(terms.oldShares())
             .cashAmount(terms.cash().unscaledValue().longValueExact()).cashDecimals((short)terms.cash().scale())
             .cashAssetId(terms.cashAssetId()).symbol(assets.symbols().symbol(terms.assetId())).newSymbol(newSymbol);
-        slices.stopTrading();
     }
 }

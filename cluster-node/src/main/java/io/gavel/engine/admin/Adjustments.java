@@ -118,7 +118,7 @@ final class Adjustments
         }
     }
 
-    // What has traded is rounded up and a limit down, so that none allows more than it did.
+    // What has traded is rounded up and a limit down, so that no limit of this instrument allows more.
     private void adjustLimits(final Terms terms, final int id)
     {
         venue.accountExposures().copyTraded(id, id, (lots) -> terms.quantity(lots, RoundingMode.UP));

@@ -464,6 +464,11 @@ public final class AdminAdapter
         return null == instrument ? venue.markets().isHalted() : instrument.trading().isHalted;
     }
 
+    private boolean isInAction(final Instrument instrument)
+    {
+        return null == instrument ? venue.corporateAction().isUnderWay : venue.corporateAction().freezes(instrument);
+    }
+
     /** Emits AdminReport, and TradingPhaseChanged with all that comes of it for each instrument, in slices. */
     private void onResumeTrading(final ResumeTradingDecoder command)
     {
@@ -472,7 +477,8 @@ public final class AdminAdapter
         final RejectReason reason =
             0 != command.instrumentId() && !isListed(instrument) ? venue.instruments().checkListed(instrument) :
             auctionNs < 0 || auctionNs > AUCTION_MAX_NS ? INVALID_TIMEOUT :
-            isHalted(instrument) ? NONE : NOT_HALTED;
+            !isHalted(instrument) ? NOT_HALTED :
+            auctionNs > 0 && isInAction(instrument) ? RejectReason.ACTION_UNDER_WAY : NONE;
         if (answer(0, reason))
         {
             final long untilNs = 0 == auctionNs ? 0 : venue.timeNs() + auctionNs;
