@@ -86,7 +86,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"54a03c10", "a01094dd"})
+    @ValueSource(strings = {"54a03c10", "a01094dd", "c9960e7b"})
     void shouldStartOnTheNodeOfALaterReleaseAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);

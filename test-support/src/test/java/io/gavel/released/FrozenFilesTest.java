@@ -32,6 +32,7 @@ class FrozenFilesTest
         "cluster-node/" + FROZEN + "/113992e2",
         "cluster-node/" + FROZEN + "/54a03c10",
         "cluster-node/" + FROZEN + "/a01094dd",
+        "cluster-node/" + FROZEN + "/c9960e7b",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/b0dbf227",
