@@ -403,6 +403,12 @@ public final class GavelClient implements AutoCloseable
         return core.cache().get(instrumentId);
     }
 
+    /** The asset of an id, where this client has seen it; else null. Asks nothing. */
+    public Asset knownAsset(final int assetId)
+    {
+        return core.cache().asset(assetId);
+    }
+
     /** Every instrument that the venue has ever listed, by ascending id from 1. */
     public CompletableFuture<List<ListingStatus>> listings()
     {

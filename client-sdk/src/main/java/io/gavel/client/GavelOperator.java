@@ -146,6 +146,12 @@ public final class GavelOperator
         return new RiskDesk(this);
     }
 
+    /** Splits, dividends and changes of symbol. */
+    public CorporateActionDesk corporateActions()
+    {
+        return new CorporateActionDesk(this);
+    }
+
     /** Balances, fees and trades. */
     public LedgerDesk ledger()
     {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -134,6 +135,30 @@ class ChangedInstrumentsTest
         trader.run();
         final ExecutionReport corrected = trader.reports().get(trader.reports().size() - 1);
         assertEquals(List.of(1002L, 7L), List.of(corrected.lastPxTicks(), corrected.lastQtyLots()));
+    }
+
+    @Test
+    void shouldFollowAChangeOfSymbolAlsoFromAfar()
+    {
+        begin(NodeBuild.newestBehaviour());
+        done(operator.instruments().setTickAndLot(SYMBOL, NICKEL, null));
+        final SimulatedClient trader = trader(0);
+        final SimulatedClient away = trader(1);
+        place(trader, Side.BUY, "10");
+        away.transport().disconnect();
+        away.run();
+
+        assertEquals(1, done(operator.corporateActions().changeSymbol(SYMBOL, "APPLE", LedgerDesk.NO_KEY)));
+
+        trader.run();
+        away.connected().run();
+        assertEquals(CancelReason.CORPORATE_ACTION, trader.reports().get(1).cancelReason());
+        for (final SimulatedClient each : List.of(admin, trader, away))
+        {
+            final Listing renamed = each.client().knownInstrument("APPLE");
+            assertEquals("2 APPLE", renamed.instrumentId() + " " + renamed.base().symbol());
+            assertNull(each.client().knownInstrument(SYMBOL));
+        }
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.gavel.client.query;
 
 import io.gavel.client.ListingStatus;
+import io.gavel.schema.AssetRenamedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.util.Arrays;
@@ -20,6 +22,7 @@ public final class InstrumentCache
     private final Map<String, Listing> bySymbol = new ConcurrentHashMap<>();
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
 
+    private final Map<Integer, Asset> assetsById = new ConcurrentHashMap<>();
     private final Set<Integer> successorIds = ConcurrentHashMap.newKeySet();
 
     /** By instrumentId, which is contiguous from 1; a new array for each change. */
@@ -32,9 +35,20 @@ public final class InstrumentCache
         return assets.get(symbol);
     }
 
+    /** The asset; null where it is not known. */
+    public Asset asset(final int assetId)
+    {
+        return assetsById.get(assetId);
+    }
+
     void update(final Asset asset)
     {
         assets.put(asset.symbol(), asset);
+        final Asset before = assetsById.put(asset.assetId(), asset);
+        if (before != null && !before.symbol().equals(asset.symbol()))
+        {
+            assets.remove(before.symbol(), before);
+        }
     }
 
     /** The instrument; null where it is not known. */
@@ -96,6 +110,7 @@ public final class InstrumentCache
             newest.put(each.listing().symbol(), each.listing());
         }
         assets.values().retainAll(used);
+        assetsById.values().retainAll(used);
         bySymbol.putAll(newest);
         bySymbol.keySet().retainAll(newest.keySet());
         successorIds.retainAll(listed.stream().map(ListingStatus::successorId).collect(Collectors.toSet()));
@@ -113,6 +128,40 @@ public final class InstrumentCache
         }
     }
 
+    /** An instrument has another symbol. Those that have had one symbol come oldest first. */
+    public synchronized void onRenamed(final InstrumentRenamedDecoder event)
+    {
+        final Listing before = get(event.instrumentId());
+        if (before != null)
+        {
+            update(List.of(new ListingStatus(before.withSymbol(event.symbol()), false, 0)));
+        }
+    }
+
+    /** An asset has another symbol. */
+    public synchronized void onRenamed(final AssetRenamedDecoder event)
+    {
+        final Asset before = asset(event.assetId());
+        if (before != null)
+        {
+            final Asset asset = new Asset(before.assetId(), event.symbol(), before.decimals());
+            update(asset);
+            bySymbol.replaceAll((symbol, each) -> each.withAsset(asset));
+            publish(Arrays.stream(byId).map((each) -> each == null ? null : each.withAsset(asset))
+                .toArray(Listing[]::new));
+        }
+    }
+
+    // Another instrument may have taken the old symbol by now.
+    private void forgetOldSymbol(final Listing instrument)
+    {
+        final Listing before = get(instrument.instrumentId());
+        if (before != null && !before.symbol().equals(instrument.symbol()))
+        {
+            bySymbol.remove(before.symbol(), before);
+        }
+    }
+
     /** Takes over what the venue lists. */
     public synchronized void update(final List<ListingStatus> listed)
     {
@@ -120,6 +169,7 @@ public final class InstrumentCache
         for (final ListingStatus each : listed)
         {
             idMax = Math.max(idMax, each.listing().instrumentId());
+            forgetOldSymbol(each.listing());
         }
         final Listing[] instruments = Arrays.copyOf(byId, idMax + 1);
         listed.forEach((each) -> instruments[each.listing().instrumentId()] = each.listing());

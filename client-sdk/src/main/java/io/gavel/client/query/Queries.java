@@ -3,6 +3,7 @@ package io.gavel.client.query;
 import io.gavel.client.Account;
 import io.gavel.client.AccountSummary;
 import io.gavel.client.ApiKey;
+import io.gavel.client.CorporateAction;
 import io.gavel.client.DayRoll;
 import io.gavel.client.FeeRates;
 import io.gavel.client.FeeTable;
@@ -16,6 +17,8 @@ import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.schema.*;
+import io.gavel.schema.CorporateActionQueryEncoder;
+import io.gavel.schema.CorporateActionReplyDecoder;
 import io.gavel.schema.DayRollQueryEncoder;
 import io.gavel.schema.DayRollReplyDecoder;
 import io.gavel.schema.FeeQueryEncoder;
@@ -26,6 +29,7 @@ import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 
+import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -152,6 +156,28 @@ public final class Queries
                 if (reply.secondOfDay() >= 0)
                 {
                     rows.add(new DayRoll(LocalTime.ofSecondOfDay(reply.secondOfDay()), ZoneId.of(reply.zone())));
+                }
+                return 0;
+            },
+            (rows) -> rows.stream().findFirst());
+    }
+
+    /** The newest corporate action. */
+    public static Query<?, ?, Optional<CorporateAction>> corporateAction()
+    {
+        return new Query<CorporateActionReplyDecoder, CorporateAction, Optional<CorporateAction>>(
+            "the query for the corporate action", 0,
+            (id, after) -> message(new CorporateActionQueryEncoder()).correlationId(id),
+            new CorporateActionReplyDecoder(),
+            (reply, instruments, rows) ->
+            {
+                if (reply.actionId() != 0)
+                {
+                    rows.add(new CorporateAction(reply.actionId(), WireEnum.ACTION_TYPE.get(reply.actionTypeRaw()),
+                        reply.assetId(), reply.newShares(), reply.oldShares(),
+                        BigDecimal.valueOf(reply.cashAmount(), reply.cashDecimals()), reply.cashAssetId(),
+                        reply.payerAccountId(), reply.underWay() == 1, reply.lastAccountId(), reply.accountCount(),
+                        reply.holders(), reply.paidMinor()));
                 }
                 return 0;
             },

@@ -1,6 +1,7 @@
 package io.gavel.client.query;
 
 import io.gavel.schema.*;
+import io.gavel.schema.CorporateActionType;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -17,6 +18,8 @@ public final class WireEnum<E>
         new WireEnum<>((raw) -> CancelReason.get((short)raw), CancelReason.NULL_VAL);
     public static final WireEnum<ExecType> EXEC_TYPE =
         new WireEnum<>((raw) -> ExecType.get((short)raw), ExecType.NULL_VAL);
+    static final WireEnum<CorporateActionType> ACTION_TYPE =
+        new WireEnum<>((raw) -> CorporateActionType.get((short)raw), CorporateActionType.NULL_VAL);
     static final WireEnum<KeyKind> KEY_KIND =
         new WireEnum<>((raw) -> KeyKind.get((short)raw), KeyKind.NULL_VAL);
     static final WireEnum<KeyRights> KEY_RIGHTS =

@@ -8,10 +8,13 @@ import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.QueryDesk;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.*;
+import io.gavel.schema.AssetRenamedDecoder;
+import io.gavel.schema.CorporateActionReplyDecoder;
 import io.gavel.schema.DayRollReplyDecoder;
 import io.gavel.schema.FeeReplyDecoder;
 import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
@@ -100,6 +103,10 @@ public final class MessageAdapter
                 session.onReport(report(commandReport.wrapAndApplyHeader(buffer, offset, header)));
             case InstrumentAddedDecoder.TEMPLATE_ID ->
                 onSuccessor(new InstrumentAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstrumentRenamedDecoder.TEMPLATE_ID ->
+                instruments.onRenamed(new InstrumentRenamedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case AssetRenamedDecoder.TEMPLATE_ID ->
+                instruments.onRenamed(new AssetRenamedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
             }
@@ -160,6 +167,7 @@ public final class MessageAdapter
                 TradingStateReplyDecoder.TEMPLATE_ID, LimitReplyDecoder.TEMPLATE_ID, GroupReplyDecoder.TEMPLATE_ID,
                 AssetReplyDecoder.TEMPLATE_ID, ApiKeyReplyDecoder.TEMPLATE_ID, CalendarReplyDecoder.TEMPLATE_ID,
                 DayRollReplyDecoder.TEMPLATE_ID, FeeTableReplyDecoder.TEMPLATE_ID,
+                CorporateActionReplyDecoder.TEMPLATE_ID,
                 FeeReplyDecoder.TEMPLATE_ID, EpochReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);
             default ->
