@@ -1,6 +1,7 @@
 package io.gavel.gateway;
 
 import io.gavel.schema.AssetAddedEncoder;
+import io.gavel.schema.AssetRenamedEncoder;
 import io.gavel.schema.AuctionExecutedEncoder;
 import io.gavel.schema.AuctionIndicativeEncoder;
 import io.gavel.schema.AuctionUncrossedEncoder;
@@ -9,7 +10,9 @@ import io.gavel.schema.CollarSetEncoder;
 import io.gavel.schema.DayStatisticsEncoder;
 import io.gavel.schema.EpochBeganEncoder;
 import io.gavel.schema.InstrumentAddedEncoder;
+import io.gavel.schema.InstrumentAdjustedEncoder;
 import io.gavel.schema.InstrumentDelistedEncoder;
+import io.gavel.schema.InstrumentRenamedEncoder;
 import io.gavel.schema.InstrumentSetEncoder;
 import io.gavel.schema.KillSwitchSetEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
@@ -156,6 +159,29 @@ public final class EventEncoder
         next();
         return end(new InstrumentDelistedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
             .timeNs(timeNs).instrumentId(instrumentId).successorId(0).tickSize(0).lotSize(0).encodedLength());
+    }
+
+    /** InstrumentAdjusted. */
+    public EventEncoder adjusted(final int instrumentId, final long lastTicks, final int newShares, final int oldShares)
+    {
+        next();
+        return end(new InstrumentAdjustedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+            .timeNs(timeNs).instrumentId(instrumentId).lastPriceTicks(lastTicks).newShares(newShares)
+            .oldShares(oldShares).encodedLength());
+    }
+
+    /** InstrumentRenamed of each instrument, and AssetRenamed. */
+    public EventEncoder renamed(final int assetId, final String symbol, final int... instrumentIds)
+    {
+        for (final int id : instrumentIds)
+        {
+            next();
+            end(new InstrumentRenamedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+                .timeNs(timeNs).instrumentId(id).symbol(symbol).encodedLength());
+        }
+        next();
+        return end(new AssetRenamedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+            .timeNs(timeNs).assetId(assetId).symbol(symbol).encodedLength());
     }
 
     /** OrderAdded. */

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * All that the public may know of one instrument: book, trades, quote, state, auctions and the figures of its
@@ -13,7 +14,7 @@ import java.util.List;
  */
 public final class Market
 {
-    private final Listing instrument;
+    private Listing instrument;
     private final OrderBook book;
     private final TradeHistory trades = new TradeHistory();
     private final AuctionHistory auctions = new AuctionHistory();
@@ -23,6 +24,8 @@ public final class Market
     private long timeNs;
     private boolean isConsistent = true;
     private boolean isDelisted;
+    // The last trade as a corporate action has left it, until the next trade; else null.
+    private Trade adjustedLast;
 
     /** The market that had its symbol before, or null. */
     Market predecessor;
@@ -50,10 +53,14 @@ public final class Market
         auctions.write(to);
         trades.write(to);
         book.write(to);
-        if (isDelisted)
+        // These come last, so that the files of other markets stay as they were.
+        if (isDelisted || null != adjustedLast)
         {
-            // It comes last, so that the files of other markets stay as they were.
-            to.writeBoolean(true);
+            to.writeBoolean(isDelisted);
+        }
+        if (null != adjustedLast)
+        {
+            adjustedLast.write(to);
         }
     }
 
@@ -67,6 +74,7 @@ public final class Market
         trades.read(from);
         book.read(from);
         isDelisted = from.isReadable() && from.readBoolean();
+        adjustedLast = from.isReadable() ? Trade.read(from) : null;
     }
 
     /** An event that concerns this instrument begins. */
@@ -79,6 +87,7 @@ public final class Market
     void onTrade(final Trade trade)
     {
         trades.add(trade);
+        adjustedLast = null;
         day.trade(trade.priceTicks(), trade.lots());
     }
 
@@ -86,6 +95,25 @@ public final class Market
     void onTradeChange(final TradeChange change)
     {
         trades.change(change);
+        if (null != adjustedLast && adjustedLast.matchId() == change.matchId())
+        {
+            adjustedLast = null;
+        }
+    }
+
+    /** A split or a dividend has moved the last price. Its size is 0 where its trade is not known here. */
+    void onAdjusted(final long lastTicks, final int newShares, final int oldShares)
+    {
+        final Trade last = Objects.requireNonNullElse(lastTrade(), new Trade(0, 0, 0, null, timeNs));
+        final long lots = Math.min(last.lots(), Long.MAX_VALUE / newShares) * newShares / oldShares;
+        adjustedLast = 0 == lastTicks ? null :
+            new Trade(last.matchId(), lastTicks, lots, last.aggressorSide(), last.timeNs());
+    }
+
+    /** The instrument, or one of its assets, has another symbol. */
+    void rename(final Listing renamed)
+    {
+        instrument = renamed;
     }
 
     void onState(final InstrumentState newState)
@@ -206,10 +234,10 @@ public final class Market
             timeNs);
     }
 
-    /** The newest trade that is not void, or null. */
+    /** The newest trade that is not void, adjusted for the corporate actions since; or null. */
     public Trade lastTrade()
     {
-        return trades.last();
+        return null != adjustedLast ? adjustedLast : trades.last();
     }
 
     /** How it is traded now: immutable. */

@@ -21,4 +21,9 @@ public interface MarketListener
     default void onSuccessor(final Market delisted, final Market successor)
     {
     }
+
+    /** A market has another symbol. */
+    default void onRenamed(final Market market)
+    {
+    }
 }

@@ -2,7 +2,10 @@ package io.gavel.gateway.book;
 
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.schema.*;
+import io.gavel.schema.AssetRenamedDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
@@ -104,6 +107,12 @@ public final class Markets
                 onDayStatistics(dayStatistics.wrap(buffer, body, length, version));
             case InstrumentDelistedDecoder.TEMPLATE_ID ->
                 onDelisted(new InstrumentDelistedDecoder().wrap(buffer, body, length, version));
+            case InstrumentAdjustedDecoder.TEMPLATE_ID ->
+                onAdjusted(new InstrumentAdjustedDecoder().wrap(buffer, body, length, version));
+            case InstrumentRenamedDecoder.TEMPLATE_ID ->
+                onRenamed(new InstrumentRenamedDecoder().wrap(buffer, body, length, version));
+            case AssetRenamedDecoder.TEMPLATE_ID ->
+                onRenamed(new AssetRenamedDecoder().wrap(buffer, body, length, version));
             case CollarSetDecoder.TEMPLATE_ID -> onCollarSet(collarSet.wrap(buffer, body, length, version));
             case InstrumentSetDecoder.TEMPLATE_ID ->
                 onInstrumentSet(instrumentSet.wrap(buffer, body, length, version));
@@ -153,6 +162,42 @@ public final class Markets
     private void onDelisted(final InstrumentDelistedDecoder event)
     {
         market(event.instrumentId(), event.eventSeq(), event.timeNs()).delist();
+    }
+
+    private void onAdjusted(final InstrumentAdjustedDecoder event)
+    {
+        final Market market = market(event.instrumentId(), event.eventSeq(), event.timeNs());
+        market.onAdjusted(event.lastPriceTicks(), event.newShares(), event.oldShares());
+        listener.onMarketChange(market);
+    }
+
+    // The markets of a symbol come oldest first, so this one is the last in its chain.
+    private void onRenamed(final InstrumentRenamedDecoder event)
+    {
+        final Market market = market(event.instrumentId(), event.eventSeq(), event.timeNs());
+        final String before = market.instrument().symbol();
+        bySymbol.remove(before, market);
+        for (Market each = bySymbol.get(before); null != each; each = each.predecessor)
+        {
+            each.predecessor = market == each.predecessor ? null : each.predecessor;
+        }
+        market.rename(market.instrument().withSymbol(event.symbol()));
+        add(market);
+        listener.onRenamed(market);
+    }
+
+    private void onRenamed(final AssetRenamedDecoder event)
+    {
+        final Asset asset = new Asset(event.assetId(), event.symbol(), asset(event.assetId()).decimals());
+        add(asset);
+        for (final Market market : ever())
+        {
+            final Listing renamed = market.instrument().withAsset(asset);
+            if (!renamed.equals(market.instrument()))
+            {
+                market(renamed.instrumentId(), event.eventSeq(), event.timeNs()).rename(renamed);
+            }
+        }
     }
 
     Market add(final Market market)

@@ -65,6 +65,37 @@ public record Candle(
             notional.longValue() & 0xFFFF_FFFFL, trades);
     }
 
+    /** The same candle in the shares after a split, to the nearest tick and lot above 0. */
+    Candle split(final BigInteger newShares, final BigInteger oldShares)
+    {
+        if (0 == trades || newShares.equals(oldShares))
+        {
+            return this;
+        }
+        final long lots = nearest(volumeLots, newShares, oldShares);
+        // The rounded volume must not move the average price.
+        final BigInteger notional = BigInteger.valueOf(notionalHigh).shiftLeft(PART_BITS)
+            .add(BigInteger.valueOf(notionalLow)).multiply(BigInteger.valueOf(lots)).multiply(oldShares)
+            .divide(BigInteger.valueOf(volumeLots).multiply(newShares));
+        return new Candle(timeSeconds, nearest(openTicks, oldShares, newShares),
+            nearest(highTicks, oldShares, newShares), nearest(lowTicks, oldShares, newShares),
+            nearest(closeTicks, oldShares, newShares), lots, notional.shiftRight(PART_BITS).longValueExact(),
+            notional.longValue() & 0xFFFF_FFFFL, trades);
+    }
+
+    private static long nearest(final long value, final BigInteger factor, final BigInteger divisor)
+    {
+        return Math.max(1,
+            BigInteger.valueOf(value).multiply(factor).add(divisor.shiftRight(1)).divide(divisor).longValueExact());
+    }
+
+    /** The same volume in a candle of which only the first and the last price are known. */
+    Candle withPrices(final long open, final long close, final long tradeCount)
+    {
+        return new Candle(timeSeconds, open, Math.max(open, close), Math.min(open, close), close, volumeLots,
+            notionalHigh, notionalLow, tradeCount);
+    }
+
     /** The same candle as the first part of a longer span. */
     Candle at(final long seconds)
     {

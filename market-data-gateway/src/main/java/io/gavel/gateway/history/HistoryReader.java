@@ -36,6 +36,7 @@ public final class HistoryReader
 
     // Null where each instrument is read by itself.
     private final Succession succession;
+    private final Splits splits;
 
     /**
      * Some of many, and where those before begin.
@@ -55,19 +56,34 @@ public final class HistoryReader
 
     HistoryReader(final Connection connection)
     {
-        this(connection, null);
+        this(connection, null, Splits.NONE);
     }
 
-    private HistoryReader(final Connection connection, final Succession succession)
+    private HistoryReader(final Connection connection, final Succession succession, final Splits splits)
     {
         this.connection = connection;
         this.succession = succession;
+        this.splits = splits;
     }
 
     /** A reader that answers for the newest of these instruments with the trades of all, counted in their units. */
     public HistoryReader of(final Succession instruments)
     {
-        return new HistoryReader(connection, instruments);
+        return new HistoryReader(connection, instruments, Splits.NONE);
+    }
+
+    /** A reader whose candles of an instrument count in the shares after all its splits. */
+    public HistoryReader adjusted(final int instrumentId)
+    {
+        try
+        {
+            return new HistoryReader(connection, succession,
+                Splits.read(connection, sources(instrumentId).stream().map(Source::instrumentId).toList()));
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot read the splits", e);
+        }
     }
 
     // Oldest first: none has traded after a later one was listed.
@@ -244,13 +260,68 @@ public final class HistoryReader
             {
                 while (rows.next())
                 {
-                    final Candle part = candle(rows, 1).times(source.ticks, source.lots);
+                    final Candle part = stored(source, partSeconds(interval), rows);
                     final long start = interval.startOf(part.timeSeconds());
                     byStart.merge(start, part.at(start), Candle::followedBy);
                 }
             }
         }
         return new ArrayList<>(byStart.values());
+    }
+
+    /** A row's candle in the answer's units. One that a split cuts is made of its parts, while those are kept. */
+    private Candle stored(final Source source, final int seconds, final ResultSet row) throws SQLException
+    {
+        final Candle candle = candle(row, 1).times(source.ticks, source.lots);
+        final long time = candle.timeSeconds();
+        if (candle.trades() > 0 && splits.cut(source.instrumentId, seconds, candle))
+        {
+            final Candle joined = HistoryWriter.DAY == seconds ? dayOfMinutes(source, time) :
+                minuteOfTrades(source, time);
+            if (joined.trades() == candle.trades())
+            {
+                return joined;
+            }
+        }
+        return 0 == candle.trades() ? candle : splits.ofStored(source.instrumentId, seconds, candle);
+    }
+
+    private Candle dayOfMinutes(final Source source, final long time) throws SQLException
+    {
+        final long day = HistoryWriter.DAY;
+        Candle joined = Candle.empty(time, 0);
+        try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT " + CANDLE + " FROM candle " +
+            "WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ? AND date = ? ORDER BY time"),
+            source.instrumentId, HistoryWriter.MINUTE, time - day, time + 2 * day, time / day);
+            ResultSet rows = query.executeQuery())
+        {
+            while (rows.next())
+            {
+                joined = joined.followedBy(stored(source, HistoryWriter.MINUTE, rows));
+            }
+        }
+        return joined;
+    }
+
+    private Candle minuteOfTrades(final Source source, final long time) throws SQLException
+    {
+        Candle joined = Candle.empty(time, 0);
+        try (PreparedStatement query =
+            trades(source.instrumentId, time, time + HistoryWriter.MINUTE, " AND busted = 0 ORDER BY match_id");
+            ResultSet rows = query.executeQuery())
+        {
+            while (rows.next())
+            {
+                joined = joined.followedBy(candleOf(trade(rows, source)));
+            }
+        }
+        return joined;
+    }
+
+    private Candle candleOf(final Trade trade)
+    {
+        return splits.ofTrade(trade.matchId(),
+            Candle.of(TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade.priceTicks(), trade.lots()));
     }
 
     private static int partSeconds(final CandleInterval interval)
@@ -271,9 +342,7 @@ public final class HistoryReader
             {
                 while (rows.next())
                 {
-                    final Trade trade = trade(rows, source);
-                    final Candle next = Candle.of(
-                        TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), trade.priceTicks(), trade.lots());
+                    final Candle next = candleOf(trade(rows, source));
                     if (null != second && second.timeSeconds() != next.timeSeconds())
                     {
                         consumer.accept(second);

@@ -8,6 +8,7 @@ import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
 import java.nio.ByteOrder;
@@ -82,6 +83,8 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         eventSeq = committedSeq;
         trimmer = new HistoryTrimmer(store, connection, retention);
         marks = new HistoryMarks(connection, committedSeq);
+        // An earlier release writes a history anew, and leaves these.
+        Splits.deleteBehind(connection, committedSeq);
         lastMatchId = number("SELECT MAX((SELECT MAX(match_id) FROM trade " +
             "WHERE trade.instrument_id = trading_day.instrument_id)) FROM trading_day");
         insertTrade = connection.prepareStatement("INSERT INTO trade (instrument_id, match_id, time_ns, " +
@@ -132,6 +135,23 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         }
         eventSeq = seq;
         trades.onEvent(templateId, buffer, offset);
+    }
+
+    @Override
+    public void onAdjusted(final InstrumentAdjustedDecoder event)
+    {
+        try
+        {
+            if (event.newShares() != event.oldShares())
+            {
+                writeParts();
+                Splits.insert(connection, event, lastMatchId);
+            }
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot write the split of instrument " + event.instrumentId(), e);
+        }
     }
 
     private void onGap(final long endNs)
@@ -394,6 +414,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             {
                 deleteBehind(instrumentId, mark.matchId());
             }
+            Splits.deleteBehind(connection, mark.place().eventSeq());
             HistoryStore.REACHED.commit(connection, mark.place());
             return true;
         }
@@ -455,8 +476,8 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             lastMatchId = 0;
             newestNs = 0;
             connection.rollback();
-            store.clear(connection,
-                HistoryStore.REACHED.table(), "trade", "candle", "trading_day", "trade_mark", "trade_before");
+            store.clear(connection, HistoryStore.REACHED.table(), "trade", "candle", "trading_day", "trade_mark",
+                "trade_before", "trade_split");
             trimmer.clear();
             connection.commit();
         }

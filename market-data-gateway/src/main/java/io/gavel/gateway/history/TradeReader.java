@@ -4,6 +4,7 @@ import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.schema.AuctionExecutedDecoder;
 import io.gavel.schema.DayStatisticsDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
 import io.gavel.schema.TradeBustedDecoder;
@@ -31,6 +32,11 @@ final class TradeReader
 
         /** The venue tells the figures of a day; the date is in days since 1970, 0 without a calendar. */
         void onDay(int instrumentId, long date, boolean isFinal);
+
+        /** A split or a dividend has moved an instrument's prices. Its trades stay as they were. */
+        default void onAdjusted(final InstrumentAdjustedDecoder event)
+        {
+        }
     }
 
     TradeReader(final Listener listener)
@@ -74,6 +80,8 @@ final class TradeReader
                 final DayStatisticsDecoder event = dayStatistics.wrapAndApplyHeader(buffer, offset, header);
                 listener.onDay(event.instrumentId(), event.tradingDate(), 0 != event.isFinal());
             }
+            case InstrumentAdjustedDecoder.TEMPLATE_ID ->
+                listener.onAdjusted(new InstrumentAdjustedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
             }

@@ -457,10 +457,19 @@ final class MarketDataRoutes
         {
             throw ApiException.invalidParameter("direction is not known: expected backward or forward");
         }
-        return history(request, aheadSeconds, isForward, "candles", MarketJson::candle, json ->
-            json.writeStringField("interval", interval.text()), (reader, span) -> isForward ?
-            reader.oldestCandles(span.instrumentId(), interval, span.fromSeconds(), span.toSeconds(), span.limit()) :
-            reader.candles(span.instrumentId(), interval, span.fromSeconds(), span.toSeconds(), span.limit()));
+        final boolean isAdjusted = "true".equals(request.text("adjusted"));
+        if (!isAdjusted && !List.of("", "false").contains(request.text("adjusted")))
+        {
+            throw ApiException.invalidParameter("adjusted is not known: expected true or false");
+        }
+        final Json.Fields head = json -> json.writeStringField("interval", interval.text());
+        return history(request, aheadSeconds, isForward, "candles", MarketJson::candle, head, (stored, span) ->
+        {
+            final int id = span.instrumentId();
+            final HistoryReader reader = isAdjusted ? stored.adjusted(id) : stored;
+            return isForward ? reader.oldestCandles(id, interval, span.fromSeconds(), span.toSeconds(), span.limit()) :
+                reader.candles(id, interval, span.fromSeconds(), span.toSeconds(), span.limit());
+        });
     }
 
     /** By its name, or as {@code resolution} in seconds; a minute where it is left out. */

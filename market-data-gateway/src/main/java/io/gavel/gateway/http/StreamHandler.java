@@ -201,8 +201,8 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
             return;
         }
         remove(subscriptions.remove(name(topic)));
-        error("INSTRUMENT_CHANGED", "the subscription to " + name(topic) + " has ended, as its tick or lot may be " +
-            "another: ask GET /v1/instruments for both, and subscribe again");
+        error("INSTRUMENT_CHANGED", "the subscription to " + name(topic) + " has ended, as its symbol, tick or lot " +
+            "may be another: ask GET /v1/instruments, and subscribe again");
     }
 
     private void remove(final Topic topic)

@@ -317,6 +317,13 @@ public final class Republisher implements EventListener, MarketListener
         topics.handOver(delisted, successor);
     }
 
+    /** {@inheritDoc} */
+    @Override
+    public void onRenamed(final Market market)
+    {
+        topics.handOver(market, null);
+    }
+
     /** Any thread: all trades and candles of before; null where there is none. */
     public History history()
     {

@@ -191,7 +191,7 @@ final class Topics
 
     /**
      * A symbol has another market. Subscriptions in JSON go on with a snapshot of it. Binary ones end, as their clients
-     * would read the new ticks and lots as the old ones.
+     * would read the new ticks and lots as the old ones. All end where the symbol has no market any more: null.
      */
     void handOver(final Market delisted, final Market successor)
     {
@@ -201,7 +201,7 @@ final class Topics
             byKey.remove(key);
             paces.get(old.pace).changed.remove(old);
             old.close();
-            final StreamClient.Start next = StreamFormat.JSON != key.format() ? null :
+            final StreamClient.Start next = null == successor || StreamFormat.JSON != key.format() ? null :
                 start(successor, key.format(), key.channel(), key.depth(), key.intervalMs(), -1, -1);
             loops.forEach(loop -> loop.replace(old, next));
         }

@@ -282,6 +282,25 @@ class HistoryTest
     }
 
     @Test
+    void shouldAdjustForEachLaterSplitUntilARestoreLosesIt() throws SQLException
+    {
+        final long day = 86_400;
+        final long kept = trade(FIRST, 600, 10).at(FIRST + SECOND_NS).adjusted(AAPL, 300, 2, 1).eventSeq();
+        write();
+        trade(FIRST + day * SECOND_NS, 330, 4).adjusted(AAPL, 220, 3, 2).adjusted(AAPL, 210, 1, 1);
+        trade(FIRST + (day + 120) * SECOND_NS, 230, 1);
+        write();
+        final Function<HistoryReader, List<Candle>> days =
+            reader -> reader.adjusted(AAPL).candles(AAPL, CandleInterval.DAY, 0, MIDNIGHT + 2 * day, 9).rows();
+
+        assertEquals(List.of(candle(MIDNIGHT, 200, 200, 200, 200, 30, 6_000, 1),
+            candle(MIDNIGHT + day, 220, 230, 220, 230, 7, 1_550, 2)), read(days));
+
+        assertTrue(writer.goBack(new Checkpoint(kept, 64 * kept)));
+        assertEquals(candle(MIDNIGHT, 300, 300, 300, 300, 20, 6_000, 1), read(days).get(0));
+    }
+
+    @Test
     void shouldGoBackToWhatItHadBeforeLostEvents() throws SQLException
     {
         trade(FIRST, 100, 1);

@@ -111,6 +111,39 @@ class SuccessorsServedTest
     }
 
     @Test
+    void shouldAdjustCandlesForASplitAndKeepThemUnderANewSymbol()
+    {
+        change();
+        trade(2, 201);
+        final StreamClient trades = new StreamClient(rig.client(),
+            URI.create("ws://127.0.0.1:" + rig.port() + "/v1/stream")).send(subscribe("trades", "AAPL"));
+        assertEquals("snapshot", fields(trades.next(), "type"));
+        rig.events().at(NOW_NS).adjusted(3, 67, 3, 1).renamed(SHARE.assetId(), "APPLE", 2, 3);
+        rig.publish();
+        assertEquals("INSTRUMENT_CHANGED", fields(trades.next(), "error"));
+        restart();
+        assertEquals("3.35 12", fields(rig.json("/v1/quotes/APPLE"), "last", "lastSize"));
+        trade(3, 68);
+        rig.awaitHistory();
+
+        assertEquals("APPLE APPLE", fields(rig.json("/v1/instruments/APPLE"), "symbol", "base"));
+        assertEquals(List.of("APPLE", "MSFT"), rig.json("/v1/instruments").findValuesAsText("symbol"));
+        for (final String interval : List.of("1s", "1m", "1d", "1w&direction=forward"))
+        {
+            assertEquals("10.02 10.05 3.40 3.40 28 3", candle(interval), interval);
+            assertEquals("3.34 3.40 3.34 3.40 76 3", candle(interval + "&adjusted=true"), interval);
+        }
+        assertEquals(400, rig.send(
+            HttpRequest.newBuilder(rig.uri("/v1/marketdata/candles?symbol=APPLE&adjusted=1")).build()).statusCode());
+    }
+
+    private String candle(final String interval)
+    {
+        return fields(rig.json("/v1/marketdata/candles?symbol=APPLE&interval=" + interval).at("/candles/0"),
+            "open", "high", "low", "close", "volume", "trades");
+    }
+
+    @Test
     void shouldLeaveADelistedSymbolOutOfListsAndKeepItsHistory()
     {
         assertFalse(rig.json("/v1/instruments/AAPL").has("delisted"));
