@@ -31,8 +31,8 @@ final class Listings
     private final Recent<List<InstrumentGroup>> groups;
     // Those that are not delisted; null from a restore until the venue has answered.
     private volatile List<Listing> instruments;
-    // How many instruments the client knew when the venue last answered.
-    private volatile int knownCount;
+    // What the client knew when the venue last answered. Each change makes another list.
+    private volatile List<Listing> known;
     // By their ids, which are contiguous from 1.
     private volatile List<Asset> assets = List.of();
 
@@ -99,18 +99,18 @@ final class Listings
         return client.tradingStates().thenApply(answer ->
         {
             instruments = answer.instruments().stream().map(TradingState::instrument).toList();
-            knownCount = client.knownInstruments().size();
+            known = client.knownInstruments();
             return answer;
         });
     }
 
     CompletableFuture<TradingStates> tradingStates()
     {
-        final int count = client.knownInstruments().size();
-        if (count != knownCount)
+        final List<Listing> now = client.knownInstruments();
+        if (now != known)
         {
             // A symbol may have another instrument than in the answer that is kept.
-            knownCount = count;
+            known = now;
             states.forgetIfDone();
         }
         return states.get();
@@ -152,7 +152,8 @@ final class Listings
             assets = patiently(client.assets()).join();
         }
         final List<Asset> all = assets;
-        return id < 1 || id > all.size() ? null : all.get(id - 1);
+        // The client hears of changes of symbol.
+        return id < 1 || id > all.size() ? null : Objects.requireNonNullElse(client.knownAsset(id), all.get(id - 1));
     }
 
     private <T> CompletableFuture<T> patiently(final CompletableFuture<T> answer)

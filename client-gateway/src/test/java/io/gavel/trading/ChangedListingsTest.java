@@ -1,13 +1,21 @@
 package io.gavel.trading;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.CorporateActionDesk;
+import io.gavel.client.CorporateActionDesk.Payment;
+import io.gavel.client.LedgerDesk;
+import io.gavel.client.NewOrder;
 import io.gavel.schema.Side;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.DialectClient.assertRefused;
 import static io.gavel.trading.DialectClient.ok;
@@ -15,7 +23,8 @@ import static io.gavel.trading.DialectClient.rows;
 import static io.gavel.trading.TradedVenue.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What traders see of a symbol that gets another tick and lot, and is then delisted. */
+/** What traders see of changes of tick and lot, of delisting, and of corporate actions. */
+@TestMethodOrder(MethodOrderer.MethodName.class)
 class ChangedListingsTest extends TwoTraders
 {
     private static final String AAPL = "symbol=AAPLUSD";
@@ -46,6 +55,38 @@ class ChangedListingsTest extends TwoTraders
             numbers(ok(client.alpaca("GET", "orders?status=closed&symbols=AAPL", "")), "limit_price"));
         assertEquals(List.of("10.05", "10.01"),
             numbers(ok(client.v1("GET", "/v1/orders?status=all&symbol=AAPL", "")).get("orders"), "price"));
+    }
+
+    @Test
+    void shouldShowASplitADividendAndAChangeOfSymbol()
+    {
+        final CorporateActionDesk actions = venue.operator().corporateActions();
+        final long payer = other.accountId();
+        done(venue.operator().addAsset("FB", 0));
+        done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        done(venue.operator().deposit(payer, "FB", BigDecimal.TEN));
+        other.sdk().placeOrder(NewOrder.limit("FB", Side.SELL, 5, "30").account(payer)).join();
+        ok(client.v1("POST", "/v1/order", "{\"clOrdId\":\"fb\"," +
+            "\"symbol\":\"FB\",\"side\":\"BUY\",\"ordType\":\"LIMIT\",\"orderQty\":\"5\",\"price\":\"30\"}"));
+        assertEquals(1, info("symbol=FBUSD").size());
+
+        done(actions.split("FB", 3, 2, new Payment(payer, null, null), LedgerDesk.NO_KEY));
+        done(actions.payDividend("FB", new Payment(payer, new BigDecimal("0.5"), null), LedgerDesk.NO_KEY));
+        assertEquals("FB", ok(client.v1("GET", "/v1/transfers", "")).at("/transfers/2/asset").asText());
+        done(actions.changeSymbol("FB", "META", LedgerDesk.NO_KEY));
+
+        assertEquals(List.of("DEPOSIT CASH_DIVIDEND 3.5000 USD", "DEPOSIT SPLIT 10.0000 USD", "DEPOSIT SPLIT 2 META"),
+            rows(ok(client.v1("GET", "/v1/transfers?limit=3", "")).get("transfers")).stream()
+            .map(row -> Stream.of("kind", "corporateAction", "amount", "asset").map(name -> row.get(name).asText())
+            .collect(Collectors.joining(" "))).toList());
+        assertEquals(List.of("-3.5", "-10"), numbers(ok(new DialectClient(venue.url(), other)
+            .v1("GET", "/v1/transfers?limit=2", "")).get("transfers"), "amount"));
+        assertEquals(List.of("DIV", "CIL", "SPLIT"), ok(client.alpaca(
+            "GET", "account/activities?activity_types=DIV,CIL,SPLIT", "")).findValuesAsText("activity_type"));
+        final JsonNode position = ok(client.alpaca("GET", "positions/META", ""));
+        assertEquals("7 20", position.get("qty").asText() + " " + position.get("avg_entry_price").asText());
+        assertEquals(List.of("30"), numbers(ok(client.binance("GET", "myTrades", "symbol=METAUSD")), "price"));
+        assertRefused(400, -1121, client.binance("GET", "myTrades", "symbol=FBUSD"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.gavel.chaos.check;
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
@@ -38,6 +39,21 @@ final class LedgerModel
         violations.check(balance == event.balanceMinor(), DIVERGED, "event " + event.eventSeq() + ": account " +
             event.accountId() + " has " + event.balanceMinor() + " of asset " + event.assetId() +
             ", but deposits, trades and fees make " + balance);
+    }
+
+    /** A split counts as a deposit or a withdrawal of its asset. Cash only moves. */
+    void onEntitlement(final EntitlementDecoder event)
+    {
+        final long held = balanceMinor(event.accountId(), event.assetId());
+        violations.check(held == event.heldMinor(), DIVERGED, "event " + event.eventSeq() + ": account " +
+            event.accountId() + " is entitled for " + event.heldMinor() + ", but the events make " + held);
+        deposited.merge(event.assetId(), event.deltaMinor(), Math::addExact);
+        add(event.accountId(), event.assetId(), event.deltaMinor());
+        if (event.cashMinor() != 0)
+        {
+            add(event.accountId(), event.cashAssetId(), event.cashMinor());
+            add(event.payerAccountId(), event.cashAssetId(), -event.cashMinor());
+        }
     }
 
     void onExecution(final ExecutionReportDecoder event)

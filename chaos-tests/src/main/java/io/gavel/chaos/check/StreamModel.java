@@ -3,6 +3,7 @@ package io.gavel.chaos.check;
 import io.gavel.chaos.load.FixJournal;
 import io.gavel.chaos.load.HttpJournal;
 import io.gavel.schema.*;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.EpochBeganDecoder;
 import org.agrona.DirectBuffer;
 
@@ -99,6 +100,8 @@ final class StreamModel
             }
             case BalanceAdjustedDecoder.TEMPLATE_ID ->
                 ledger.onAdjusted(adjusted.wrapAndApplyHeader(buffer, offset, header));
+            case EntitlementDecoder.TEMPLATE_ID ->
+                ledger.onEntitlement(new EntitlementDecoder().wrapAndApplyHeader(buffer, offset, header));
             case FeeAccountSetDecoder.TEMPLATE_ID ->
                 ledger.onFeeAccount(feeAccount.wrapAndApplyHeader(buffer, offset, header).accountId());
             case StateHashedDecoder.TEMPLATE_ID ->

@@ -3,6 +3,7 @@ package io.gavel.trading.alpaca;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ExecutionReport;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.records.Execution;
@@ -38,7 +39,7 @@ final class Activities
     private static final Comparator<AlpacaId> LOG_ORDER =
         Comparator.comparingLong(AlpacaId::number).thenComparing(AlpacaId::kind);
     private static final List<String> OF_TRADES = List.of("FILL", "FEE", "MISC");
-    private static final List<String> OF_MOVEMENTS = List.of("CSD", "CSW", "JNLC", "JNLS");
+    private static final List<String> OF_MOVEMENTS = List.of("CSD", "CSW", "JNLC", "JNLS", "SPLIT", "CIL", "DIV");
     private static final int PAGE_MAX = 100;
 
     private final History history;
@@ -152,18 +153,24 @@ final class Activities
     private Stream<Activity> ofMovement(final Movement movement)
     {
         final boolean isCash = currency.equals(movement.asset().symbol());
-        final String type = !isCash ? "JNLS" : switch (movement.kind())
+        final boolean isSplit = CorporateActionType.SPLIT == movement.corporateAction();
+        final String ofAction = !isSplit ? "DIV" : isCash ? "CIL" : "SPLIT";
+        final String type = null != movement.corporateAction() ? ofAction : !isCash ? "JNLS" : switch (movement.kind())
         {
             case DEPOSIT -> "CSD";
             case WITHDRAWAL -> "CSW";
             case TRANSFER -> "JNLC";
         };
-        final ObjectNode json = object().put("description", name(movement.kind())).put("currency", currency)
+        final ObjectNode json = object()
+            .put("description", name(null != movement.corporateAction() ? movement.corporateAction() : movement.kind()))
+            .put("currency", currency)
             .put("net_amount", isCash ? decimal(movement.amount()) : "0");
         if (!isCash)
         {
             json.put("symbol", movement.asset().symbol()).put("qty", decimal(movement.amount()));
         }
-        return Stream.of(Activity.of(Kind.ACTIVITY.of(movement.eventId()), movement.timeNs(), type, json));
+        // The cash for a fraction has the event of its shares, as a fee has that of its fill.
+        final Kind kind = isSplit && isCash ? Kind.FEE : Kind.ACTIVITY;
+        return Stream.of(Activity.of(kind.of(movement.eventId()), movement.timeNs(), type, json));
     }
 }

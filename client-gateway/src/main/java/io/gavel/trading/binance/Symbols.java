@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import static io.gavel.trading.binance.Wire.rows;
 
@@ -18,7 +18,7 @@ final class Symbols
 {
     private final TradingService service;
     // The venue's symbols, delisted ones too: their orders and trades can still be asked for.
-    private final Map<String, String> byName = new ConcurrentHashMap<>();
+    private volatile Map<String, String> byName = Map.of();
     private volatile List<Listing> named;
 
     Symbols(final TradingService service)
@@ -35,7 +35,7 @@ final class Symbols
 
     Listing get(final String name)
     {
-        if (!byName.containsKey(name))
+        if (!byName.containsKey(name) || service.everListed() != named)
         {
             refresh();
         }
@@ -76,14 +76,14 @@ final class Symbols
     }
 
     /** Of two symbols with the same name the older one keeps it. */
-    private void refresh()
+    private synchronized void refresh()
     {
         // It has the venue asked for new ones.
         service.instruments();
         final List<Listing> all = service.everListed();
         if (all != named)
         {
-            all.forEach(instrument -> byName.putIfAbsent(name(instrument), instrument.symbol()));
+            byName = all.stream().collect(Collectors.toMap(Symbols::name, Listing::symbol, (older, newer) -> older));
             named = all;
         }
     }

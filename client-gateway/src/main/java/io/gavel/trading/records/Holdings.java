@@ -147,12 +147,7 @@ final class Holdings
     /** Positions go on in the ticks and lots of a successor. What is less than one of its lots counts no more. */
     void onSuccessor(final InstrumentDelistedDecoder event, final Catalog catalog)
     {
-        flush();
-        final List<Map.Entry<Long, Bought>> held = sql.list(
-            row -> Map.entry(row.getLong(1), new Bought(row.getLong(2), new BigDecimal(row.getString(3)))),
-            "SELECT account_id, lots, average_ticks FROM positions WHERE instrument_id = ? AND lots > 0",
-            event.instrumentId());
-        for (final Map.Entry<Long, Bought> each : held)
+        for (final Map.Entry<Long, Bought> each : openPositions(event.instrumentId()))
         {
             final Listing old = catalog.instrument(event.instrumentId());
             put(each.getKey(), old.instrumentId(), new Bought(0, BigDecimal.ZERO));
@@ -160,6 +155,29 @@ final class Holdings
                 each.getValue().averageTicks().multiply(BigDecimal.valueOf(old.tickSize()))
                     .divide(BigDecimal.valueOf(event.tickSize()), MathContext.DECIMAL64)));
         }
+    }
+
+    /** Positions go on in the new shares. What is less than a lot counts no more. */
+    void onSplit(final int instrumentId, final int newShares, final int oldShares)
+    {
+        final BigDecimal more = BigDecimal.valueOf(newShares);
+        final BigDecimal less = BigDecimal.valueOf(oldShares);
+        for (final Map.Entry<Long, Bought> each : openPositions(instrumentId))
+        {
+            // Shares that were withdrawn still count, so the venue's bound on balances does not hold here.
+            final long lots = BigDecimal.valueOf(each.getValue().lots()).multiply(more).divideToIntegralValue(less)
+                .min(BigDecimal.valueOf(Long.MAX_VALUE / 2)).longValueExact();
+            put(each.getKey(), instrumentId,
+                new Bought(lots, each.getValue().averageTicks().multiply(less).divide(more, MathContext.DECIMAL64)));
+        }
+    }
+
+    /** By account. */
+    private List<Map.Entry<Long, Bought>> openPositions(final int instrumentId)
+    {
+        flush();
+        return sql.list(row -> Map.entry(row.getLong(1), new Bought(row.getLong(2), new BigDecimal(row.getString(3)))),
+            "SELECT account_id, lots, average_ticks FROM positions WHERE instrument_id = ? AND lots > 0", instrumentId);
     }
 
     /** Settles one side of a trade. */

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.schema.CorporateActionType;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import java.math.BigDecimal;
@@ -12,10 +13,20 @@ import java.math.BigDecimal;
  * @param balance        afterwards.
  * @param otherAccountId of a transfer; else 0.
  * @param epoch          of the venue at that time.
+ * @param corporateAction that caused it, or null.
  */
 public record Movement(long eventSeq, long timeNs, int participantId, long accountId, Kind kind, Asset asset,
-    BigDecimal amount, BigDecimal balance, long otherAccountId, int epoch) implements Update
+    BigDecimal amount, BigDecimal balance, long otherAccountId, int epoch, CorporateActionType corporateAction)
+    implements Update
 {
+    /** One that no corporate action caused. */
+    public Movement(final long eventSeq, final long timeNs, final int participantId, final long accountId,
+        final Kind kind, final Asset asset, final BigDecimal amount, final BigDecimal balance, final long otherId,
+        final int epoch)
+    {
+        this(eventSeq, timeNs, participantId, accountId, kind, asset, amount, balance, otherId, epoch, null);
+    }
+
     /** At a venue that was never restored. */
     public Movement(final long eventSeq, final long timeNs, final int participantId, final long accountId,
         final Kind kind, final Asset asset, final BigDecimal amount, final BigDecimal balance, final long otherId)

@@ -1,23 +1,29 @@
 package io.gavel.trading.records;
 
+import io.gavel.schema.CorporateActionType;
 import io.gavel.venue.Asset;
 import java.nio.ByteBuffer;
 
 /** A {@link Movement} as a row keeps it, in the venue's units. A row without an epoch is of the first. */
 record MovementBody(
-    long timeNs, long accountId, int assetId, long amountMinor, long balanceMinor, long otherAccountId, int epoch)
+    long timeNs, long accountId, int assetId, long amountMinor, long balanceMinor, long otherAccountId, int epoch,
+    CorporateActionType corporateAction)
 {
     static MovementBody of(final byte[] bytes)
     {
         final ByteBuffer from = ByteBuffer.wrap(bytes);
         return new MovementBody(from.getLong(), from.getLong(), from.getInt(), from.getLong(), from.getLong(),
-            from.getLong(), from.hasRemaining() ? from.getInt() : 0);
+            from.getLong(), from.hasRemaining() ? from.getInt() : 0,
+            from.hasRemaining() ? CorporateActionType.get(from.get()) : null);
     }
 
     byte[] bytes()
     {
-        return ByteBuffer.allocate(5 * Long.BYTES + 2 * Integer.BYTES).putLong(timeNs).putLong(accountId)
-            .putInt(assetId).putLong(amountMinor).putLong(balanceMinor).putLong(otherAccountId).putInt(epoch).array();
+        final int length = 5 * Long.BYTES + 2 * Integer.BYTES + (null == corporateAction ? 0 : 1);
+        final ByteBuffer to = ByteBuffer.allocate(length)
+            .putLong(timeNs).putLong(accountId).putInt(assetId).putLong(amountMinor).putLong(balanceMinor)
+            .putLong(otherAccountId).putInt(epoch);
+        return (null == corporateAction ? to : to.put((byte)corporateAction.value())).array();
     }
 
     Movement movement(final long eventSeq, final int participantId, final Catalog catalog)
@@ -26,6 +32,6 @@ record MovementBody(
         final Movement.Kind kind = 0 != otherAccountId ? Movement.Kind.TRANSFER :
             amountMinor > 0 ? Movement.Kind.DEPOSIT : Movement.Kind.WITHDRAWAL;
         return new Movement(eventSeq, timeNs, participantId, accountId, kind, asset, asset.toDecimal(amountMinor),
-            asset.toDecimal(balanceMinor), otherAccountId, epoch);
+            asset.toDecimal(balanceMinor), otherAccountId, epoch, corporateAction);
     }
 }

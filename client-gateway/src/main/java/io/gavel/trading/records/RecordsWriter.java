@@ -15,10 +15,13 @@ import io.gavel.schema.ApiKeyAddedDecoder;
 import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.CorporateActionPaidDecoder;
+import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderTermsDecoder;
@@ -265,6 +268,9 @@ final class RecordsWriter implements ProjectionWriter
             .on(new ParticipantDisabledDecoder(), change -> onKeyChange(change.participantId()))
             .on(new RoleSetDecoder(), change -> onKeyChange(change.participantId()))
             .on(new InstrumentDelistedDecoder(), this::onDelisted)
+            .on(new InstrumentAdjustedDecoder(), this::onPricesAdjusted)
+            .on(new EntitlementDecoder(), this::onEntitlement)
+            .on(new CorporateActionPaidDecoder(), this::onPaid)
             // The rows don't tell enough to take these back.
             .on(new FeeAccountSetDecoder(), set -> settle())
             .on(new TradeReversedDecoder(), reversed -> settle())
@@ -278,6 +284,39 @@ final class RecordsWriter implements ProjectionWriter
             holdings.onSuccessor(event, catalog);
             settle();
         }
+    }
+
+    private void onPricesAdjusted(final InstrumentAdjustedDecoder event)
+    {
+        if (event.newShares() != event.oldShares())
+        {
+            holdings.onSplit(event.instrumentId(), event.newShares(), event.oldShares());
+            settle();
+        }
+    }
+
+    // An event has room for two rows, so the payer gets one for its sum at the end.
+    private void onEntitlement(final EntitlementDecoder event)
+    {
+        if (0 != event.deltaMinor())
+        {
+            move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
+                event.deltaMinor(), event.heldMinor() + event.deltaMinor(), 0, epoch, event.actionType()));
+        }
+        if (0 != event.cashMinor())
+        {
+            move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.cashAssetId(),
+                event.cashMinor(), event.cashBalanceMinor(), 0, epoch, event.actionType()));
+            holdings.onBalance(event.payerAccountId(), event.cashAssetId(), event.payerBalanceMinor());
+            settle();
+        }
+    }
+
+    private void onPaid(final CorporateActionPaidDecoder event)
+    {
+        move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.payerAccountId(), event.cashAssetId(),
+            -event.paidMinor(), event.balanceMinor(), 0, epoch, event.actionType()));
+        settle();
     }
 
     private void settle()
@@ -413,16 +452,16 @@ final class RecordsWriter implements ProjectionWriter
 
     private void onAdjusted(final BalanceAdjustedDecoder event)
     {
-        move(Tables.id(eventSeq), new MovementBody(
-            event.timeNs(), event.accountId(), event.assetId(), event.deltaMinor(), event.balanceMinor(), 0, epoch));
+        move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
+            event.deltaMinor(), event.balanceMinor(), 0, epoch, null));
     }
 
     private void onTransferred(final TransferredDecoder event)
     {
         move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.fromAccountId(), event.assetId(),
-            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch));
+            -event.amountMinor(), event.fromBalanceMinor(), event.toAccountId(), epoch, null));
         move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.toAccountId(), event.assetId(),
-            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch));
+            event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch, null));
     }
 
     private void move(final long id, final MovementBody movement)

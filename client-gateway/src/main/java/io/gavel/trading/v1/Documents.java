@@ -61,7 +61,8 @@ final class Documents
         return of("eventSeq", movement.eventSeq(), "timeNs", text(movement.timeNs()), "kind", movement.kind(),
             "accountId", movement.accountId(), "asset", movement.asset().symbol(), "amount", movement.amount(),
             "balance", movement.balance(),
-            "otherAccountId", movement.otherAccountId() == 0 ? null : movement.otherAccountId());
+            "otherAccountId", movement.otherAccountId() == 0 ? null : movement.otherAccountId(),
+            "corporateAction", movement.corporateAction());
     }
 
     static Map<String, Object> account(final Account account)
