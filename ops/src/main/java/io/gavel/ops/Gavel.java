@@ -60,6 +60,7 @@ import io.gavel.ops.storage.SnapshotsCommand;
 import io.gavel.ops.storage.VerifyCommand;
 import io.gavel.ops.trading.AccountCommand;
 import io.gavel.ops.trading.AssetCommand;
+import io.gavel.ops.trading.CorporateActionCommand;
 import io.gavel.ops.trading.InstantConverter;
 import io.gavel.ops.trading.InstrumentCommand;
 import io.gavel.ops.trading.OrderCommand;
@@ -150,6 +151,7 @@ import java.time.Instant;
         ParticipantCommand.class,
         KeyCommand.class,
         InstrumentCommand.class,
+        CorporateActionCommand.class,
         PhaseCommand.class,
         CalendarCommand.class,
         DayRollCommand.class,

@@ -122,6 +122,10 @@ public final class Examples
         instrument set AAPL --tick 0.05 --why "tick size regime"
         instrument delist AAPL --why "merger"
         instrument list
+        corporate-action split AAPL 3:2 --payer 1 --why "notice 17"
+        corporate-action dividend AAPL 0.25 --payer 1 --key 102 --why "third quarter"
+        corporate-action rename AAPL APPLE --why "notice 18"
+        corporate-action status
         phase
         phase set 1 CLOSED --why "holiday"
         calendar set 1 nyse.json --why "calendar 2026"

@@ -7,7 +7,9 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AssetAddedDecoder;
+import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
+import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.schema.ParticipantAddedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -31,7 +33,8 @@ final class AuditNames
 {
     /** The events that tell a name or a unit. */
     static final Set<Integer> NAMING_EVENTS = Set.of(ParticipantAddedDecoder.TEMPLATE_ID,
-        AccountAddedDecoder.TEMPLATE_ID, AssetAddedDecoder.TEMPLATE_ID, InstrumentAddedDecoder.TEMPLATE_ID);
+        AccountAddedDecoder.TEMPLATE_ID, AssetAddedDecoder.TEMPLATE_ID, InstrumentAddedDecoder.TEMPLATE_ID,
+        AssetRenamedDecoder.TEMPLATE_ID, InstrumentRenamedDecoder.TEMPLATE_ID);
 
     private static final Pattern UNIT = Pattern.compile("(Id|Ticks|Lots|Minor|Ns)$");
 
@@ -56,6 +59,10 @@ final class AuditNames
                 unsaved.put("account " + event.path("accountId"), event.path("participantId").asText());
             case AssetAddedDecoder.TEMPLATE_ID ->
                 learn(new Asset(event.path("assetId").asInt(), symbol, event.path("decimals").asInt()));
+            case AssetRenamedDecoder.TEMPLATE_ID -> asset(event.path("assetId").asLong())
+                .ifPresent(old -> learn(new Asset(old.assetId(), symbol, old.decimals())));
+            case InstrumentRenamedDecoder.TEMPLATE_ID ->
+                unsaved.put("instrument " + event.path("instrumentId"), symbol);
             default -> learn(event.path("instrumentId").asInt(), symbol, event.path("baseAssetId").asInt(),
                 event.path("quoteAssetId").asInt(), event.path("tickSize").asLong(), event.path("lotSize").asLong());
         }
@@ -92,6 +99,10 @@ final class AuditNames
     /** An event's fields, as {@code account=1 (bob), delta=100.00, asset=USD}. */
     String detail(final ObjectNode event)
     {
+        if (event.has("cashAmount"))
+        {
+            return corporateAction(event);
+        }
         final ObjectNode shown = event.deepCopy().remove(List.of("eventSeq", "timeNs", "untilNs"));
         if (0 == event.path("successorId").asInt(-1))
         {
@@ -99,6 +110,21 @@ final class AuditNames
         }
         return shown.properties().stream()
             .map(field -> field(event, field.getKey(), field.getValue())).collect(Collectors.joining(", "));
+    }
+
+    private String corporateAction(final JsonNode began)
+    {
+        final BigDecimal cash =
+            BigDecimal.valueOf(began.path("cashAmount").asLong(), began.path("cashDecimals").asInt());
+        final String amount = cash.toPlainString() + " " + name("asset", began.path("cashAssetId").asLong());
+        return "action=" + began.path("actionId") + ", asset=" + began.path("symbol").asText() +
+            switch (began.path("actionType").asText())
+            {
+                case "SPLIT" -> ", ratio=" + began.path("newShares") + ":" + began.path("oldShares") +
+                    (0 == cash.signum() ? "" : ", price=" + amount);
+                case "CASH_DIVIDEND" -> ", amount=" + amount;
+                default -> ", symbol=" + began.path("newSymbol").asText();
+            };
     }
 
     private void learn(final Asset asset)

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Instruments and calendars as the venue has them, with prices and books of the market data gateway. */
 final class MarketsView implements View
@@ -50,7 +51,7 @@ final class MarketsView implements View
     @Override
     public List<Action> actions()
     {
-        return MarketActions.all();
+        return Stream.concat(MarketActions.all().stream(), CorporateActions.all().stream()).toList();
     }
 
     @Override
@@ -164,9 +165,13 @@ final class MarketsView implements View
     private Page instrument(final TradingState state) throws InterruptedException
     {
         final Listing listing = state.instrument();
+        final String asset = listing.base().symbol();
         final Page page = new Page(listing.symbol(), 1).buttons(haltOrResume(state),
             Cell.button("Change tick or lot", "tick-and-lot", "symbol", listing.symbol(),
                 "tick", listing.tick().toPlainString(), "lot", listing.lot().toPlainString()),
+            Cell.button("Split", "split", "asset", asset, "cash", listing.quote().symbol()),
+            Cell.button("Pay a dividend", "dividend", "asset", asset, "cash", listing.quote().symbol()),
+            Cell.button("Change the symbol", "rename", "asset", asset),
             Cell.button("Delist", "delist", "symbol", listing.symbol()));
         page.panel("Instrument").half().fact("Phase", phase(state.phase()))
             .fact("Until (UTC)", state.phaseUntilNs() > 0 ? state.phaseUntil() : null)

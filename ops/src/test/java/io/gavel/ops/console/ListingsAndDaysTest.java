@@ -6,8 +6,10 @@ import io.gavel.trading.TradedVenue;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -24,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Ticks, lots, delisting, days and fees, by the command line and in the console of one venue. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.MethodName.class)
 class ListingsAndDaysTest
 {
     private static final String WHY = "Überweisung Müller";
@@ -94,6 +97,38 @@ class ListingsAndDaysTest
         done("instrument add MSFT --why brief");
         done("instrument delist MSFT --why merged");
         assertAudited("merged", "instrument=MSFT, successor=none\"");
+    }
+
+    @Test
+    void shouldSplitPayAndRename()
+    {
+        final long holder = rig.venue.trader().accountId();
+        final long payer = rig.venue.trader().accountId();
+        done("asset add FB --why brief");
+        done("instrument add FB --why brief");
+        done("account deposit " + holder + " 101 FB --why brief");
+        assertEquals("there was no corporate action", done("corporate-action status"));
+        assertRefused(2, "name the account that pays", "corporate-action split FB 3:2 --why early");
+        assertRefused(2, "ratio '3'", "corporate-action split FB 3 --why early");
+        assertRefused(1, "needs a price", "corporate-action split FB 3:2 --payer " + payer + " --why early");
+
+        final String split = "corporate-action split FB 3:2 --price 20 --key 1 --why notice17 --payer " + payer;
+        assertEquals("the 3:2 split of FB (action 1) has ended: 1 holder, 10.0000 USD paid at 20 a share", done(split));
+        assertEquals(done(split), done("corporate-action status"));
+        olga.carryOut("dividend", Map.of("asset", "FB", "amount", "0.25", "payer", "" + payer), "quarter");
+        assertTrue(done("corporate-action status --json").contains("\"paid\":\"37.7500\""));
+        olga.carryOut("split", Map.of("asset", "FB", "ratio", "2:1"), "cheaper");
+        olga.carryOut("rename", Map.of("asset", "FB", "to", "META"), "brand");
+        final String rename = "corporate-action rename META MVRS --key 2 --why rebrand";
+        assertEquals("the change of symbol to MVRS (action 5) has ended", done(rename));
+        assertEquals("the change of symbol to MVRS (action 5) has ended", done(rename));
+        assertEquals("the action 1 has ended", done(split.replace("FB", "MVRS")));
+
+        assertTrue(done("export").contains("MVRS"));
+        done("instrument delist MVRS --why over");
+        assertAudited("notice17", "action=1, asset=FB, ratio=3:2, price=20 USD");
+        assertAudited("rebrand", "action=5, asset=META, symbol=MVRS");
+        assertAudited("over", "instrument=MVRS");
     }
 
     @Test

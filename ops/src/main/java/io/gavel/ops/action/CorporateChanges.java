@@ -1,0 +1,131 @@
+package io.gavel.ops.action;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.AdminReport;
+import io.gavel.client.CorporateAction;
+import io.gavel.client.CorporateActionDesk;
+import io.gavel.client.CorporateActionDesk.Payment;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.action.Change.Outcome;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.CorporateActionType;
+import io.gavel.venue.Asset;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Splits, dividends and changes of symbol. Each waits for its end. */
+public final class CorporateChanges
+{
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(30);
+    private static final long POLL_MS = 20;
+    private static final String CANCELS = "Its open orders are cancelled. This can't be undone.";
+
+    private CorporateChanges()
+    {
+    }
+
+    /** The ratio is new shares to old ones, as 3:2. */
+    public static Change split(final String asset, final String ratio, final Payment fractions, final long key)
+    {
+        if (!ratio.matches("[1-9]\\d{0,6}:[1-9]\\d{0,6}"))
+        {
+            throw new IllegalArgumentException(
+                "ratio '" + ratio + "': expected new shares to old ones, as 3:2 or 1:10");
+        }
+        final int newShares = Integer.parseInt(ratio.split(":")[0]);
+        final int oldShares = Integer.parseInt(ratio.split(":")[1]);
+        final String cash = newShares % oldShares == 0 ? "No fractions arise, so no cash is paid." :
+            "Account " + fractions.payerAccountId() + " pays for fractions at " +
+            (fractions.amount() == null ? "the adjusted price" : amount(fractions)) + ".";
+        return change("Holders of " + asset + " will get " + newShares + " for every " + oldShares + ".",
+            List.of(cash, "Prices adjust, and earlier trades can no longer be busted.", CANCELS),
+            desk -> desk.split(asset, newShares, oldShares, fractions, key));
+    }
+
+    public static Change dividend(final String asset, final Payment dividend, final long key)
+    {
+        return change(
+            "Account " + dividend.payerAccountId() + " will pay " + amount(dividend) + " for each " + asset + ".",
+            List.of("The last and the reference price fall by that.", CANCELS),
+            desk -> desk.payDividend(asset, dividend, key));
+    }
+
+    public static Change rename(final String asset, final String symbol, final long key)
+    {
+        return change(asset + " will be called " + symbol + ".",
+            List.of("So will the instruments that are named after it.", "Its open orders are cancelled."),
+            desk -> desk.changeSymbol(asset, symbol, key));
+    }
+
+    private static String amount(final Payment payment)
+    {
+        return payment.amount() + (payment.asset() == null ? "" : " " + payment.asset());
+    }
+
+    private static Change change(
+        final String sentence, final List<String> reach,
+        final Function<CorporateActionDesk, CompletableFuture<AdminReport>> command)
+    {
+        return new Change(sentence, reach,
+            actor -> awaitEnd(actor.client(), actor.send(operator -> command.apply(operator.corporateActions()))));
+    }
+
+    private static Outcome awaitEnd(final GavelClient client, final long actionId) throws InterruptedException
+    {
+        final long deadlineNs = System.nanoTime() + END_TIMEOUT.toNanos();
+        CorporateAction newest = newest(client).orElseThrow();
+        while (newest.actionId() == actionId && newest.isUnderWay() && System.nanoTime() - deadlineNs < 0)
+        {
+            Thread.sleep(POLL_MS);
+            newest = newest(client).orElseThrow();
+        }
+        return newest.actionId() == actionId ? outcome(client, newest) : new Outcome(
+            Output.object().put("actionId", actionId).put("underWay", false), "the action " + actionId + " has ended");
+    }
+
+    private static Optional<CorporateAction> newest(final GavelClient client) throws InterruptedException
+    {
+        return VenueOptions.await(client.operator().corporateActions().newest());
+    }
+
+    /** Says what the newest action is, and whether it has ended. */
+    public static Outcome status(final GavelClient client) throws InterruptedException
+    {
+        final Optional<CorporateAction> newest = newest(client);
+        return newest.isPresent() ? outcome(client, newest.get()) :
+            new Outcome(Output.object().putNull("actionId").put("underWay", false), "there was no corporate action");
+    }
+
+    private static Outcome outcome(final GavelClient client, final CorporateAction action) throws InterruptedException
+    {
+        final List<Asset> assets = VenueOptions.await(client.assets());
+        final String symbol = assets.get(action.assetId() - 1).symbol();
+        final ObjectNode document = Output.object().put("actionId", action.actionId())
+            .put("type", action.type().name()).put("asset", symbol).put("underWay", action.isUnderWay());
+        final String state = " (action " + action.actionId() + ") " + (!action.isUnderWay() ? "has ended" :
+            "is under way, at account " + action.accountsDone() + " of " + action.accountCount());
+        if (action.type() == CorporateActionType.SYMBOL_CHANGE)
+        {
+            return new Outcome(document, "the change of symbol to " + symbol + state);
+        }
+        final String ratio = action.newShares() + ":" + action.oldShares();
+        final boolean isSplit = action.type() == CorporateActionType.SPLIT;
+        String text = (isSplit ? "the " + ratio + " split of " : "the dividend on ") + symbol + state + ": " +
+            action.holders() + (action.holders() == 1 ? " holder" : " holders");
+        document.put("ratio", isSplit ? ratio : null).put("holders", action.holders());
+        if (action.cash().signum() > 0 && action.cashAssetId() != 0)
+        {
+            final Asset cash = assets.get(action.cashAssetId() - 1);
+            final String paid = cash.toDecimal(action.paidMinor()).toPlainString();
+            document.put("cashAsset", cash.symbol()).put("perShare", action.cash().toPlainString()).put("paid", paid)
+                .put("payerAccountId", action.payerAccountId());
+            text += ", " + paid + " " + cash.symbol() + " paid at " + action.cash().toPlainString() + " a share";
+        }
+        return new Outcome(document, text);
+    }
+}
