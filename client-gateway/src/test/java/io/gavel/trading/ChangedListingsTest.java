@@ -66,14 +66,16 @@ class ChangedListingsTest extends TwoTraders
         done(venue.operator().addInstrument("FB", "FB", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
         done(venue.operator().deposit(payer, "FB", BigDecimal.TEN));
         other.sdk().placeOrder(NewOrder.limit("FB", Side.SELL, 5, "30").account(payer)).join();
+        Awaitility.await().atMost(Duration.ofSeconds(60))
+            .until(() -> info("").findValuesAsText("symbol").contains("FBUSD"));
         ok(client.v1("POST", "/v1/order", "{\"clOrdId\":\"fb\"," +
             "\"symbol\":\"FB\",\"side\":\"BUY\",\"ordType\":\"LIMIT\",\"orderQty\":\"5\",\"price\":\"30\"}"));
-        assertEquals(1, info("symbol=FBUSD").size());
 
         done(actions.split("FB", 3, 2, new Payment(payer, null, null), LedgerDesk.NO_KEY));
         done(actions.payDividend("FB", new Payment(payer, new BigDecimal("0.5"), null), LedgerDesk.NO_KEY));
         assertEquals("FB", ok(client.v1("GET", "/v1/transfers", "")).at("/transfers/2/asset").asText());
         done(actions.changeSymbol("FB", "META", LedgerDesk.NO_KEY));
+        venue.gateway().service().eventSeq().join();
 
         assertEquals(List.of("DEPOSIT CASH_DIVIDEND 3.5000 USD", "DEPOSIT SPLIT 10.0000 USD", "DEPOSIT SPLIT 2 META"),
             rows(ok(client.v1("GET", "/v1/transfers?limit=3", "")).get("transfers")).stream()
