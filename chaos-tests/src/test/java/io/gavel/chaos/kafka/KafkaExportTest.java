@@ -240,6 +240,8 @@ class KafkaExportTest
     {
         assertEnds(1, "Authentication failed", command(secure("username=\"gavel\" password=\"" + SECRET + "x\";")));
         assertEnds(2, "sasl.jaas.config is missing or malformed", command(secure(SECRET + ";")));
+        assertEnds(1, "delivery.timeout.ms should be",
+            command(secure("username=\"gavel\" password=\"" + SECRET + "\";\ndelivery.timeout.ms=5")));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gavel.reporter.kafka;
 
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -59,7 +60,14 @@ final class KafkaFailures
     /** Whether trying again is of no use. */
     static boolean isRefusal(final KafkaException failure)
     {
-        return causes(failure).anyMatch(cause -> REFUSALS.stream().anyMatch(type -> type.isInstance(cause)));
+        return causes(failure).anyMatch(
+            cause -> isWrongProperty(cause) || REFUSALS.stream().anyMatch(type -> type.isInstance(cause)));
+    }
+
+    // A new client also blames its configuration while the name service is away.
+    private static boolean isWrongProperty(final Throwable cause)
+    {
+        return cause instanceof ConfigException && !String.valueOf(cause.getMessage()).contains("bootstrap");
     }
 
     /** The first cause in one line, without a secret. */
@@ -71,7 +79,8 @@ final class KafkaFailures
             return "sasl.jaas.config is missing or malformed: expected MODULE required KEY=\"VALUE\" ...;";
         }
         final Throwable first = causes(failure).reduce((outer, inner) -> inner).orElseThrow();
-        return first instanceof KafkaException && null != first.getMessage() ? first.getMessage() : first.toString();
+        final String message = Objects.requireNonNullElse(first.getMessage(), "");
+        return first instanceof KafkaException && !message.isBlank() ? message : first.toString();
     }
 
     private static Stream<Throwable> causes(final Throwable failure)

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import static io.gavel.reporter.kafka.KafkaFailures.ANSWER_TIMEOUT;
 import static io.gavel.reporter.kafka.KafkaFailures.await;
@@ -94,8 +95,9 @@ final class Topics implements AutoCloseable
         }
         else
         {
-            createMissing();
-            checkExisting();
+            final Set<String> existing = await(admin.listTopics().names());
+            createMissing(existing);
+            checkExisting(existing);
             writeOwner();
             isClaimed = true;
         }
@@ -103,9 +105,8 @@ final class Topics implements AutoCloseable
     }
 
     // The position's topic is made last. So where it is there, a missing topic was deleted with its events.
-    private void createMissing()
+    private void createMissing(final Set<String> existing)
     {
-        final Set<String> existing = await(admin.listTopics().names());
         for (final String topic : List.of(publicTopic, privateTopic))
         {
             if (!existing.contains(topic) && existing.contains(position.topic()))
@@ -129,13 +130,22 @@ final class Topics implements AutoCloseable
         }
     }
 
-    private void checkExisting()
+    // A broker may not know a topic yet that was made a moment ago.
+    private void checkExisting(final Set<String> existing)
     {
-        for (final TopicDescription topic : describeEventTopics())
+        for (final TopicDescription topic : describe(Stream.of(publicTopic, privateTopic).filter(existing::contains)))
         {
             checkOption(topic, "partitions", context.partitions, topic.partitions().size());
             checkOption(topic, "replicas", context.replicas, topic.partitions().get(0).replicas().size());
         }
+        if (existing.contains(position.topic()))
+        {
+            checkCompacted();
+        }
+    }
+
+    private void checkCompacted()
+    {
         final ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, position.topic());
         final String policy =
             await(admin.describeConfigs(List.of(resource)).all()).get(resource).get("cleanup.policy").value();
@@ -155,9 +165,9 @@ final class Topics implements AutoCloseable
         }
     }
 
-    private List<TopicDescription> describeEventTopics()
+    private List<TopicDescription> describe(final Stream<String> topics)
     {
-        return List.copyOf(await(admin.describeTopics(List.of(publicTopic, privateTopic)).allTopicNames()).values());
+        return List.copyOf(await(admin.describeTopics(topics.toList()).allTopicNames()).values());
     }
 
     private void writeOwner()
@@ -187,7 +197,7 @@ final class Topics implements AutoCloseable
             return Position.decode(position.topic(), values);
         }
         // An export commits a position before its first event.
-        for (final TopicDescription topic : describeEventTopics())
+        for (final TopicDescription topic : describe(Stream.of(publicTopic, privateTopic)))
         {
             if (topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition()))
                 .anyMatch(partition -> end(partition) > 0))
