@@ -84,7 +84,7 @@ final class DemoMaker extends DemoTrader
         final long away = half + LEVEL_STEPS[quote.level] * step;
         final long ticks = Side.BUY == quote.side ? fair - away : fair + away;
         final DemoMarket.Listing listing = market.listings().get(quote.listing);
-        final String symbol = listing.symbol();
+        final String symbol = symbol(listing);
         final long lots = QUANTITY_LEAST * (1L + random.nextInt(QUANTITY_STEPS));
         final ReplaceOrder replace;
         final String clOrdId;

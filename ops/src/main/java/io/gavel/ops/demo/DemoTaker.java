@@ -44,7 +44,7 @@ final class DemoTaker extends DemoTrader
         }
         final int index = random.nextInt(market.listings().size());
         final DemoMarket.Listing listing = market.listings().get(index);
-        final String symbol = listing.symbol();
+        final String symbol = symbol(listing);
         final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
         final BigDecimal quantity = listing.quantity(QUANTITY_STEP * (1L + random.nextInt(QUANTITY_STEPS)));
         final long fair = market.fairTicks(index);

@@ -4,9 +4,13 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.NewOrder;
+import io.gavel.client.UnknownSymbolException;
 import io.gavel.ops.cli.Errors;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
+import io.gavel.venue.Listing;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +35,7 @@ abstract class DemoTrader implements AutoCloseable
     private final long accountId;
     private final GavelClient client;
     private final Thread thread;
+    private final Map<DemoMarket.Listing, Integer> instrumentIds = new HashMap<>();
     private volatile boolean isRunning = true;
     private volatile String failure;
 
@@ -90,6 +95,14 @@ abstract class DemoTrader implements AutoCloseable
         return failure;
     }
 
+    /** What an instrument is called now: an operator may change that. For the trader's own thread. */
+    final String symbol(final DemoMarket.Listing listing)
+    {
+        final int id = instrumentIds.computeIfAbsent(listing, each -> client.instrument(each.symbol()).instrumentId());
+        final Listing known = client.knownInstrument(id);
+        return known == null ? listing.symbol() : known.symbol();
+    }
+
     /** Sends an order for this trader's account: completes with the answer; null where it was not sent. */
     final CompletableFuture<ExecutionReport> place(final NewOrder order)
     {
@@ -107,9 +120,9 @@ abstract class DemoTrader implements AutoCloseable
         {
             answer = command.get();
         }
-        catch (final GavelException e)
+        catch (final GavelException | UnknownSymbolException e)
         {
-            // Not sent: the venue is out of reach for longer than the queue is. The next action tries again.
+            // The venue is out of reach for too long, or the symbol has just changed. The next action tries again.
             totals.onNotSent();
             return null;
         }
