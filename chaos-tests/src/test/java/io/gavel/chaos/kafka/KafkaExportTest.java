@@ -180,6 +180,11 @@ class KafkaExportTest
         assertStops(export(new MemoryEvents(batches), 1), "expected cleanup.policy=compact");
         delete(".private");
         assertStops(export(new MemoryEvents(batches), 1), ".private is missing");
+
+        admin.createTopics(List.of(new NewTopic(prefix + ".private", 1, (short)1)
+            .configs(Map.of("cleanup.policy", "compact")))).all().get();
+        await().until(() -> admin.listTopics().names().get().contains(prefix + ".private"));
+        assertStops(export(new MemoryEvents(batches), 1), "would lose events");
     }
 
     @Test
@@ -207,6 +212,26 @@ class KafkaExportTest
             read(2, "keptId", "lastId").stream().filter(line -> line.contains("notice")).sorted().toList());
         assertEquals(List.of("1", "2", "3", "4", "90000004", "90000005", "90000006"), read(2, "id").stream()
             .filter(line -> !line.contains("notice")).map(line -> line.split(" ")[2]).sorted().toList());
+    }
+
+    @Test
+    void shouldNotFenceTheExporterOfAnotherVenue() throws Exception
+    {
+        final EventNode node = node("own", 0);
+        try (VenueEvents venue = new VenueEvents(members, ArchiveCredentials.NONE))
+        {
+            node.publish(events.epoch(9, 0).batch());
+            export(venue, 1);
+            awaitExported(1);
+            try (KafkaExporter other = new KafkaExporter(new KafkaExporter.Context().source(new MemoryEvents(batches))
+                .venueId(() -> 12_345).bootstrap(broker.bootstrap()).prefix(prefix)))
+            {
+                assertStops(other.start(), "has the events of another venue");
+            }
+            node.publish(events.deposit(1, 1).batch());
+            awaitExported(2);
+            exporter.close();
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gavel.ops.kafka;
 
 import io.gavel.events.EventSource;
+import io.gavel.events.TypedEvents;
 import io.gavel.events.VenueEvents;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.projection.Projection;
@@ -81,7 +82,8 @@ public final class KafkaExportCommand extends GavelCommand
         final KafkaExporter.Context context = context();
         quietenClients();
         try (VenueEvents events = new VenueEvents(venue.members(output), venue.followerCredentials(output));
-            KafkaExporter exporter = new KafkaExporter(context.source(source(events))))
+            KafkaExporter exporter =
+                new KafkaExporter(context.source(source(events)).venueId(() -> venueId(events))))
         {
             if (!"none".equals(consumer))
             {
@@ -134,13 +136,19 @@ public final class KafkaExportCommand extends GavelCommand
         }
     }
 
+    private static long venueId(final VenueEvents events)
+    {
+        return events.follow(events.feed().beginWithSnapshot(0).nodesMax(1).listener(new TypedEvents()),
+            feed -> 0 != feed.checkpoint().venueId() || feed.isLive()).checkpoint().venueId();
+    }
+
     private static EventSource source(final VenueEvents events)
     {
         return (from, listener) ->
         {
             final EventFeed.Context feed = events.feed().from(from).listener(listener).stopWhenPurged().nodesMax(1);
             return Projection.Stream.of(
-                new EventFeed(listener.bridgesPurge() ? feed.beginWithSnapshot(Long.MAX_VALUE) : feed));
+                new EventFeed(listener.bridgesPurge() ? feed.beginWithPrivateSnapshot(Long.MAX_VALUE) : feed));
         };
     }
 

@@ -13,6 +13,7 @@ final class ExportProgress
     volatile boolean isLive;
     // Kafka has every event up to this time; 0 while that is not known.
     private volatile long completeMs;
+    private final long startMs = System.currentTimeMillis();
     private volatile long failures;
 
     void onCommitted(final Checkpoint checkpoint)
@@ -41,7 +42,7 @@ final class ExportProgress
         meters.gauge("gavel_kafka_event_seq", "The last event that is committed in Kafka.",
             () -> null == committed ? Double.NaN : committed.eventSeq());
         meters.gauge("gavel_kafka_lag_seconds", "How long ago Kafka last had every event of the venue.",
-            () -> 0 == completeMs ? Double.NaN : Math.max(0, System.currentTimeMillis() - completeMs) / 1e3);
+            () -> Math.max(0, System.currentTimeMillis() - (0 == completeMs ? startMs : completeMs)) / 1e3);
         meters.counter("gavel_kafka_failures_total", "Times that Kafka failed, and the export began again.",
             () -> failures);
     }

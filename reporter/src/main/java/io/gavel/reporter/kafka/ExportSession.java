@@ -3,11 +3,13 @@ package io.gavel.reporter.kafka;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
+import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -160,15 +162,21 @@ final class ExportSession implements EventListener, AutoCloseable
                 lastSeq + ": check the venue, or take another --prefix");
         }
         final Checkpoint kept = lost.kept();
-        tellEveryPartition("{\"type\":\"Restored\",\"keptSeq\":\"" + kept.eventSeq() + "\",\"lastSeq\":\"" + lastSeq +
-            "\",\"keptId\":\"" + Epochs.id(kept.epoch(), kept.eventSeq()) +
-            "\",\"lastId\":\"" + Epochs.id(records.epoch(), lastSeq) + "\",\"epoch\":" + lost.epoch() + "}");
-        listings.takeBackAfter(kept.eventSeq());
-        committedListings = Math.min(committedListings, listings.messages().size());
+        tellRestored(kept.eventSeq(), kept.epoch(), lost.epoch());
         stream.close();
         stream = null;
         progress.isLive = false;
         follow(kept);
+    }
+
+    private void tellRestored(final long keptSeq, final int keptEpoch, final int epoch)
+    {
+        tellEveryPartition("{\"type\":\"Restored\",\"keptSeq\":\"" + keptSeq + "\",\"lastSeq\":\"" + lastSeq +
+            "\",\"keptId\":\"" + Epochs.id(keptEpoch, keptSeq) +
+            "\",\"lastId\":\"" + Epochs.id(records.epoch(), lastSeq) + "\",\"epoch\":" + epoch + "}");
+        listings.takeBackAfter(keptSeq);
+        committedListings = Math.min(committedListings, listings.messages().size());
+        lastSeq = keptSeq;
     }
 
     private void tellEveryPartition(final String notice)
@@ -212,6 +220,16 @@ final class ExportSession implements EventListener, AutoCloseable
         if (!bridgesPurge() || snapshot.records().isEmpty())
         {
             throw purged();
+        }
+        // A restore may lie in the gap.
+        final Epochs[] epochs = {Epochs.NONE};
+        new TypedEvents()
+            .on(new SnapshotEpochDecoder(), restore -> epochs[0] = epochs[0].then(restore.epoch(), restore.afterSeq()))
+            .onSnapshot(snapshot);
+        final long keptSeq = epochs[0].keptSeq(records.epoch(), 0);
+        if (keptSeq < lastSeq)
+        {
+            tellRestored(keptSeq, epochs[0].epochOf(keptSeq), epochs[0].current());
         }
         tellEveryPartition("{\"type\":\"Skipped\",\"firstSeq\":\"" + (lastSeq + 1) +
             "\",\"lastSeq\":\"" + snapshot.place().eventSeq() + "\"}");

@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * Writes each event to Kafka exactly once, on a thread of its own. All of its state is in Kafka, so any process can
@@ -41,11 +42,19 @@ public final class KafkaExporter implements Monitored, AutoCloseable
         int partitions;
         int replicas;
         long skipAfterSeq = -1;
+        LongSupplier venueId = () -> 0;
 
         /** Must stop at a restore. To allow a skip, it gives a snapshot to a listener that bridges a purge. */
         public Context source(final EventSource events)
         {
             source = events;
+            return this;
+        }
+
+        /** Tells whose events the source has, before anybody is fenced. It may wait, and gives 0 for no id. */
+        public Context venueId(final LongSupplier ofSource)
+        {
+            venueId = ofSource;
             return this;
         }
 

@@ -64,6 +64,12 @@ record Position(Checkpoint checkpoint, List<byte[]> listings)
             stored.path("timeNs").asLong(), stored.path("venueId").asLong(), stored.path("epoch").asInt()), listings);
     }
 
+    /** Of the same; 0 where it names none. */
+    static long venueId(final String topic, final Map<String, byte[]> values)
+    {
+        return parse(topic, values.get(KEY)).path("venueId").asLong();
+    }
+
     private static JsonNode parse(final String topic, final byte[] value)
     {
         try

@@ -45,6 +45,8 @@ final class Topics implements AutoCloseable
     // The newest segment is never compacted, and each start reads it.
     private static final Map<String, String> COMPACTED =
         Map.of("cleanup.policy", "compact", "segment.bytes", Integer.toString(4 << 20));
+    // Compaction would keep only the last event of each key.
+    private static final Map<String, String> KEPT = Map.of("cleanup.policy", "delete");
 
     final String publicTopic;
     final String privateTopic;
@@ -114,7 +116,7 @@ final class Topics implements AutoCloseable
                 throw new ExportException("topic " + topic + " is missing, and " + position.topic() +
                     " is there: make it again, or take another --prefix");
             }
-            create(existing, topic, 0 == context.partitions ? PARTITIONS_DEFAULT : context.partitions, Map.of());
+            create(existing, topic, 0 == context.partitions ? PARTITIONS_DEFAULT : context.partitions, KEPT);
         }
         create(existing, position.topic(), 1, COMPACTED);
     }
@@ -137,22 +139,24 @@ final class Topics implements AutoCloseable
         {
             checkOption(topic, "partitions", context.partitions, topic.partitions().size());
             checkOption(topic, "replicas", context.replicas, topic.partitions().get(0).replicas().size());
+            checkPolicy(topic.name(), "delete", "events");
         }
         if (existing.contains(position.topic()))
         {
-            checkCompacted();
+            checkPolicy(position.topic(), "compact", "the position");
+            checkVenue();
         }
     }
 
-    private void checkCompacted()
+    private void checkPolicy(final String topic, final String expected, final String content)
     {
-        final ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, position.topic());
+        final ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         final String policy =
             await(admin.describeConfigs(List.of(resource)).all()).get(resource).get("cleanup.policy").value();
-        if (!"compact".equals(policy))
+        if (!expected.equals(policy))
         {
-            throw new ExportException("topic " + position.topic() + " would lose the position: expected " +
-                "cleanup.policy=compact, actual " + policy);
+            throw new ExportException("topic " + topic + " would lose " + content + ": expected cleanup.policy=" +
+                expected + ", actual " + policy);
         }
     }
 
@@ -168,6 +172,19 @@ final class Topics implements AutoCloseable
     private List<TopicDescription> describe(final Stream<String> topics)
     {
         return List.copyOf(await(admin.describeTopics(topics.toList()).allTopicNames()).values());
+    }
+
+    /** A start at the wrong venue must not fence the right venue's exporter. */
+    private void checkVenue()
+    {
+        final Map<String, byte[]> values = read("read_uncommitted");
+        final long storedId = null == values.get(Position.KEY) ? 0 : Position.venueId(position.topic(), values);
+        final long venueId = 0 == storedId ? 0 : context.venueId.getAsLong();
+        if (0 != venueId && venueId != storedId)
+        {
+            throw new ExportException("topic " + publicTopic + " has the events of another venue: check the venue, " +
+                "or take another --prefix");
+        }
     }
 
     private void writeOwner()
@@ -211,6 +228,16 @@ final class Topics implements AutoCloseable
 
     private Map<String, byte[]> readAsOwner(final String isolation)
     {
+        final Map<String, byte[]> values = read(isolation);
+        if (!Arrays.equals(owner, values.get(OWNER_KEY)))
+        {
+            throw new ExportException("fenced: another exporter has taken over the topics of " + context.prefix);
+        }
+        return values;
+    }
+
+    private Map<String, byte[]> read(final String isolation)
+    {
         // A consumer's own end stops at anybody's open transaction, and would give an older position.
         final long end = end(position);
         final Map<String, byte[]> values = new HashMap<>();
@@ -229,10 +256,6 @@ final class Topics implements AutoCloseable
                 }
                 consumer.poll(POLL).forEach(record -> values.put(new String(record.key(), UTF_8), record.value()));
             }
-        }
-        if (!Arrays.equals(owner, values.get(OWNER_KEY)))
-        {
-            throw new ExportException("fenced: another exporter has taken over the topics of " + context.prefix);
         }
         return values;
     }
