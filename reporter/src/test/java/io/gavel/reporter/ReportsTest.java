@@ -142,6 +142,9 @@ class ReportsTest extends SmallMarket
             """, statement("account", "1"));
         assertEquals("ACME\n",
             ReportedLedger.lines(ledger.rows(Kind.TRADES, "day", "yesterday", "symbol", "APEX"), "symbol"));
+        assertEquals("APEX\n",
+            ReportedLedger.lines(ledger.rows(Kind.TRADES, "to", "today", "symbol", "ACME"), "symbol"));
+        assertEquals(ledger.rows(Kind.HOLDERS, "asset", "APEX"), ledger.rows(Kind.HOLDERS, "asset", "ACME"));
     }
 
     @Test

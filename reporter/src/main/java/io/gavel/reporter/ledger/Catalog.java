@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The names and units that ids stand for, as they were at the end of a day. For one thread. */
 public final class Catalog
@@ -38,6 +39,7 @@ public final class Catalog
     // The id that each symbol was given to last.
     private final Map<String, Integer> assetIds = new HashMap<>();
     private final Map<Integer, Listing> instruments = new TreeMap<>();
+    private final Map<String, Set<Integer>> formerInstrumentIds = new HashMap<>();
     private final Map<Integer, Participant> participants = new HashMap<>();
     // Each is lost until the changes take it out, which they do unless a restore has lost its event.
     private final Set<Integer> lostParticipantIds = new HashSet<>();
@@ -63,8 +65,7 @@ public final class Catalog
         .on(new SnapshotMarketDecoder(), market -> feeAccountId = market.feeAccountId())
         .on(new ParticipantAddedDecoder(), added -> lostParticipantIds.remove(added.participantId()))
         .on(new AssetRenamedDecoder(), this::onRenamed)
-        .on(new InstrumentRenamedDecoder(),
-            renamed -> add(relisted(instrument(renamed.instrumentId()), renamed.symbol())))
+        .on(new InstrumentRenamedDecoder(), this::onRenamed)
         .on(new DayRollSetDecoder(), set -> roll = Roll.of(set.zone(), set.secondOfDay()))
         .on(new SnapshotDayRollDecoder(), held -> roll = Roll.of(held.zone(), held.secondOfDay()));
 
@@ -100,6 +101,16 @@ public final class Catalog
 
     private void add(final int assetId, final String symbol, final int decimals)
     {
+        if (assets.containsKey(assetId))
+        {
+            // A restore has lost the one that had this id.
+            assetIds.values().removeIf(id -> id == assetId);
+        }
+        name(assetId, symbol, decimals);
+    }
+
+    private void name(final int assetId, final String symbol, final int decimals)
+    {
         assets.put(assetId, new Asset(assetId, symbol, decimals));
         assetIds.put(symbol, assetId);
     }
@@ -116,8 +127,15 @@ public final class Catalog
 
     private void onRenamed(final AssetRenamedDecoder renamed)
     {
-        add(renamed.assetId(), renamed.symbol(), asset(renamed.assetId()).decimals());
+        name(renamed.assetId(), renamed.symbol(), asset(renamed.assetId()).decimals());
         instruments.replaceAll((id, listing) -> relisted(listing, listing.symbol()));
+    }
+
+    private void onRenamed(final InstrumentRenamedDecoder renamed)
+    {
+        final Listing old = instrument(renamed.instrumentId());
+        formerInstrumentIds.computeIfAbsent(old.symbol(), symbol -> new HashSet<>()).add(old.instrumentId());
+        add(relisted(old, renamed.symbol()));
     }
 
     /** With the symbols that its assets have now. */
@@ -164,9 +182,18 @@ public final class Catalog
         return instruments.values();
     }
 
+    /** The one that has the symbol, or else had it last. */
     public Optional<Asset> asset(final String symbol)
     {
-        return Optional.ofNullable(assetIds.get(symbol)).map(assets::get).filter(now -> now.symbol().equals(symbol));
+        return Optional.ofNullable(assetIds.get(symbol)).map(assets::get);
+    }
+
+    /** Those that have a symbol, or else had it. */
+    public Set<Integer> instrumentIds(final String symbol)
+    {
+        final Set<Integer> ids = instruments().stream().filter(listing -> listing.symbol().equals(symbol))
+            .map(Listing::instrumentId).collect(Collectors.toSet());
+        return ids.isEmpty() ? formerInstrumentIds.getOrDefault(symbol, Set.of()) : ids;
     }
 
     public Optional<Participant> participant(final String name)

@@ -6,7 +6,6 @@ import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.Entry;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.venue.Asset;
-import io.gavel.venue.Listing;
 
 import java.time.Instant;
 import java.util.HashSet;
@@ -155,8 +154,7 @@ public final class Selection
     public IntPredicate instruments()
     {
         final Optional<Set<Integer>> ids = query.text("symbol").map(symbol -> Stream.of(catalog, newest)
-            .flatMap(each -> each.instruments().stream())
-            .filter(listing -> listing.symbol().equals(symbol)).map(Listing::instrumentId).collect(Collectors.toSet()));
+            .flatMap(each -> each.instrumentIds(symbol).stream()).collect(Collectors.toSet()));
         if (ids.isPresent() && ids.get().isEmpty())
         {
             throw query.wrong("symbol", "that of an instrument");

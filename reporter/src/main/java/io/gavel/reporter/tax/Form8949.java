@@ -60,7 +60,8 @@ public final class Form8949 implements Report
             return assetId -> true;
         }
         return symbols.stream().map(symbol -> selection.catalog().asset(symbol)
-            .orElseThrow(() -> selection.query().wrong(name, "assets with commas between, or all")).assetId())
+            .orElseThrow(() -> selection.query().wrong(name, "assets with commas between, or all: " +
+            symbol.replaceAll("\\p{Cc}", "?") + " is no asset")).assetId())
             .collect(Collectors.toSet())::contains;
     }
 

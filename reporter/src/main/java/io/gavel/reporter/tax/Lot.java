@@ -9,6 +9,7 @@ import java.util.Comparator;
 /** So much of an asset that was acquired together. Lots are sold in the order of {@link #FIRST_IN}. */
 final class Lot
 {
+    static final long REST = Long.MAX_VALUE;
     static final Comparator<Lot> FIRST_IN = Comparator.<Lot, LocalDate>comparing(lot -> lot.arrived)
         .thenComparingLong(lot -> lot.number).thenComparingLong(lot -> lot.piece);
 
@@ -18,8 +19,8 @@ final class Lot
     final long orderId;
     /** Rises with each lot that an account gets. */
     long number;
-    /** The pieces that wash sales have cut off a lot come before its rest. */
-    long piece = Long.MAX_VALUE;
+    /** The pieces that were cut off a lot come before its rest. */
+    long piece = REST;
     /** When its holding period began; null where that is not known. */
     LocalDate acquired;
     /** In minor units of the asset. */
@@ -45,11 +46,18 @@ final class Lot
     /** Takes some of it out, with its share of the basis. */
     Lot cut(final long partMinor)
     {
-        final Lot part = new Lot(arrived, orderId, partMinor,
-            cutBasis(BigDecimal.valueOf(partMinor), BigDecimal.valueOf(quantityMinor)));
-        part.number = number;
-        part.acquired = acquired;
+        final Lot part = part(partMinor, cutBasis(BigDecimal.valueOf(partMinor), BigDecimal.valueOf(quantityMinor)));
         quantityMinor -= partMinor;
+        return part;
+    }
+
+    /** Another lot with these dates, which comes before this one. */
+    Lot part(final long partMinor, final BigDecimal partBasisMinor)
+    {
+        final Lot part = new Lot(arrived, orderId, partMinor, partBasisMinor);
+        part.number = number;
+        part.piece = 0;
+        part.acquired = acquired;
         return part;
     }
 

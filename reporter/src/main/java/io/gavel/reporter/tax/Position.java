@@ -55,42 +55,64 @@ final class Position
     }
 
     /**
-     * Makes the lots so many new shares for so many old ones. Each keeps its basis and dates. The fraction that is
-     * left over comes off the oldest lots.
+     * Makes the lots so many new shares for so many old ones. The fraction that is left over comes off the oldest
+     * lots. A unit that is made of parts of several lots is a lot of its own, with their basis and the newest's dates.
      *
-     * @param fractions gets each part of it as a lot without quantity, and its size in new minor units.
+     * @param fractions gets each part of the fraction as a lot without quantity, and its size in new minor units.
      */
     void split(final int newShares, final int oldShares, final BiConsumer<Lot, BigDecimal> fractions)
     {
         // Sizes are in 1/oldShares of a new minor unit, so all are whole.
         final BigDecimal unit = BigDecimal.valueOf(oldShares);
-        final Function<Lot, BigDecimal> size =
+        final Function<Lot, BigDecimal> sizeOf =
             lot -> BigDecimal.valueOf(lot.quantityMinor).multiply(BigDecimal.valueOf(newShares));
-        BigDecimal fraction = lots.stream().map(size).reduce(BigDecimal.ZERO, BigDecimal::add).remainder(unit);
-        BigDecimal carried = BigDecimal.ZERO;
-        BigDecimal carriedBasis = BigDecimal.ZERO;
+        BigDecimal unpaid = lots.stream().map(sizeOf).reduce(BigDecimal.ZERO, BigDecimal::add).remainder(unit);
+        // What the unit that earlier lots have begun still lacks, and its basis so far.
+        BigDecimal lacking = BigDecimal.ZERO;
+        BigDecimal begunBasis = BigDecimal.ZERO;
+        final List<Lot> next = new ArrayList<>();
         for (final Lot lot : lots)
         {
-            final BigDecimal whole = size.apply(lot);
-            final BigDecimal paid = fraction.min(whole);
+            BigDecimal size = sizeOf.apply(lot);
+            final BigDecimal paid = unpaid.min(size);
             if (paid.signum() > 0)
             {
-                final Lot part = new Lot(lot.arrived, lot.orderId, 0, lot.cutBasis(paid, whole));
-                part.acquired = lot.acquired;
-                fractions.accept(part, paid.divide(unit, MathContext.DECIMAL64));
-                fraction = fraction.subtract(paid);
+                fractions.accept(lot.part(0, lot.cutBasis(paid, size)), paid.divide(unit, MathContext.DECIMAL64));
+                unpaid = unpaid.subtract(paid);
+                size = size.subtract(paid);
             }
-            final BigDecimal[] kept = carried.add(whole).subtract(paid).divideAndRemainder(unit);
-            lot.quantityMinor = kept[0].longValueExact();
-            carried = kept[1];
-            if (paid.compareTo(whole) < 0)
+            final BigDecimal given = lacking.min(size);
+            if (given.signum() > 0)
             {
-                // A lot that is now less than a unit goes into the next one.
-                lot.basisMinor =
-                    null == lot.basisMinor || null == carriedBasis ? null : lot.basisMinor.add(carriedBasis);
-                carriedBasis = 0 == lot.quantityMinor ? lot.basisMinor : BigDecimal.ZERO;
+                final BigDecimal basis = lot.cutBasis(given, size);
+                begunBasis = null == basis || null == begunBasis ? null : begunBasis.add(basis);
+                lacking = lacking.subtract(given);
+                size = size.subtract(given);
+                next.add(lot.part(0 == lacking.signum() ? 1 : 0, begunBasis));
+            }
+            final BigDecimal[] unitsAndRest = size.divideAndRemainder(unit);
+            if (unitsAndRest[1].signum() > 0)
+            {
+                begunBasis = lot.cutBasis(unitsAndRest[1], size);
+                lacking = unit.subtract(unitsAndRest[1]);
+            }
+            lot.quantityMinor = unitsAndRest[0].longValueExact();
+            next.add(lot);
+        }
+        replaceLots(next);
+    }
+
+    /** Keeps their order, and leaves room for the pieces of later wash sales. */
+    private void replaceLots(final List<Lot> next)
+    {
+        lots.clear();
+        for (final Lot lot : next)
+        {
+            if (lot.quantityMinor > 0)
+            {
+                lot.piece = Lot.REST == lot.piece ? Lot.REST : Long.MIN_VALUE + lots.size();
+                lots.add(lot);
             }
         }
-        lots.removeIf(lot -> 0 == lot.quantityMinor);
     }
 }

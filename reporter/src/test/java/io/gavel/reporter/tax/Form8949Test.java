@@ -168,6 +168,18 @@ class Form8949Test extends SmallMarket
         assertEquals("2 ACME 2008-01-02 22.00 20.00 2.00 C\n", gains());
     }
 
+    @Test
+    void shouldMoveTheBasisWithAPartOfAShareThatASplitPassesToTheNextLot() throws IOException
+    {
+        aliceBuys(80, 3_000);
+        aliceBuys(11, 6_000);
+        assertEquals(RejectReason.NONE, venue.split(ACME, 3, 2, "20", BOB));
+        aliceSells(136, 5_000);
+
+        assertEquals("0.5 ACME 10.00\n119 ACME 2380.00\n1 ACME 30.00\n16 ACME 640.00\n",
+            ReportedLedger.lines(ledger.rows(Kind.TAX, "account", "1"), "description", "basis"));
+    }
+
     /** What stays open in an example is sold years later, which shows its basis and its holding period. */
     @ParameterizedTest
     @CsvSource({"1, 250", "2, 750", "3, 1000", "4, 3300"})
