@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
-import io.gavel.schema.InstrumentDelistedDecoder;
+import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.Side;
 import io.gavel.venue.EventStream;
@@ -35,7 +35,7 @@ class StreamVersionsTest
     void shouldPassOverPublicEventsOfALaterVersion()
     {
         events.instrument(AAPL, "AAPL", 1);
-        for (int templateId = InstrumentDelistedDecoder.TEMPLATE_ID + 1;
+        for (int templateId = InstrumentAdjustedDecoder.TEMPLATE_ID + 1;
             templateId < EventStream.PRIVATE_TEMPLATE_ID_MIN;
             templateId++)
         {
