@@ -1,11 +1,11 @@
 package io.gavel.ops.capacity;
 
-/** The disk that a reporter needs for a demand. */
+/** The disk that a reporter needs for a demand. {@code ./gavel bench reports} measures these costs. */
 public record ReporterPlan(Demand demand)
 {
-    private static final int EVENT_BYTES_PER_ORDER = 150;
-    private static final int LEDGER_BYTES_PER_TRADE = 250;
-    private static final int FILE_BYTES_PER_ORDER = 60;
+    private static final int EVENT_BYTES_PER_ORDER = 35;
+    private static final int LEDGER_BYTES_PER_TRADE = 240;
+    private static final int FILE_BYTES_PER_ORDER = 50;
 
     /**
      * For {@code --space-min} beside a node. That refuses orders below twice its own minimum and the size of its
