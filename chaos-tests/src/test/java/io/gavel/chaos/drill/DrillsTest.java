@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * One round of a drill of each kind; {@code ./gavel drill all} runs them all. How long a failover takes is for that
+ * One round of drills of many kinds; {@code ./gavel drill all} runs them all. How long a failover takes is for that
  * command, on a machine that does nothing else: here no time is held against a bound.
  */
 @Tag("slow")
@@ -26,7 +26,7 @@ class DrillsTest
 {
     private static final long SEED = Long.getLong("gavel.drill.seed", 20200130L);
     private static final int BOUND_FACTOR = Integer.MAX_VALUE;
-    private static final Set<String> DRILLS = Set.of("leader-kill", "snapshot-under-load", "gateway-kill",
+    private static final Set<String> DRILLS = Set.of("leader-kill", "gateway-kill",
         "broker-kill", "flipped-byte-in-log", "partition-leader", "full-disk-leader", "clock-jump-leader",
         "returning-leader");
 
@@ -54,7 +54,14 @@ class DrillsTest
     @TestFactory
     Stream<DynamicTest> shouldRestore()
     {
-        return tests(Set.of("backup-restore", "restore-with-gateways"));
+        return tests(Set.of("restore-with-gateways"));
+    }
+
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> shouldSnapshotAndBackUpUnderLoad()
+    {
+        return tests(Set.of("snapshot-under-load", "backup-restore"));
     }
 
     /** CI runs this drill by build-tools/next-schemas, to a build with other messages. */

@@ -17,7 +17,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class StartCheckTest
 {
+    private static final Map<Integer, Path> RESTARTED = new HashMap<>();
     private static final long SEED = Long.getLong("gavel.test.seed", 15_485_863L);
     private static final int FLIPS = 120;
 
@@ -366,9 +369,20 @@ class StartCheckTest
         StartCheck.run(files);
     }
 
+    /** A copy for one test, as each start after a kill waits some seconds. */
     private static Path restarted(final String name, final int terms) throws IOException
     {
-        try (ProcessCluster cluster = new ProcessCluster(Files.createDirectory(dir.resolve(name)), 1))
+        if (!RESTARTED.containsKey(terms))
+        {
+            RESTARTED.put(terms, restart(terms));
+        }
+        StoppedVenue.copy(RESTARTED.get(terms), dir.resolve(name));
+        return dir.resolve(name);
+    }
+
+    private static Path restart(final int terms) throws IOException
+    {
+        try (ProcessCluster cluster = new ProcessCluster(Files.createDirectory(dir.resolve("restarted" + terms)), 1))
         {
             for (int term = 0; term < terms; term++)
             {

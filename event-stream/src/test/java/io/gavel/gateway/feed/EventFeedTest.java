@@ -408,7 +408,15 @@ class EventFeedTest
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 3, 1000", "2, 1, 1000", "1, 1, 1000", "1, 4, 1000", "2, 0, 100", "0, 1, 1000"})
+    @Tag("long")
+    @CsvSource({"1, 1", "1, 4", "0, 1"})
+    void shouldBeginAnewAfterOtherRestoresToo(final int same, final int others)
+    {
+        shouldBeginAnewWhereTheVenueWasRestoredToBeforeTheCheckpoint(same, others, 1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3, 1000", "2, 1, 1000", "2, 0, 100"})
     void shouldBeginAnewWhereTheVenueWasRestoredToBeforeTheCheckpoint(
         final int same, final int others, final long timeoutMs)
     {

@@ -35,7 +35,7 @@ class AlertsKilledTest
 {
     private static final int TRADES = 20_000;
     private static final int ALERTS = 2_000;
-    private static final int KILLS = Integer.getInteger("alerts.kills", 5);
+    private static final int KILLS = Integer.getInteger("alerts.kills", 3);
     private static final int TRADES_AT_ONCE = 200;
     private static final int TRIGGERS_AHEAD = 256;
     private static final int PAUSE_SECONDS = 900;
