@@ -57,13 +57,24 @@ final class OrderChecks
 
     static String clOrdId(final String clOrdId)
     {
-        if (clOrdId == null || clOrdId.isEmpty() || clOrdId.length() > CL_ORD_ID_LENGTH_MAX ||
-            clOrdId.chars().anyMatch((character) -> character < '!' || character > '~'))
+        if (clOrdId == null || clOrdId.isEmpty() || clOrdId.length() > CL_ORD_ID_LENGTH_MAX || !isPrintable(clOrdId))
         {
             throw new InvalidOrderException("clOrdId " + (clOrdId == null ? null : "'" + clOrdId + "'") +
                 ": expected 1 to " + CL_ORD_ID_LENGTH_MAX + " printable ASCII characters without spaces");
         }
         return clOrdId;
+    }
+
+    private static boolean isPrintable(final String text)
+    {
+        for (int i = 0; i < text.length(); i++)
+        {
+            if (text.charAt(i) < '!' || text.charAt(i) > '~')
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The price in ticks; 0 where there is none. */

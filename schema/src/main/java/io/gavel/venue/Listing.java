@@ -3,6 +3,7 @@ package io.gavel.venue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.stream.LongStream;
 
 /**
  * An instrument and its units: the state machine counts prices in ticks and quantities in lots, people write decimals.
@@ -16,6 +17,11 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
 {
     /** Decimals of {@link #tickSize()}. */
     public static final int TICK_SIZE_DECIMALS = 12;
+
+    // A long holds every number of so many digits.
+    private static final int LONG_DIGITS = 18;
+    private static final long[] POWERS_OF_TEN =
+        LongStream.iterate(1, (power) -> 10 * power).limit(LONG_DIGITS + 1).toArray();
 
     /**
      * Checks that every trade will cost a whole number of the quote asset's smallest units, as the venue demands.
@@ -74,6 +80,16 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
     /** What lots are worth at a price, in minor units of the quote asset. */
     public long notionalMinor(final long ticks, final long lots)
     {
+        final int decimals = TICK_SIZE_DECIMALS + base.decimals() - quote.decimals();
+        if (decimals >= 0 && decimals <= LONG_DIGITS)
+        {
+            final long stepMinor = quotientOrZero(productOrZero(tickSize, lotSize), POWERS_OF_TEN[decimals]);
+            final long minor = productOrZero(stepMinor, productOrZero(ticks, lots));
+            if (minor > 0)
+            {
+                return minor;
+            }
+        }
         return quote.toMinor(price(ticks).multiply(quantity(lots)), "worth");
     }
 
@@ -84,7 +100,8 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
      */
     public long toTicks(final BigDecimal price)
     {
-        return steps(price, tick(), "price", "in steps of ");
+        final long ticks = quotientOrZero(unitsOrZero(price, TICK_SIZE_DECIMALS), tickSize);
+        return ticks > 0 ? ticks : steps(price, tick(), "price", "in steps of ");
     }
 
     /**
@@ -94,7 +111,8 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
      */
     public long toLots(final BigDecimal quantity)
     {
-        return steps(quantity, lot(), "quantity", "in lots of ");
+        final long lots = quotientOrZero(unitsOrZero(quantity, base.decimals()), lotSize);
+        return lots > 0 ? lots : steps(quantity, lot(), "quantity", "in lots of ");
     }
 
     /** A later instrument of the same symbol and assets, with the largest tick and lot that divide those of both. */
@@ -116,6 +134,28 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
     {
         return new Listing(instrumentId, symbol, base.assetId() == renamed.assetId() ? renamed : base,
             quote.assetId() == renamed.assetId() ? renamed : quote, tickSize, lotSize);
+    }
+
+    // Usual values are converted in longs, as BigDecimal divides slowly. Zero leaves the case to BigDecimal.
+    private static long unitsOrZero(final BigDecimal value, final int decimals)
+    {
+        final int scale = value.scale();
+        if (scale < 0 || scale > decimals || value.precision() + decimals - scale > LONG_DIGITS)
+        {
+            return 0;
+        }
+        return value.scaleByPowerOfTen(scale).longValue() * POWERS_OF_TEN[decimals - scale];
+    }
+
+    private static long quotientOrZero(final long dividend, final long divisor)
+    {
+        final long quotient = divisor > 0 ? dividend / divisor : 0;
+        return quotient * divisor == dividend ? quotient : 0;
+    }
+
+    private static long productOrZero(final long a, final long b)
+    {
+        return Long.numberOfLeadingZeros(a) + Long.numberOfLeadingZeros(b) > Long.SIZE ? a * b : 0;
     }
 
     private long steps(final BigDecimal value, final BigDecimal step, final String what, final String how)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.math.BigDecimal;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 class ListingTest
@@ -37,6 +38,45 @@ class ListingTest
         assertEquals("quantity -1 must be above zero", message(() -> SHARES.toLots(new BigDecimal("-1"))));
         assertEquals("price 1E+30 is too large".replace("1E+30", new BigDecimal("1E+30").toPlainString()),
             message(() -> SHARES.toTicks(new BigDecimal("1E+30"))));
+    }
+
+    @Test
+    void shouldConvertAsBigDecimalDoesAtEverySize()
+    {
+        final Random random = new Random(2);
+        for (int i = 0; i < 20_000; i++)
+        {
+            final Listing listing = new Listing(1, "A/B", new Asset(1, "A", random.nextInt(13)),
+                new Asset(2, "B", random.nextInt(13)), round(random), round(random));
+            final BigDecimal value = BigDecimal.valueOf(round(random), random.nextInt(16) - 2);
+            final long ticks = round(random);
+            final long lots = round(random);
+
+            assertEquals(orRefused(() -> value.divide(listing.tick()).longValueExact()),
+                orRefused(() -> listing.toTicks(value)), () -> value + " in " + listing);
+            assertEquals(orRefused(() -> value.divide(listing.lot()).longValueExact()),
+                orRefused(() -> listing.toLots(value)), () -> value + " in " + listing);
+            assertEquals(
+                orRefused(() -> listing.quote().toMinor(listing.price(ticks).multiply(listing.quantity(lots)), "")),
+                orRefused(() -> listing.notionalMinor(ticks, lots)), () -> ticks + " x " + lots + " in " + listing);
+        }
+    }
+
+    private static long round(final Random random)
+    {
+        return (1 + random.nextInt(9)) * (long)Math.pow(10, random.nextInt(1 + random.nextInt(19)));
+    }
+
+    private static long orRefused(final LongSupplier conversion)
+    {
+        try
+        {
+            return conversion.getAsLong();
+        }
+        catch (final ArithmeticException | IllegalArgumentException e)
+        {
+            return -1;
+        }
     }
 
     @Test

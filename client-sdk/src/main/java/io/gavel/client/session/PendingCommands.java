@@ -1,13 +1,13 @@
 package io.gavel.client.session;
 
-import org.agrona.collections.Long2ObjectHashMap;
-
 /**
  * The commands that have a clientSeq and no answer yet, in order, and how far they have been sent.
  */
 public final class PendingCommands
 {
-    private final Long2ObjectHashMap<Command> unanswered = new Long2ObjectHashMap<>();
+    // By the low bits of the sequence. Invariant: every command's sequence is below baseSeq + ring.length.
+    private Command[] ring = new Command[16];
+    private int unanswered;
     // Invariant: baseSeq <= sendSeq <= nextSeq, and baseSeq is unanswered unless it equals nextSeq.
     private long baseSeq;
     private long sendSeq;
@@ -48,7 +48,7 @@ public final class PendingCommands
     /** How many have no answer. */
     int countUnanswered()
     {
-        return unanswered.size();
+        return unanswered;
     }
 
     /** Whether everything has been sent. */
@@ -88,8 +88,39 @@ public final class PendingCommands
     /** Gives a command the next sequence. */
     public void add(final Command command)
     {
-        unanswered.put(nextSeq, command);
+        while (nextSeq - baseSeq >= ring.length)
+        {
+            grow();
+        }
+        put(nextSeq, command);
         nextSeq++;
+    }
+
+    private void grow()
+    {
+        final Command[] larger = new Command[2 * ring.length];
+        for (long seq = baseSeq; seq < baseSeq + ring.length; seq++)
+        {
+            larger[(int)seq & larger.length - 1] = get(seq);
+        }
+        ring = larger;
+    }
+
+    private void put(final long seq, final Command command)
+    {
+        ring[(int)seq & ring.length - 1] = command;
+        unanswered++;
+    }
+
+    private Command take(final long seq)
+    {
+        final Command command = get(seq);
+        if (command != null)
+        {
+            ring[(int)seq & ring.length - 1] = null;
+            unanswered--;
+        }
+        return command;
     }
 
     /** Leaves out sequences whose commands were answered before. */
@@ -102,21 +133,22 @@ public final class PendingCommands
     Command removeNewest()
     {
         nextSeq--;
+        final Command command = take(nextSeq);
         sendSeq = Math.min(sendSeq, nextSeq);
         baseSeq = Math.min(baseSeq, nextSeq);
-        return unanswered.remove(nextSeq);
+        return command;
     }
 
     /** The command; null where there is none without an answer. */
     public Command get(final long seq)
     {
-        return unanswered.get(seq);
+        return seq >= baseSeq && seq - baseSeq < ring.length ? ring[(int)seq & ring.length - 1] : null;
     }
 
     /** Takes an answered command out; null where there is none without an answer. */
     public Command remove(final long seq)
     {
-        final Command command = unanswered.remove(seq);
+        final Command command = take(seq);
         advance();
         return command;
     }
@@ -124,13 +156,13 @@ public final class PendingCommands
     /** Takes out a command whose sequence was not used up: those after it move down by one. */
     void withdraw(final long seq)
     {
-        unanswered.remove(seq);
+        take(seq);
         for (long at = seq + 1; at < nextSeq; at++)
         {
-            final Command moved = unanswered.remove(at);
+            final Command moved = take(at);
             if (moved != null)
             {
-                unanswered.put(at - 1, moved);
+                put(at - 1, moved);
             }
         }
         nextSeq--;
@@ -141,7 +173,7 @@ public final class PendingCommands
     /** Passes over the oldest sequences that have no command. */
     void advance()
     {
-        while (baseSeq != nextSeq && !unanswered.containsKey(baseSeq))
+        while (baseSeq != nextSeq && get(baseSeq) == null)
         {
             baseSeq++;
         }
