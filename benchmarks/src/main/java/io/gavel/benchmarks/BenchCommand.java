@@ -10,6 +10,7 @@ import io.gavel.benchmarks.failover.FailoverCommand;
 import io.gavel.benchmarks.fanout.FanoutCommand;
 import io.gavel.benchmarks.fix.FixCommand;
 import io.gavel.benchmarks.idle.IdleCommand;
+import io.gavel.benchmarks.ipc.IpcCommand;
 import io.gavel.benchmarks.observed.ObservedCommand;
 import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.reports.ReportsCommand;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Command;
     subcommands = {AlertsCommand.class, ClusterCommand.class, DayCommand.class,
         DurabilityCommand.class, EngineCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
-        IdleCommand.class, ObservedCommand.class,
+        IdleCommand.class, IpcCommand.class, ObservedCommand.class,
         RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class})
 public final class BenchCommand extends CommandGroup
 {

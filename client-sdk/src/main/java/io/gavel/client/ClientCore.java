@@ -124,6 +124,7 @@ final class ClientCore implements AutoCloseable
         final Duration connectTimeout = settings.connectTimeout();
         final Transport transport = settings.gateways() != null ? new TlsTransport(settings.gateways(), logon) :
             new AeronTransport(settings.members(), logon, settings.egressHost(), settings.aeronDirectory(),
+            settings.ipcDirectories(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,
             listeners::onError);
         final ClientCore core = new ClientCore(settings, transport, listeners, journal);

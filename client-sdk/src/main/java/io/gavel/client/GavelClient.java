@@ -152,6 +152,12 @@ public final class GavelClient implements AutoCloseable
         return core.session().behaviourVersion();
     }
 
+    /** Whether the client is in the leader's shared memory now; see {@link Context#ipcDirectories}. */
+    public boolean isOverIpc()
+    {
+        return core.session().isOverIpc();
+    }
+
     private <T extends Report> CommandFuture<T> submit(
         final MessageEncoderFlyweight message, final Listing instrument, final CommandFuture<T> future)
     {
@@ -608,6 +614,7 @@ public final class GavelClient implements AutoCloseable
         private int connectionId;
         private String egressHost;
         private String aeronDirectory;
+        private List<Path> ipcDirectories = List.of();
         private long lastReportSeq = FROM_NOW;
         private int queueCapacity = 1024;
         private BackPressure backPressure = BackPressure.WAIT;
@@ -715,6 +722,19 @@ public final class GavelClient implements AutoCloseable
         public Context aeronDirectory(final String aeronDirectory)
         {
             this.aeronDirectory = aeronDirectory;
+            return this;
+        }
+
+        /**
+         * Uses shared memory while the leader is one of these nodes, and UDP otherwise. The client logs on over UDP and
+         * then moves, so the connection listener is told of a second connect. Where it can't move, the error handler is
+         * told why. The nodes need {@code gavel.ipc=true}, and this process must run as their user.
+         *
+         * @param directories {@code gavel.aeron.dir} of each node on this machine; default: none.
+         */
+        public Context ipcDirectories(final Path... directories)
+        {
+            this.ipcDirectories = List.of(directories);
             return this;
         }
 
@@ -867,8 +887,8 @@ public final class GavelClient implements AutoCloseable
             ClientSettings.check(gateways != null || tls == null,
                 "members '" + members + "' would be reached without TLS: expected tls://host:port of a gateway");
             return new ClientSettings(gateways == null ? Members.parse(members) : gateways.names(), gateways,
-                participant, password, connectionId, egressHost,
-                aeronDirectory, lastReportSeq, queueCapacity, backPressure, backPressureTimeout, connectTimeout,
+                participant, password, connectionId, egressHost, aeronDirectory,
+                ipcDirectories, lastReportSeq, queueCapacity, backPressure, backPressureTimeout, connectTimeout,
                 idleMode, executionListener, connectionListener, errorHandler,
                 journal, isJournalForced, recovery, recoveredCommandListener, restoreListener);
         }

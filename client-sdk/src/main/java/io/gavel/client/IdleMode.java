@@ -5,7 +5,7 @@ public enum IdleMode
 {
     /**
      * Sleeps until a command is given or a packet arrives: next to no load, and the latency of waking a thread. With a
-     * media driver that somebody else runs, it polls at least once a millisecond instead.
+     * media driver that somebody else runs, or over shared memory, it polls at least once a millisecond instead.
      */
     BACKOFF,
 

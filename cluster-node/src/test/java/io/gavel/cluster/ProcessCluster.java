@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 
 /**
  * Three nodes, each a process of its own that can be killed; their directories are deleted in the end, their output is
@@ -21,6 +22,7 @@ public final class ProcessCluster implements AutoCloseable
     private final Members members;
     private final StatusClient statusClient;
     private final Process[] processes;
+    private IntFunction<String> settings = (nodeId) -> "";
 
     /**
      * A cluster that is not started.
@@ -103,7 +105,14 @@ public final class ProcessCluster implements AutoCloseable
             NodeSetting.DATA_DIR.key() + "=" + dataDir(nodeId) + "\n" +
             NodeSetting.OPERATOR_VERIFIER.key() + "=" + ScramSha256.verifier(
                 TestCluster.OPERATOR_PASSWORD.toCharArray(), new byte[ScramSha256.SALT_LENGTH],
-                ScramSha256.ITERATIONS).format() + "\n";
+                ScramSha256.ITERATIONS).format() + "\n" + settings.apply(nodeId);
+    }
+
+    /** Adds lines to the configuration of each node that starts from now on. */
+    public ProcessCluster settings(final IntFunction<String> linesOfNode)
+    {
+        settings = linesOfNode;
+        return this;
     }
 
     private Path output(final int nodeId)

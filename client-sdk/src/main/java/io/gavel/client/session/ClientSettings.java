@@ -13,6 +13,7 @@ import io.gavel.venue.Members;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** What a {@link GavelClient.Context} says, checked. The gateways are null where the nodes are reached directly. */
@@ -24,6 +25,7 @@ public record ClientSettings(
     int connectionId,
     String egressHost,
     String aeronDirectory,
+    List<Path> ipcDirectories,
     long lastReportSeq,
     int queueCapacity,
     BackPressure backPressure,
@@ -75,6 +77,7 @@ public record ClientSettings(
         {
             check(egressHost == null && aeronDirectory == null,
                 "egressHost and aeronDirectory have no use over TLS: leave them out");
+            check(ipcDirectories.isEmpty(), "ipcDirectories have no use over TLS: give the nodes as members");
         }
     }
 

@@ -119,6 +119,12 @@ public final class VenueSession implements TransportListener
         return SchemaVersion.behaviourOf(adapter.versionInForce());
     }
 
+    /** Any thread. */
+    public boolean isOverIpc()
+    {
+        return transport.isOverIpc();
+    }
+
     /** Why the last attempt to open a session came to nothing; null where none did. */
     Throwable lastAttemptFailure()
     {
@@ -381,6 +387,7 @@ public final class VenueSession implements TransportListener
         if (!resume.isProbe())
         {
             watch.onLive(unresolved, nowNs);
+            transport.onResumed(nowNs);
             if (connected.isDone() && versionAtResume >= SchemaVersion.UNATTENDED)
             {
                 // Only sessions that are there are told that a symbol has a successor.

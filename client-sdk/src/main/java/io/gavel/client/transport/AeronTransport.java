@@ -16,13 +16,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpIdleStrategy;
 
 import java.nio.channels.Selector;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Sessions with an Aeron Cluster, one after the other, over UDP. */
+/** Sessions with an Aeron Cluster, one after the other: over UDP, or in the shared memory of a local leader. */
 public final class AeronTransport implements Transport, EgressListener
 {
     /**
@@ -47,6 +48,8 @@ public final class AeronTransport implements Transport, EgressListener
     private final long attemptTimeoutNs;
     private final Consumer<Throwable> errorHandler;
     private final NodeProbes probes;
+    private final IpcLink ipc;
+    private volatile boolean isOverIpc;
     private LocalDriver driver;
     private AeronCluster.AsyncConnect attempt;
     // Of the attempt, and then of the cluster's client.
@@ -62,6 +65,7 @@ public final class AeronTransport implements Transport, EgressListener
         final PasswordLogon logon,
         final String egressHost,
         final String aeronDirectory,
+        final List<Path> ipcDirectories,
         final Duration attemptTimeout,
         final Consumer<Throwable> errorHandler)
     {
@@ -72,6 +76,7 @@ public final class AeronTransport implements Transport, EgressListener
         this.attemptTimeoutNs = attemptTimeout.toNanos();
         this.errorHandler = errorHandler;
         probes = new NodeProbes(members);
+        ipc = new IpcLink(ipcDirectories, logon, attemptTimeoutNs, this, errorHandler);
         nextAttemptNs = System.nanoTime();
     }
 
@@ -90,12 +95,17 @@ public final class AeronTransport implements Transport, EgressListener
                 driver = new LocalDriver(aeronDirectory, LOOPBACK.equals(egressHost) ?
                     LocalDriver.LOOPBACK_MTU_LENGTH : LocalDriver.NETWORK_MTU_LENGTH, errorHandler);
             }
-            final int work = driver.poll();
+            final int work = driver.poll() + ipc.pollDriver();
             if (driver.aeron().isClosed())
             {
                 // The process slept for longer than Aeron lets a client sleep.
                 abandon(DisconnectCause.PROCESS_PAUSED, "this process was paused for too long");
                 closeDriver();
+                return 1;
+            }
+            if (ipc.isLost())
+            {
+                abandon(DisconnectCause.VENUE_UNREACHABLE, "the leader's media driver has stopped");
                 return 1;
             }
             if (probes.isRunning())
@@ -163,7 +173,35 @@ public final class AeronTransport implements Transport, EgressListener
             return 1;
         }
         session.publisher().poll(nowNs);
-        return work;
+        return work + moveToIpc(nowNs);
+    }
+
+    // The old session owns the connection, so the new one's Resume fences it, and whatever it still has under way.
+    @Override
+    public void onResumed(final long nowNs)
+    {
+        ipc.look(nowNs);
+    }
+
+    private int moveToIpc(final long nowNs)
+    {
+        final ProvedSession local = ipc.pollLogon(cluster.ingressPublication(), nowNs);
+        if (local == null)
+        {
+            return 0;
+        }
+        CloseHelper.quietClose(session);
+        session = local;
+        cluster = local.cluster();
+        isOverIpc = true;
+        listener.onSessionOpened(cluster.leaderMemberId());
+        return 1;
+    }
+
+    @Override
+    public boolean isOverIpc()
+    {
+        return isOverIpc;
     }
 
     private int pollAttempt(final long nowNs)
@@ -291,7 +329,8 @@ public final class AeronTransport implements Transport, EgressListener
 
     private void closeSession()
     {
-        CloseHelper.quietCloseAll(attempt, session);
+        CloseHelper.quietCloseAll(attempt, session, ipc);
+        isOverIpc = false;
         attempt = null;
         cluster = null;
     }
@@ -312,7 +351,7 @@ public final class AeronTransport implements Transport, EgressListener
     public Selector sockets()
     {
         // A session is opened, and proved to a new leader, in steps that go by the clock.
-        return cluster == null || session.publisher().isProving() || driver.signals() == null ?
+        return cluster == null || session.publisher().isProving() || ipc.isPolled() || driver.signals() == null ?
             null : driver.signals().sockets();
     }
 

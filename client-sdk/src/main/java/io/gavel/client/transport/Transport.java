@@ -38,6 +38,17 @@ public interface Transport extends AutoCloseable
         return List.of();
     }
 
+    /** The open session owns the connection, for the first time or after an interruption. */
+    default void onResumed(final long nowNs)
+    {
+    }
+
+    /** Whether the open session is in the leader's shared memory. Any thread. */
+    default boolean isOverIpc()
+    {
+        return false;
+    }
+
     /** The endpoints of all nodes, for a person. */
     default String endpoints()
     {

@@ -31,10 +31,15 @@ final class BoundedEndpoint extends ReceiveChannelEndpoint
         this.strictness = strictness;
     }
 
+    static int termLengthMax(final NodeContext context)
+    {
+        return Math.max(SDK_TERM_LENGTH, context.sizes().ingressTermLength());
+    }
+
     /** Bounds the ports that others than nodes call: the ingress and the archive. */
     static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final Strictness strictness)
     {
-        final int termLengthMax = Math.max(SDK_TERM_LENGTH, context.sizes().ingressTermLength());
+        final int termLengthMax = termLengthMax(context);
         return (channel, dispatcher, status, driver) -> "ingress".equals(channel.channelUri().get("alias")) ||
             context.node().archiveEndpoint().equals(channel.channelUri().get("endpoint")) ?
             new BoundedEndpoint(channel, dispatcher, status, driver, termLengthMax, strictness) :

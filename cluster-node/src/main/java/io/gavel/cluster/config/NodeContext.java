@@ -30,6 +30,7 @@ public final class NodeContext
     private long dataSpaceMinBytes;
     private int feedsMax;
     private String aeronDir;
+    private boolean allowsIpc;
     private ScramSha256.Verifier operatorVerifier;
     private NodeTimeouts timeouts;
     private NodeThreads threads;
@@ -155,6 +156,7 @@ public final class NodeContext
         feedsMax = text(NodeSetting.FEEDS_MAX).integer(1, ArchiveGuard.FEEDS_MAX);
         retention = NodeRetention.conclude(this);
         concludeDirectories();
+        concludeIpc();
         return this;
     }
 
@@ -201,6 +203,21 @@ public final class NodeContext
             throw new ConfigurationException(NodeSetting.COLD_DIR.key() + "=" + cold + " is within a directory that " +
                 "a rebuild or a start replaces: give it one outside " + NodeSetting.DATA_DIR.key() + " and " +
                 NodeSetting.AERON_DIR.key());
+        }
+    }
+
+    private void concludeIpc()
+    {
+        allowsIpc = text(NodeSetting.IPC).bool();
+        if (allowsIpc && threads.sleeps())
+        {
+            throw new ConfigurationException(both(NodeSetting.IPC, NodeSetting.IDLE) +
+                ": shared memory wakes no sleeping thread, so choose spin, yield or backoff");
+        }
+        if (allowsIpc && aeronDir.isEmpty())
+        {
+            throw new ConfigurationException(NodeSetting.IPC.key() + "=true needs " + NodeSetting.AERON_DIR.key() +
+                ": give a directory in /dev/shm, and name it to the clients");
         }
     }
 
@@ -259,6 +276,12 @@ public final class NodeContext
     public String aeronDir()
     {
         return aeronDir;
+    }
+
+    /** Whether clients may log on through the driver's directory. */
+    boolean allowsIpc()
+    {
+        return allowsIpc;
     }
 
     /** The profile whose defaults hold: small or production. */

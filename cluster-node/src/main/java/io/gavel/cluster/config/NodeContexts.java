@@ -15,6 +15,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthorisationService;
 import io.gavel.cluster.NodeBuild;
@@ -25,6 +26,7 @@ import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.IngressGuard;
+import io.gavel.cluster.logon.IpcLimits;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
@@ -41,6 +43,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -55,6 +58,8 @@ public final class NodeContexts
     // The driver makes and clears three terms for each part of a snapshot, while the service and the log wait: little
     // enough to stay in the processor's cache, and enough for what is written while the archive's thread sleeps.
     private static final int SNAPSHOT_TERM_MAX = 4 << 20;
+    // The driver shows at this interval that it lives. Clients over shared memory have no other sign of its death.
+    private static final long IPC_TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final NodeContext context;
     private final DataDirectory directory;
@@ -125,8 +130,10 @@ public final class NodeContexts
         consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
         final LongSupplier ledTermId = () -> Cluster.Role.LEADER.code() == consensus.clusterNodeRoleCounter().get() ?
             consensus.leadershipTermIdCounter().get() : -1;
+        final IpcLimits ipc =
+            new IpcLimits(BoundedEndpoint.termLengthMax(context), context.sizes().egressTermLength());
         return ConsensusModulePatch.launchGuarded(
-            (module) -> new IngressGuard(module, authenticator, ledTermId, notices),
+            (module) -> new IngressGuard(module, authenticator, ledTermId, notices).admitting(ipc),
             () -> ClusteredMediaDriver.launch(driver, archive, consensus));
     }
 
@@ -162,6 +169,7 @@ public final class NodeContexts
             .epochClock(clock)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
+            .timerIntervalNs(context.allowsIpc() ? IPC_TIMER_INTERVAL_NS : Configuration.timerIntervalNs())
             .threadingMode(context.threads().driver())
             .sharedIdleStrategy(context.threads().idleSupplier().get())
             .sharedNetworkIdleStrategy(context.threads().idleSupplier().get())
@@ -213,6 +221,7 @@ public final class NodeContexts
             .ingressChannel(
                 "aeron:udp?term-length=" + context.sizes().ingressTermLength() + "|sparse=true|alias=ingress")
             .egressChannel("aeron:udp?term-length=" + context.sizes().egressTermLength() + "|sparse=true")
+            .isIpcIngressAllowed(context.allowsIpc())
             .logChannel("aeron:udp?term-length=" + context.sizes().logTermLength() + "|alias=log")
             .snapshotChannel(snapshotChannel())
             .replicationChannel(UDP + node.host() + ":0")

@@ -21,6 +21,9 @@ public enum NodeSetting
     /** Where the media driver keeps its buffers; wiped at every start. By default a new directory. */
     AERON_DIR("gavel.aeron.dir", "a directory", "", ""),
 
+    /** Whether clients on this machine may use shared memory. Needs gavel.aeron.dir, and a gavel.idle that polls. */
+    IPC("gavel.ipc", "true or false", "false", "false"),
+
     /** Checks the first operator's password until that is changed. All nodes need the same one. */
     OPERATOR_VERIFIER("gavel.operator.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", null, null),
 

@@ -1,5 +1,6 @@
 package io.gavel.cluster.logon;
 
+import io.aeron.CommonContext;
 import io.aeron.Image;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.AdminRequestDecoder;
@@ -56,6 +57,7 @@ public final class IngressGuard implements ControlledFragmentHandler
     // Of the frame that is being handled.
     private long termId;
     private long sessionId;
+    private IpcLimits ipcLimits = IpcLimits.NO_SESSIONS;
 
     /**
      * A guard.
@@ -83,6 +85,13 @@ public final class IngressGuard implements ControlledFragmentHandler
         this.ledTermId = ledTermId;
     }
 
+    /** Also lets logons through that come over shared memory, where the consensus module listens there. */
+    public IngressGuard admitting(final IpcLimits limits)
+    {
+        ipcLimits = limits;
+        return this;
+    }
+
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame)
     {
@@ -93,7 +102,7 @@ public final class IngressGuard implements ControlledFragmentHandler
         final int templateId = header.templateId();
         if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            return onConnect(ConnectRequest.cleaned(buffer, offset, length), frame);
+            return onConnect(buffer, offset, length, frame);
         }
         sessionId = buffer.getLong(offset + Envelope.SESSION_OFFSET, LITTLE_ENDIAN);
         if (ChallengeResponseDecoder.TEMPLATE_ID == templateId)
@@ -120,8 +129,12 @@ public final class IngressGuard implements ControlledFragmentHandler
         };
     }
 
-    private Action onConnect(final DirectBuffer request, final Header frame)
+    private Action onConnect(final DirectBuffer buffer, final int offset, final int length, final Header frame)
     {
+        final Image image = (Image)frame.context();
+        final DirectBuffer request = CommonContext.IPC_CHANNEL.equals(image.sourceIdentity()) ?
+            ConnectRequest.cleanedOfIpc(buffer, offset, length, image.termBufferLength(), ipcLimits) :
+            ConnectRequest.cleaned(buffer, offset, length);
         if (null == request)
         {
             return refuse();

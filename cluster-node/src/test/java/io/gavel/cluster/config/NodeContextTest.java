@@ -114,6 +114,8 @@ class NodeContextTest
         "gavel.driver.threading=INVOKER | gavel.driver.threading=INVOKER needs a program that drives it",
         "gavel.idle=sleepy | gavel.idle=sleepy is not known: expected sleep, backoff, yield, spin or noop",
         "gavel.sparse.files=yes | gavel.sparse.files=yes is neither: expected true or false",
+        "gavel.ipc=true | gavel.ipc=true with gavel.idle=sleep: shared memory wakes no sleeping thread",
+        "'gavel.ipc=true\ngavel.idle=yield' | gavel.ipc=true needs gavel.aeron.dir",
         "gavel.data.dir= | gavel.data.dir is not set: give it a directory",
         "gavel.data.space.min=1000000g | free some, or give another directory"
     })

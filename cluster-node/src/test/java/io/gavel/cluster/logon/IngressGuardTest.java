@@ -8,6 +8,7 @@ import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.SessionKeys;
+import io.gavel.venue.IpcStreams;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -130,10 +131,35 @@ class IngressGuardTest
         }
     }
 
+    @Test
+    void shouldAnswerOverSharedMemoryInTheNodesBuffersAndOnNoStreamOfItsOwn()
+    {
+        final DirectBuffer request = request("aeron:ipc?term-length=1g|sparse=false", IpcStreams.newId());
+        final DirectBuffer cleaned = overIpc(request, 1 << 20);
+        final String text = cleaned.getStringWithoutLengthAscii(0, cleaned.capacity());
+        assertTrue(text.contains("aeron:ipc?term-length=65536|sparse=true") && !text.contains("false"), text);
+
+        assertNull(overIpc(request, 2 << 20));
+        assertNull(overIpc(request("aeron:ipc", AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT), 1 << 20));
+        assertNull(overIpc(request("aeron:udp?endpoint=127.0.0.1:9", IpcStreams.newId()), 1 << 20));
+        assertNull(ConnectRequest.cleaned(request, 0, request.capacity()));
+    }
+
+    private static DirectBuffer overIpc(final DirectBuffer request, final int termLength)
+    {
+        return ConnectRequest.cleanedOfIpc(request, 0, request.capacity(), termLength, new IpcLimits(1 << 20, 1 << 16));
+    }
+
     private static DirectBuffer request(final String channel)
     {
+        return request(channel, 0);
+    }
+
+    private static DirectBuffer request(final String channel, final int streamId)
+    {
         final SessionConnectRequestEncoder request = new SessionConnectRequestEncoder()
-            .wrapAndApplyHeader(new UnsafeBuffer(new byte[256]), 0, new MessageHeaderEncoder()).responseChannel(channel)
+            .wrapAndApplyHeader(new UnsafeBuffer(new byte[256]), 0, new MessageHeaderEncoder())
+            .responseStreamId(streamId).responseChannel(channel)
             .putEncodedCredentials("n=ann".getBytes(StandardCharsets.US_ASCII), 0, 5).clientInfo("");
         return new UnsafeBuffer(request.buffer(), 0, request.limit());
     }

@@ -192,6 +192,7 @@ public final class Examples
         bench rest --traders 100 --warm-up 20
         bench warmup
         bench idle --rounds 1
+        bench ipc
         bench cluster --rate 43000 --explain
         """;
 

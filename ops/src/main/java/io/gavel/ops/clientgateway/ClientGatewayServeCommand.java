@@ -73,6 +73,10 @@ public final class ClientGatewayServeCommand extends VenueCommand
         "begin with the newest snapshot where there are more than 64 MiB).")
     private boolean replaysAll;
 
+    @Option(names = "--ipc-dir", paramLabel = "DIR", description = "gavel.aeron.dir of a node on this machine that " +
+        "has gavel.ipc=true: orders use its shared memory while it leads.")
+    private Path[] ipcDirectories = {};
+
     @Mixin
     private ConsumerOption consumer;
 
@@ -161,6 +165,7 @@ public final class ClientGatewayServeCommand extends VenueCommand
         }
         settings.acceptsUnopenedKeys = acceptsUnopenedKeys;
         settings.logon = venue.serverContext(output).connectTimeout(Duration.ofSeconds(60))
+            .ipcDirectories(ipcDirectories)
             .connectionListener(new ConnectionListener()
             {
                 @Override

@@ -1,0 +1,2 @@
+/** What a client on the leader's machine gains by shared memory. */
+package io.gavel.benchmarks.ipc;

@@ -1,0 +1,115 @@
+package io.gavel.client;
+
+import static io.gavel.client.TradingVenue.done;
+import static io.gavel.client.TradingVenue.get;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gavel.cluster.ProcessCluster;
+import io.gavel.cluster.TestCluster;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import io.gavel.venue.DriverDirectory;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients on the nodes' machine use the leader's shared memory. */
+@Tag("slow")
+@Timeout(180)
+class IpcTest
+{
+    private static final int ORDERS_PER_PHASE = 300;
+    private static final Duration BOUND = Duration.ofSeconds(60);
+
+    private final List<ExecutionReport> reports = new CopyOnWriteArrayList<>();
+    private final List<CompletableFuture<ExecutionReport>> answers = new ArrayList<>();
+    private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
+    @Test
+    void shouldAnswerEachOrderOnceOverUdpWhenTheLeaderIsKilled(@TempDir final Path dir)
+    {
+        try (DriverDirectory memory = DriverDirectory.create();
+            ProcessCluster nodes = new ProcessCluster(dir, 3))
+        {
+            final Path[] directories = LongStream.range(0, 3).mapToObj((id) -> Path.of(memory.path() + id))
+                .toArray(Path[]::new);
+            nodes.settings((id) -> "gavel.ipc=true\ngavel.idle=backoff\ngavel.warm.up=0ms\n" +
+                "gavel.aeron.dir=" + directories[id]).startAll();
+            nodes.status().awaitLeader();
+            try (GavelClient operator = GavelClient.connect(context(nodes, "operator")
+                .password(TestCluster.OPERATOR_PASSWORD.toCharArray()).ipcDirectories(directories)))
+            {
+                final NewOrder order = NewOrder.limit("AAPL", Side.BUY, 1, "1.00").account(openAlice(operator));
+                final int leader = nodes.status().awaitLeader();
+                try (GavelClient alice = GavelClient.connect(context(nodes, "alice").executionListener(reports::add)
+                    .ipcDirectories(directories[leader], dir.resolve("slip")).errorHandler(errors::add)))
+                {
+                    // These are under way while it moves.
+                    place(alice, order);
+                    Awaitility.await().atMost(BOUND).until(() -> alice.isOverIpc() && operator.isOverIpc());
+                    get(place(alice, order));
+                    place(alice, order);
+                    nodes.kill(leader);
+                    get(place(alice, order));
+
+                    assertFalse(alice.isOverIpc());
+                    assertEachWasAnsweredOnce(alice);
+                }
+                get(operator.self());
+                Awaitility.await("the new leader's memory").atMost(BOUND).until(operator::isOverIpc);
+                assertEquals(answers.size(), get(operator.account(reports.get(0).accountId()))
+                    .balance("USD").held().intValueExact());
+            }
+        }
+        assertEquals(1, errors.size(), errors::toString);
+        assertTrue(errors.get(0).getMessage().contains("slip is not used: no node runs there"), errors::toString);
+    }
+
+    private CompletableFuture<ExecutionReport> place(final GavelClient client, final NewOrder order)
+    {
+        for (int i = 0; i < ORDERS_PER_PHASE; i++)
+        {
+            answers.add(client.placeOrder(order));
+        }
+        return answers.get(answers.size() - 1);
+    }
+
+    private void assertEachWasAnsweredOnce(final GavelClient alice)
+    {
+        assertEquals(answers.stream().map(TradingVenue::get).toList(), reports);
+        assertEquals(LongStream.rangeClosed(1, answers.size()).boxed().toList(),
+            reports.stream().map(ExecutionReport::reportSeq).toList());
+        assertEquals(reports.stream().map(ExecutionReport::orderId).sorted().toList(),
+            get(alice.openOrders(0)).stream().map(OpenOrder::orderId).sorted().toList());
+    }
+
+    private static long openAlice(final GavelClient operator)
+    {
+        final GavelOperator calls = operator.operator();
+        done(calls.addAsset("USD", 2));
+        done(calls.addAsset("AAPL", 0));
+        done(calls.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+        final long accountId =
+            done(calls.addAccount((int)done(calls.addParticipant("alice", TradingVenue.PASSWORD, Role.TRADER))));
+        done(calls.deposit(accountId, "USD", BigDecimal.valueOf(TradingVenue.CASH)));
+        return accountId;
+    }
+
+    private static GavelClient.Context context(final ProcessCluster nodes, final String participant)
+    {
+        return new GavelClient.Context().members(nodes.members().toString()).participant(participant)
+            .password(TradingVenue.PASSWORD).connectTimeout(BOUND);
+    }
+}
