@@ -25,11 +25,6 @@ public abstract class Command
     private final UnsafeBuffer message;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandKind kind;
-    // Of the order that it names; of a replace, the new clOrdId where there is one.
-    private String clOrdId = "";
-    // Of a replace.
-    private String origClOrdId = "";
-    private long orderId;
     private long journalPosition = SessionJournal.NO_POSITION;
 
     /** A command of this message, header included. */
@@ -38,7 +33,6 @@ public abstract class Command
         this.message = message;
         header.wrap(message, 0);
         kind = kind();
-        readIds();
     }
 
     private CommandKind kind()
@@ -59,47 +53,48 @@ public abstract class Command
         };
     }
 
-    private void readIds()
-    {
-        switch (kind)
-        {
-            case NEW_ORDER -> clOrdId = new NewOrderSingleDecoder().wrapAndApplyHeader(message, 0, header).clOrdId();
-            case CANCEL ->
-            {
-                final OrderCancelRequestDecoder cancel =
-                    new OrderCancelRequestDecoder().wrapAndApplyHeader(message, 0, header);
-                orderId = cancel.orderId();
-                clOrdId = cancel.origClOrdId();
-            }
-            case REPLACE ->
-            {
-                final OrderCancelReplaceRequestDecoder replace =
-                    new OrderCancelReplaceRequestDecoder().wrapAndApplyHeader(message, 0, header);
-                orderId = replace.orderId();
-                origClOrdId = replace.origClOrdId();
-                final String newClOrdId = replace.clOrdId();
-                clOrdId = newClOrdId.isEmpty() ? origClOrdId : newClOrdId;
-            }
-            default ->
-            {
-                // Names no order.
-            }
-        }
-    }
-
     final CommandKind commandKind()
     {
         return kind;
     }
 
+    /** Of the order that it names; of a replace, the new one where there is one. Empty for none. */
     final String clOrdId()
     {
-        return clOrdId;
+        return switch (kind)
+        {
+            case NEW_ORDER -> new NewOrderSingleDecoder().wrapAndApplyHeader(message, 0, header).clOrdId();
+            case CANCEL -> new OrderCancelRequestDecoder().wrapAndApplyHeader(message, 0, header).origClOrdId();
+            case REPLACE ->
+            {
+                final OrderCancelReplaceRequestDecoder replace = replace();
+                final String origClOrdId = replace.origClOrdId();
+                final String newClOrdId = replace.clOrdId();
+                yield newClOrdId.isEmpty() ? origClOrdId : newClOrdId;
+            }
+            default -> "";
+        };
     }
 
+    /** Of the order that it names; 0 for none. */
     final long orderId()
     {
-        return orderId;
+        return switch (kind)
+        {
+            case CANCEL -> longAt(OrderCancelRequestDecoder.orderIdEncodingOffset());
+            case REPLACE -> longAt(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset());
+            default -> 0;
+        };
+    }
+
+    private long longAt(final int fieldOffset)
+    {
+        return message.getLong(HEADER + fieldOffset, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private OrderCancelReplaceRequestDecoder replace()
+    {
+        return new OrderCancelReplaceRequestDecoder().wrapAndApplyHeader(message, 0, header);
     }
 
     /** Where the journal has it; {@link SessionJournal#NO_POSITION} where there is none. */
@@ -148,11 +143,11 @@ public abstract class Command
         return switch (kind)
         {
             case NEW_ORDER -> report instanceof ExecutionReport execution &&
-                (execution.clOrdId().isEmpty() || execution.clOrdId().equals(clOrdId)) &&
+                (execution.clOrdId().isEmpty() || execution.clOrdId().equals(clOrdId())) &&
                 (execution.execType() == ExecType.NEW || execution.execType() == ExecType.REJECTED);
-            case CANCEL -> report instanceof ExecutionReport execution && isSame(execution.orderId(), orderId) &&
+            case CANCEL -> report instanceof ExecutionReport execution && isSame(execution.orderId(), orderId()) &&
                 (execution.execType() == ExecType.CANCELED || execution.execType() == ExecType.CANCEL_REJECTED);
-            case REPLACE -> report instanceof ExecutionReport execution && isSame(execution.orderId(), orderId) &&
+            case REPLACE -> report instanceof ExecutionReport execution && isSame(execution.orderId(), orderId()) &&
                 (execution.execType() == ExecType.REPLACED || execution.execType() == ExecType.REPLACE_REJECTED);
             case ADMIN -> report instanceof AdminReport admin && admin.commandTemplateId() == header.templateId();
             case MASS_CANCEL, CANCEL_ON_DISCONNECT, DEAD_MANS_TIMER ->
@@ -171,10 +166,11 @@ public abstract class Command
     final Report outcome(final long clientSeq, final long resultId, final long eventSeq, final RejectReason reason)
     {
         final boolean isDone = reason == RejectReason.NONE;
+        final long orderId = orderId();
         return switch (kind)
         {
             case NEW_ORDER -> newOrderOutcome(clientSeq, isDone ? resultId : 0, eventSeq, reason);
-            case CANCEL -> reportOfIds(clientSeq, eventSeq, orderId != 0 ? orderId : resultId, clOrdId, reason,
+            case CANCEL -> reportOfIds(clientSeq, eventSeq, orderId != 0 ? orderId : resultId, clOrdId(), reason,
                 isDone ? ExecType.CANCELED : ExecType.CANCEL_REJECTED);
             case REPLACE -> replaceOutcome(clientSeq, orderId != 0 ? orderId : resultId, eventSeq, reason);
             case ADMIN -> new AdminReport(eventSeq, 0, 0, clientSeq, resultId, header.templateId(), reason, "");
@@ -189,7 +185,7 @@ public abstract class Command
         final boolean isDone = reason == RejectReason.NONE;
         final long stopPriceTicks =
             header.blockLength() <= NewOrderSingleDecoder.stopPriceTicksEncodingOffset() ? 0 : order.stopPriceTicks();
-        return new ExecutionReport(eventSeq, 0, 0, clientSeq, -1, order.accountId(), newOrderId, clOrdId, "", 0,
+        return new ExecutionReport(eventSeq, 0, 0, clientSeq, -1, order.accountId(), newOrderId, clOrdId(), "", 0,
             order.priceTicks(), order.quantityLots(), 0, 0, 0, isDone ? order.quantityLots() : 0, reason,
             isDone ? ExecType.NEW : ExecType.REJECTED, isDone ? OrdStatus.NEW : OrdStatus.REJECTED,
             WireEnum.SIDE.get(order.sideRaw()), WireEnum.ORD_TYPE.get(order.ordTypeRaw()),
@@ -200,11 +196,12 @@ public abstract class Command
     private ExecutionReport replaceOutcome(
         final long clientSeq, final long replacedOrderId, final long eventSeq, final RejectReason reason)
     {
-        final OrderCancelReplaceRequestDecoder replace =
-            new OrderCancelReplaceRequestDecoder().wrapAndApplyHeader(message, 0, header);
+        final OrderCancelReplaceRequestDecoder replace = replace();
+        final String origClOrdId = replace.origClOrdId();
+        final String clOrdId = clOrdId();
         if (reason != RejectReason.NONE)
         {
-            return reportOfIds(clientSeq, eventSeq, orderId, origClOrdId, reason, ExecType.REPLACE_REJECTED);
+            return reportOfIds(clientSeq, eventSeq, orderId(), origClOrdId, reason, ExecType.REPLACE_REJECTED);
         }
         final boolean isPlain = header.blockLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
         final long stopPriceTicks = isPlain ? 0 : replace.stopPriceTicks();
@@ -234,7 +231,7 @@ public abstract class Command
     @Override
     public String toString()
     {
-        return "the " + kind + (!clOrdId.isEmpty() ? " of order " + clOrdId :
-            orderId != 0 ? " of order " + orderId : " of template " + header.templateId());
+        return "the " + kind + (!clOrdId().isEmpty() ? " of order " + clOrdId() :
+            orderId() != 0 ? " of order " + orderId() : " of template " + header.templateId());
     }
 }
