@@ -88,7 +88,9 @@ final class RestoreWithGateways
         try (Backup backup = Backup.launch(new BackupContext().members(venue.members()).dir(directory.toFile())
             .operatorPassword(venue.operatorPassword()).queryInterval(Duration.ofSeconds(1))))
         {
-            new Patience(PATIENCE, POLL_MS).await(() -> backup.status().logPosition() >= leader.commitPosition(),
+            // Behind a purge, a restore needs the events up to its snapshot.
+            new Patience(PATIENCE, POLL_MS).await(() -> backup.status().logPosition() >= leader.commitPosition() &&
+                backup.status().eventPosition() >= leader.document().path("eventPosition").asLong(),
                 () -> new IllegalStateException("the backup did not catch up: " + backup.status()));
         }
         return directory;
