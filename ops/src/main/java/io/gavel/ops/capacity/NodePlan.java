@@ -19,7 +19,7 @@ public record NodePlan(Demand demand)
 
     private static final long MIB = 1 << 20;
     // What a row takes on average. The capacity counts its worst case.
-    private static final long IDLE_HEAP_BYTES = 8 * MIB;
+    private static final long IDLE_HEAP_BYTES = 20 * MIB;
     private static final int ORDER_BYTES = 215;
     private static final int POSITION_BYTES = 280;
     private static final int TRADE_BYTES = 176;
