@@ -86,7 +86,7 @@ class FrozenVenueTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"54a03c10", "a01094dd", "c9960e7b"})
+    @ValueSource(strings = {"54a03c10", "a01094dd", "c9960e7b", "1ead895e"})
     void shouldStartOnTheNodeOfALaterReleaseAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);

@@ -30,6 +30,7 @@ class FrozenFilesTest
         "client-sdk/" + FROZEN + "/113992e2",
         "client-sdk/" + FROZEN + "/b0dbf227",
         "cluster-node/" + FROZEN + "/113992e2",
+        "cluster-node/" + FROZEN + "/1ead895e",
         "cluster-node/" + FROZEN + "/54a03c10",
         "cluster-node/" + FROZEN + "/a01094dd",
         "cluster-node/" + FROZEN + "/c9960e7b",
