@@ -14,6 +14,9 @@ public final class EchoNode
     /** System property: whether each message is recorded as an event. */
     public static final String WITH_EVENTS = "gavel.benchmarks.echo.events";
 
+    /** System property: whether messages that came together share an entry of the log, and an answer. */
+    public static final String WITH_BATCHES = "gavel.benchmarks.echo.batches";
+
     private EchoNode()
     {
     }
@@ -27,7 +30,8 @@ public final class EchoNode
     {
         VenueChild.watchParent();
         final boolean withEvents = Boolean.getBoolean(WITH_EVENTS);
+        final boolean withBatches = Boolean.getBoolean(WITH_BATCHES);
         System.exit(NodeMain.run(
-            Path.of(args[args.length - 1]), (parts) -> new EchoService(parts, withEvents), System.err));
+            Path.of(args[args.length - 1]), (parts) -> new EchoService(parts, withEvents, withBatches), System.err));
     }
 }

@@ -10,6 +10,8 @@ import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.VenueAuthenticator;
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.EventStream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -39,14 +41,16 @@ final class EchoService implements NodeService
     /**
      * A service.
      *
-     * @param withEvents whether each message is recorded as an event.
+     * @param withEvents  whether each message is recorded as an event.
+     * @param withBatches whether the leader logs batches, as it does for the exchange.
      */
-    EchoService(final ServiceParts parts, final boolean withEvents)
+    EchoService(final ServiceParts parts, final boolean withEvents, final boolean withBatches)
     {
         this.parts = parts;
         this.withEvents = withEvents;
         sessions = parts.sessions();
         figures = parts.figures();
+        figures.behaviourVersion(withBatches ? Behaviour.SEVENTH : 0);
         errors = parts.errors();
         event.putByte(EVENT_LENGTH - 1, EventStream.BATCH_END);
     }
@@ -92,7 +96,7 @@ final class EchoService implements NodeService
                 events.publish(eventSeq, eventSeq, event, 0, EVENT_LENGTH);
                 figures.eventStream(eventSeq, events.position());
             }
-            figures.commandExecuted();
+            figures.commandsExecuted(CommandBatch.count(buffer, offset, length));
             if (null != session)
             {
                 echo(session, buffer, offset, length);

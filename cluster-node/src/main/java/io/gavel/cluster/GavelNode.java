@@ -158,8 +158,8 @@ public final class GavelNode implements AutoCloseable
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
         retention = openRetention(format);
-        driver = recovery.launch(() ->
-            contexts.launch(authenticator, credentials, strictness, figures.hops(), room::takeNotice, retention));
+        driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
+            room::takeNotice, retention, figures::behaviourVersion));
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);

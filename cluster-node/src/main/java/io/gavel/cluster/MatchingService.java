@@ -19,6 +19,7 @@ import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.SlowCommands;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.session.CommandBatch;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
@@ -169,13 +170,14 @@ final class MatchingService implements NodeService
         {
             if (null != session)
             {
-                figures.hops().onCommand(timestamp, cluster.logPosition(), events);
+                final int commands = CommandBatch.count(buffer, offset, length);
+                figures.hops().onCommands(commands, timestamp, cluster.logPosition(), events);
                 commandTimes.begin(timestamp);
                 slowCommands.begin(exchange.eventSeq());
                 exchange.onMessage(session.id(), buffer, offset, length, timestamp);
                 slowCommands.end(session.id(), cluster.logPosition(), exchange.eventSeq());
                 commandTimes.end();
-                figures.commandExecuted();
+                figures.commandsExecuted(commands);
             }
             applied();
         }

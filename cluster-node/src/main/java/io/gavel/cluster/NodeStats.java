@@ -82,10 +82,10 @@ final class NodeStats
         return behaviourVersion.get();
     }
 
-    /** One more message of a session was executed. */
-    void commandExecuted()
+    /** More messages of a session were executed. */
+    void commandsExecuted(final int count)
     {
-        commands.lazySet(commands.get() + 1);
+        commands.lazySet(commands.get() + count);
     }
 
     long commandCount()

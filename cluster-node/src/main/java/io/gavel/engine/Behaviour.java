@@ -20,6 +20,9 @@ public final class Behaviour
     /** Brings corporate actions. */
     public static final int SIXTH = 6;
 
+    /** Brings batches of commands. */
+    public static final int SEVENTH = 7;
+
     // Newest version that this build can execute.
     private final int versionMax;
     private int version = FIRST;

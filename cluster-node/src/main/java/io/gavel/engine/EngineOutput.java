@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Where the effects of the state machine go, which never learns what became of them; who has no use for one leaves it
- * out. The calls of one command come in this order: its event batches, each followed by the reports in it that belong
+ * out. The calls of one entry come in this order: its event batches, each followed by the reports in it that belong
  * to a session. Buffers are readable during the call only.
  */
 public interface EngineOutput
@@ -15,7 +15,7 @@ public interface EngineOutput
     {
     };
 
-    /** One message of the event stream: whole events of one command, ended by the batch end mark. */
+    /** One message of the event stream: whole events of one entry of the log, ended by the batch end mark. */
     default void onEventBatch(long firstEventSeq, long lastEventSeq, DirectBuffer buffer, int offset, int length)
     {
     }

@@ -14,6 +14,7 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.query.Queries;
 import io.gavel.engine.session.Answer;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
@@ -32,6 +33,7 @@ public final class Exchange
 {
     private final Venue venue;
     private final InboundMessage frame = new InboundMessage();
+    private final CommandBatch batch = new CommandBatch();
     private final Answer answer = new Answer();
     private final EngineOutput output;
     private final EventEncoder events;
@@ -102,8 +104,30 @@ public final class Exchange
         connections.onSessionClosed(sessionId);
     }
 
-    /** A message of a session: a command or a query. Anything else is counted and answered with a reject. */
+    /**
+     * A message of a session: a command, a {@link CommandBatch} or a query. Anything else is counted and answered with
+     * a reject.
+     */
     public void onMessage(
+        final long sessionId, final DirectBuffer buffer, final int offset, final int length, final long nowNs)
+    {
+        if (CommandBatch.isBatch(buffer, offset, length) && venue.behaviour().version() >= Behaviour.SEVENTH)
+        {
+            batch.wrap(buffer, offset, length);
+            while (batch.next())
+            {
+                events.flushIfHalfFull();
+                onFrame(sessionId, buffer, batch.offset(), batch.length(), nowNs);
+            }
+        }
+        else
+        {
+            onFrame(sessionId, buffer, offset, length, nowNs);
+        }
+        events.flush();
+    }
+
+    private void onFrame(
         final long sessionId, final DirectBuffer buffer, final int offset, final int length, final long nowNs)
     {
         final long calendarNs = venue.timers().deadlineNs(Timers.CALENDAR);
@@ -155,7 +179,6 @@ public final class Exchange
         {
             replies.queryRejected(sessionId, frame.firstField(), frame.reason());
         }
-        events.flush();
     }
 
     /** A timer that {@link EngineOutput#onTimerWanted(long, long)} asked for is due. */
@@ -274,11 +297,14 @@ public final class Exchange
             clientSeq > expected ? RejectReason.CLIENT_SEQ_GAP : RejectReason.NONE;
         if (RejectReason.NONE != reason)
         {
+            // A reply must not overtake the reports of the batch's earlier commands.
+            events.flush();
             replies.commandRejected(sessionId, clientSeq, expected, reason);
             output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), reason);
         }
         else if (clientSeq < expected)
         {
+            events.flush();
             replies.commandOutcome(sessionId, clientSeq, connection.outcomes());
         }
         else

@@ -102,7 +102,7 @@ final class RecordedOutput implements EngineOutput
 
     static Exchange restore(final List<byte[]> records, final EngineOutput output)
     {
-        final Exchange exchange = new Exchange(output, Behaviour.SIXTH);
+        final Exchange exchange = new Exchange(output, Behaviour.SEVENTH);
         boolean isDone = false;
         for (final byte[] record : records)
         {

@@ -22,7 +22,7 @@ final class SmallVenue implements EngineOutput
 
     final CommandEncoder encoder = new CommandEncoder();
     final OrderSpec order = new OrderSpec();
-    Exchange exchange = new Exchange(this, Behaviour.SIXTH);
+    Exchange exchange = new Exchange(this, Behaviour.SEVENTH);
 
     private final Random random = new Random(1);
     private RejectReason reason;
@@ -160,7 +160,7 @@ final class SmallVenue implements EngineOutput
     void restart()
     {
         final Exchange before = exchange;
-        exchange = new Exchange(this, Behaviour.SIXTH);
+        exchange = new Exchange(this, Behaviour.SEVENTH);
         before.writeSnapshot(exchange::onSnapshotRecord);
     }
 }

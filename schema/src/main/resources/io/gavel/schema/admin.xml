@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="7"
+                   version="8"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">
@@ -316,6 +316,10 @@
         <field name="capacityMaxBytes" id="2" type="int64" description="the most that its heap can hold"/>
         <field name="firstCapacityBytes" id="3" type="int64" description="for a venue that has no capacity yet"/>
         <field name="diskFull" id="4" type="uint8" description="1 while its disk is nearly full"/>
+    </sbe:message>
+
+    <sbe:message name="CommandBatch" id="46" sinceVersion="8" description="New orders, cancels and replaces of a session in one entry of the log. Each follows whole, behind its length as a uint8. The leader makes it, and drops a client&apos;s">
+        <field name="count" id="1" type="uint16" description="of the commands"/>
     </sbe:message>
 
     <sbe:message name="SetPassword" id="30" sinceVersion="3" description="One&apos;s own, or anybody&apos;s by an operator; ends the participant&apos;s other sessions">

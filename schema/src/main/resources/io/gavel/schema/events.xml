@@ -3,8 +3,8 @@
  Events: every effect of a command, in one order, numbered by eventSeq. Ids below 50 are public (a gateway may show
  them to anyone), from 50 on private.
 
- A message of the event stream is a batch: one or more whole events of one command back to back, each behind its
- messageHeader. An event is as long as its blockLength says, but for ExecutionReport, which has its two client order
+ A message of the event stream is a batch: one or more whole events of one entry of the log back to back, each behind
+ its messageHeader. An event is as long as its blockLength says, but for ExecutionReport, which has its two client order
  ids behind that. The batch ends with the byte 0xE7, so that no message ends in zeros (a recording's torn tail is told
  apart by that).
 
@@ -22,7 +22,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="2"
-                   version="7"
+                   version="8"
                    semanticVersion="1.0"
                    description="The event stream"
                    byteOrder="littleEndian">

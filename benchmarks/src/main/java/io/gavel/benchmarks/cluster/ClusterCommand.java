@@ -53,6 +53,9 @@ public final class ClusterCommand extends Benchmark
     @Option(names = "--tls", description = "Also measure the SDK over TLS, through a client gateway.")
     private boolean isTls;
 
+    @Option(names = "--batches", description = "Also measure an echo that batches as the exchange does.")
+    private boolean withBatches;
+
     @Option(names = "--set", paramLabel = "KEY=VALUE",
         description = "A setting of every node, of all sides (may be given more than once).")
     private Map<String, String> nodeProperties = new TreeMap<>();
@@ -98,7 +101,8 @@ public final class ClusterCommand extends Benchmark
         final LoadShape shape = new LoadShape(null == rate ? RATES : List.of(rate), seconds, warmUp, rounds,
             connections, isDriven, window, nodeProperties, recordings, isExplained, directory,
             Files.getFileStore(directory).type());
-        final List<Side> sides = Stream.of(Side.values()).filter(side -> isTls || side != Side.GAVEL_TLS).toList();
+        final List<Side> sides = Stream.of(Side.values()).filter(side -> isTls || side != Side.GAVEL_TLS)
+            .filter(side -> withBatches || side != Side.ECHO_BATCHES).toList();
         final Map<Side, Rounds<RoundStats>> figures = Rounds.inTurns(sides, Side::text, rounds,
             (side, step) -> new SideRound(side, shape, step, progress).measure());
         return new ClusterResult(

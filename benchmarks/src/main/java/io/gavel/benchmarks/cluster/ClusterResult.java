@@ -25,7 +25,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
 
     private SideStats of(final Side side)
     {
-        return sides.get(side.ordinal());
+        return sides.stream().filter(each -> each.side() == side).findAny().orElseThrow();
     }
 
     /** The rate that has to be held: the peak, or what was asked for. */
@@ -44,9 +44,9 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         return of(Side.GAVEL).closed().achieved() / of(peer).closed().achieved();
     }
 
-    private boolean hasTls()
+    private boolean has(final Side side)
     {
-        return sides.size() > Side.GAVEL_TLS.ordinal();
+        return sides.stream().anyMatch(each -> each.side() == side);
     }
 
     private double tlsRatio()
@@ -70,7 +70,11 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         document.set("load", shape.json());
         explanations().forEach(each -> document.withArrayProperty("explanations").add(each.document()));
         sides.forEach(figures -> document.set(figures.side().text(), figures.json()));
-        if (hasTls())
+        if (has(Side.ECHO_BATCHES))
+        {
+            document.put("throughputToEchoWithBatches", rounded(throughputRatio(Side.ECHO_BATCHES)));
+        }
+        if (has(Side.GAVEL_TLS))
         {
             document.put("tlsToDirect", rounded(tlsRatio()));
         }
@@ -113,7 +117,10 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
                 .collect(Collectors.joining()) +
             "Every answer was as it had to be, money and shares are all there, and the nodes have one state hash.\n" +
             String.format(Locale.ROOT, "throughput %.2f of the echo with events%n", throughputRatio(Side.ECHO_EVENTS)) +
-            (hasTls() ? String.format(Locale.ROOT, "throughput over TLS %.2f of the direct SDK%n", tlsRatio()) : "") +
+            (has(Side.ECHO_BATCHES) ? String.format(
+                Locale.ROOT, "throughput %.2f of the echo with batches%n", throughputRatio(Side.ECHO_BATCHES)) : "") +
+            (has(Side.GAVEL_TLS) ?
+                String.format(Locale.ROOT, "throughput over TLS %.2f of the direct SDK%n", tlsRatio()) : "") +
             lastLine();
     }
 

@@ -4,6 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
 import io.gavel.client.transport.LocalDriver;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.proof.PasswordLogon;
@@ -28,10 +29,13 @@ final class EchoLoad implements Load, EgressListener
     static final int MESSAGE_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + NewOrderSingleEncoder.stopPriceTicksEncodingOffset() + 8;
 
+    private static final int SEQ_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int DUE_OFFSET = SEQ_OFFSET + Long.BYTES;
     private static final int POLLS_MAX = 16;
     private static final String NAME = "operator";
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
+    private final CommandBatch batch = new CommandBatch();
     private final LocalDriver driver;
     private final ProvedSession session = new ProvedSession(this);
     private final AeronCluster cluster;
@@ -46,6 +50,8 @@ final class EchoLoad implements Load, EgressListener
     /** Connects. */
     EchoLoad(final LocalVenue venue)
     {
+        // A leader batches only what begins as an order does.
+        new NewOrderSingleEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
         driver = new LocalDriver(null, LocalDriver.LOOPBACK_MTU_LENGTH, error -> fault = error.toString());
         final PasswordLogon logon = new PasswordLogon(NAME, venue.operatorPassword());
         cluster = AeronCluster.connect(new AeronCluster.Context()
@@ -65,8 +71,8 @@ final class EchoLoad implements Load, EgressListener
     @Override
     public boolean send(final long dueNs)
     {
-        message.putLong(0, sent);
-        message.putLong(Long.BYTES, dueNs);
+        message.putLong(SEQ_OFFSET, sent);
+        message.putLong(DUE_OFFSET, dueNs);
         if (!session.publisher().offer(message, 0, MESSAGE_LENGTH))
         {
             return false;
@@ -103,7 +109,21 @@ final class EchoLoad implements Load, EgressListener
         final int length,
         final Header header)
     {
-        final long seq = buffer.getLong(offset);
+        if (!CommandBatch.isBatch(buffer, offset, length))
+        {
+            onEcho(buffer, offset, length);
+            return;
+        }
+        batch.wrap(buffer, offset, length);
+        while (batch.next())
+        {
+            onEcho(buffer, batch.offset(), batch.length());
+        }
+    }
+
+    private void onEcho(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long seq = buffer.getLong(offset + SEQ_OFFSET);
         if (length != MESSAGE_LENGTH || seq < 0 || seq >= sent)
         {
             // Aeron would take an exception for its own error handler.
@@ -115,7 +135,7 @@ final class EchoLoad implements Load, EgressListener
             nextSeq = seq + 1;
             answered++;
             latencies.recordValue(
-                Math.min(System.nanoTime() - buffer.getLong(offset + Long.BYTES), LATENCY_NS_MAX));
+                Math.min(System.nanoTime() - buffer.getLong(offset + DUE_OFFSET), LATENCY_NS_MAX));
         }
     }
 

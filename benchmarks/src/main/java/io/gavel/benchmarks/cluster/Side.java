@@ -9,6 +9,8 @@ enum Side
     /** Every message is sent back, and makes an event of 96 bytes that every node records. */
     ECHO_EVENTS("echo+events"),
 
+    /** Messages that came together share an entry of the log, and are sent back as one. */
+    ECHO_BATCHES("echo+batches"),
     /** The exchange, through the SDK. */
     GAVEL("gavel"),
 
@@ -24,7 +26,7 @@ enum Side
 
     boolean isEcho()
     {
-        return this == ECHO || this == ECHO_EVENTS;
+        return this != GAVEL && this != GAVEL_TLS;
     }
 
     /** As it stands in the table: a word. */

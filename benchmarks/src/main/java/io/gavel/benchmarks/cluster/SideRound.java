@@ -131,7 +131,8 @@ final class SideRound
             if (side.isEcho())
             {
                 context.node(i).mainClass(EchoNode.class.getName())
-                    .jvmFlag("-D" + EchoNode.WITH_EVENTS + "=" + (side == Side.ECHO_EVENTS));
+                    .jvmFlag("-D" + EchoNode.WITH_EVENTS + "=" + (side == Side.ECHO_EVENTS))
+                    .jvmFlag("-D" + EchoNode.WITH_BATCHES + "=" + (side == Side.ECHO_BATCHES));
             }
         }
         return LocalVenue.start(context);

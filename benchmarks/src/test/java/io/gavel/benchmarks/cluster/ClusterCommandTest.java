@@ -34,13 +34,15 @@ class ClusterCommandTest
     void shouldMeasureTheExchangeBesideTheEchoWithEveryAnswerRight() throws IOException
     {
         assertEquals(0, run("cluster", "--rate", "200", "--seconds", "1", "--warm-up", "0", "--rounds", "1",
-            "--connections", "2", "--window", "16", "--dir", directory.toString(), "--explain", "--tls", "--json"),
-            err::toString);
+            "--connections", "2", "--window", "16", "--dir", directory.toString(), "--explain", "--tls", "--batches",
+            "--json"), err::toString);
         final JsonNode document = Output.JSON.readTree(out.toString());
         assertTrue(document.path("answersRight").asBoolean() && document.path("statesEqual").asBoolean());
         assertEquals(0, document.path("lost").asLong(-1), document::toString);
         assertTrue(document.at("/explanations/0/all/hopsMs").has("INGRESS"), document::toString);
         assertTrue(document.path("tlsToDirect").asDouble() > 0, document::toString);
+        assertTrue(document.at("/gavel/logBytes").asDouble() < document.at("/echo/logBytes").asDouble(),
+            () -> "orders that came together share entries: " + document);
         for (final Side side : Side.values())
         {
             final JsonNode figures = document.path(side.text());

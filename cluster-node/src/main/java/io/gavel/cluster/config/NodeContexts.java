@@ -30,6 +30,7 @@ import io.gavel.cluster.logon.IpcLimits;
 import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
+import io.gavel.engine.Behaviour;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.DriverSignals;
@@ -44,6 +45,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -112,6 +114,15 @@ public final class NodeContexts
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
         final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions)
     {
+        return launch(authenticator, credentials, strictness, hops, notices, additions, () -> Behaviour.FIRST);
+    }
+
+    /** The same for a leader that logs batches, once the behaviour in force has them. */
+    public ClusteredMediaDriver launch(
+        final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
+        final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions,
+        final IntSupplier behaviour)
+    {
         final MediaDriver.Context driver = ReceiveBuffers.widen(driver())
             .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
         final Archive.Context archive = archive();
@@ -133,7 +144,7 @@ public final class NodeContexts
         final IpcLimits ipc =
             new IpcLimits(BoundedEndpoint.termLengthMax(context), context.sizes().egressTermLength());
         return ConsensusModulePatch.launchGuarded(
-            (module) -> new IngressGuard(module, authenticator, ledTermId, notices).admitting(ipc),
+            (module) -> new IngressGuard(module, authenticator, ledTermId, notices, behaviour).admitting(ipc),
             () -> ClusteredMediaDriver.launch(driver, archive, consensus));
     }
 

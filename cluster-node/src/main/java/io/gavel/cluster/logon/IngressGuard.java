@@ -15,8 +15,10 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.logon.Senders.Sender;
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.SessionKeys;
@@ -25,6 +27,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -54,6 +57,8 @@ public final class IngressGuard implements ControlledFragmentHandler
     private final LongSupplier ledTermId;
     private final Supplier<DirectBuffer> notices;
     private final ExpandableArrayBuffer notice = new ExpandableArrayBuffer();
+    private final IntSupplier behaviour;
+    private final CommandBatch.Builder batch = new CommandBatch.Builder(AeronCluster.SESSION_HEADER_LENGTH);
     // Of the frame that is being handled.
     private long termId;
     private long sessionId;
@@ -79,6 +84,19 @@ public final class IngressGuard implements ControlledFragmentHandler
         final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId,
         final Supplier<DirectBuffer> notices)
     {
+        this(module, logons, ledTermId, notices, () -> Behaviour.FIRST);
+    }
+
+    /**
+     * A guard that also logs an envelope's orders as a {@link CommandBatch}. It never waits for more.
+     *
+     * @param behaviour a version that the log has activated; it may lag.
+     */
+    public IngressGuard(
+        final ControlledFragmentHandler module, final VenueAuthenticator logons, final LongSupplier ledTermId,
+        final Supplier<DirectBuffer> notices, final IntSupplier behaviour)
+    {
+        this.behaviour = behaviour;
         this.notices = notices;
         this.module = module;
         this.logons = logons;
@@ -175,34 +193,61 @@ public final class IngressGuard implements ControlledFragmentHandler
         final int end = length - Envelope.MAC_LENGTH;
         if (Envelope.CLOSE == templateId || Envelope.HEADER_LENGTH == end)
         {
-            return handOn(Envelope.CLOSE == templateId ? SessionCloseRequestDecoder.TEMPLATE_ID :
-                SessionKeepAliveDecoder.TEMPLATE_ID, 0, SESSION_FRAME_MIN, 0, frame);
+            putHeader(copy, Envelope.CLOSE == templateId ? SessionCloseRequestDecoder.TEMPLATE_ID :
+                SessionKeepAliveDecoder.TEMPLATE_ID, 0, SESSION_FRAME_MIN);
+            return module.onFragment(copy, 0, SESSION_FRAME_MIN, frame);
         }
         return handOnMessages(sender, Math.max(resumeAt, Envelope.HEADER_LENGTH), end, frame);
     }
 
     private Action handOnMessages(final Sender sender, final int from, final int end, final Header frame)
     {
+        final boolean mayBatch = !sender.mayOnlyAsk && behaviour.getAsInt() >= Behaviour.SEVENTH;
         int at = from;
         while (at < end)
         {
             final int length = copy.getInt(at, LITTLE_ENDIAN);
             final int body = at + Integer.BYTES;
             if (length < 0 || length > end - body || sender.mayOnlyAsk && !isQuery(body, length) ||
-                NodeNotice.isNotice(copy, body, length))
+                isLeadersOwn(copy, body, length))
             {
                 return refuse();
             }
-            // Aeron's header overwrites bytes that are done with.
-            if (Action.ABORT == handOn(SessionMessageHeaderDecoder.TEMPLATE_ID,
-                body - AeronCluster.SESSION_HEADER_LENGTH, AeronCluster.SESSION_HEADER_LENGTH, length, frame))
+            final int batchEnd = mayBatch ? gather(at, end) : at;
+            final boolean isBatch = batchEnd > body + length;
+            // For a message alone, Aeron's header overwrites bytes that are done with.
+            if (Action.ABORT == (isBatch ? log(batch.buffer(), 0, batch.length(), frame) :
+                log(copy, body - AeronCluster.SESSION_HEADER_LENGTH, length, frame)))
             {
                 sender.resumeAt = at;
                 return Action.ABORT;
             }
-            at = body + length;
+            at = isBatch ? batchEnd : body + length;
         }
         return Action.CONTINUE;
+    }
+
+    // Gives the offset behind the last message that the batch took.
+    private int gather(final int from, final int end)
+    {
+        batch.clear();
+        int at = from;
+        while (at < end)
+        {
+            final int length = copy.getInt(at, LITTLE_ENDIAN);
+            final int body = at + Integer.BYTES;
+            if (length > end - body || !batch.add(copy, body, length))
+            {
+                break;
+            }
+            at = body + length;
+        }
+        return at;
+    }
+
+    private static boolean isLeadersOwn(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return NodeNotice.isNotice(buffer, offset, length) || CommandBatch.isBatch(buffer, offset, length);
     }
 
     private boolean isQuery(final int offset, final int length)
@@ -211,11 +256,11 @@ public final class IngressGuard implements ControlledFragmentHandler
         return InboundMessage.Kind.QUERY == message.kind();
     }
 
-    private Action handOn(
-        final int templateId, final int offset, final int headerLength, final int bodyLength, final Header frame)
+    // The message lies behind room for Aeron's header, which begins at the offset.
+    private Action log(final MutableDirectBuffer buffer, final int offset, final int length, final Header frame)
     {
-        putHeader(copy, templateId, offset, headerLength);
-        return module.onFragment(copy, offset, headerLength + bodyLength, frame);
+        putHeader(buffer, SessionMessageHeaderDecoder.TEMPLATE_ID, offset, AeronCluster.SESSION_HEADER_LENGTH);
+        return module.onFragment(buffer, offset, AeronCluster.SESSION_HEADER_LENGTH + length, frame);
     }
 
     private void putHeader(final MutableDirectBuffer buffer, final int templateId, final int offset, final int length)
@@ -233,9 +278,8 @@ public final class IngressGuard implements ControlledFragmentHandler
         final DirectBuffer due = notices.get();
         if (null != due)
         {
-            putHeader(notice, SessionMessageHeaderDecoder.TEMPLATE_ID, 0, AeronCluster.SESSION_HEADER_LENGTH);
             notice.putBytes(AeronCluster.SESSION_HEADER_LENGTH, due, 0, due.capacity());
-            module.onFragment(notice, 0, AeronCluster.SESSION_HEADER_LENGTH + due.capacity(), frame);
+            log(notice, 0, due.capacity(), frame);
         }
     }
 
@@ -282,7 +326,7 @@ public final class IngressGuard implements ControlledFragmentHandler
             sender = logons.senders().put(
                 sessionId, new Sender(credential.participantId(), termId, null, imageId(frame), false));
         }
-        if (null == sender || null != sender.envelope || sender.imageId != imageId(frame) || NodeNotice.isNotice(
+        if (null == sender || null != sender.envelope || sender.imageId != imageId(frame) || isLeadersOwn(
             buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH))
         {
             return refuse();

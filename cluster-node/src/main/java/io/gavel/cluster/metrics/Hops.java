@@ -147,6 +147,12 @@ public final class Hops implements FlightRecorderListener, AutoCloseable
     /** The service begins a command. */
     public void onCommand(final long appendedNs, final long logPosition, final EventPublisher stream)
     {
+        onCommands(1, appendedNs, logPosition, stream);
+    }
+
+    /** The service begins an entry of so many commands. */
+    public void onCommands(final int count, final long appendedNs, final long logPosition, final EventPublisher stream)
+    {
         if (isWanted())
         {
             final Executed executed = events.executed;
@@ -159,7 +165,7 @@ public final class Hops implements FlightRecorderListener, AutoCloseable
                 executed.eventStreamNs = -stream.waitedNs();
             }
             executed.logPosition = logPosition;
-            executed.commands++;
+            executed.commands += count;
         }
     }
 

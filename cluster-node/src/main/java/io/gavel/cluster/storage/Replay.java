@@ -5,6 +5,7 @@ import io.gavel.cluster.events.EventPositions;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.SemanticVersion;
@@ -103,7 +104,7 @@ public final class Replay implements LogConsumer, SnapshotConsumer
         position = at;
         if (sessions.contains(sessionId))
         {
-            commands++;
+            commands += CommandBatch.count(buffer, offset, length);
             exchange.onMessage(sessionId, buffer, offset, length, timestampNs);
         }
     }

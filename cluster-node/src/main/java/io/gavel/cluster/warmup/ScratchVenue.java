@@ -3,6 +3,7 @@ package io.gavel.cluster.warmup;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,6 +44,7 @@ final class ScratchVenue
     private final long[] clientSeqs = new long[TRADERS];
     private final long[][] clOrdIds = new long[TRADERS][ORDERS];
     private final SplittableRandom random;
+    private final CommandBatch.Builder batch = new CommandBatch.Builder(0);
     private final Exchange exchange;
     private int accounts;
     private long operatorSeq;
@@ -54,8 +56,8 @@ final class ScratchVenue
     ScratchVenue(final EngineOutput output, final long seed)
     {
         random = new SplittableRandom(seed);
-        exchange = new Exchange(output, Behaviour.SIXTH);
-        exchange.onNewLeadershipTerm(timeNs, Behaviour.SIXTH);
+        exchange = new Exchange(output, Behaviour.SEVENTH);
+        exchange.onNewLeadershipTerm(timeNs, Behaviour.SEVENTH);
         exchange.venue().capacity().bytes(CAPACITY_BYTES);
         exchange.onSessionOpened(OPERATOR_SESSION, 0, timeNs);
         resume(OPERATOR_SESSION);
@@ -248,7 +250,15 @@ final class ScratchVenue
         timeNs += COMMAND_NS;
         commands++;
         final int length = SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
-        exchange.onMessage(sessionId, buffer, 0, length, timeNs);
+        batch.clear();
+        if (0 == commands % 2 && batch.add(buffer, 0, length))
+        {
+            exchange.onMessage(sessionId, batch.buffer(), 0, batch.length(), timeNs);
+        }
+        else
+        {
+            exchange.onMessage(sessionId, buffer, 0, length, timeNs);
+        }
     }
 
     // As the client library sends a plain order.

@@ -50,7 +50,7 @@ public final class SnapshotRehearsal
                 records.bytes.putBytes(records.length + Integer.BYTES, buffer, offset, length);
                 records.length += Integer.BYTES + length;
             });
-            final Exchange loaded = new Exchange(EngineOutput.NONE, Behaviour.SIXTH);
+            final Exchange loaded = new Exchange(EngineOutput.NONE, Behaviour.SEVENTH);
             records.load(loaded);
             if (loaded.stateHash() != hash)
             {

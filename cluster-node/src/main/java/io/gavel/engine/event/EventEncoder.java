@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * Encodes events into the batch of the command that causes them, and numbers them. A batch goes out when the command
+ * Encodes events into the batch of the log's entry that causes them, and numbers them. A batch goes out when the entry
  * is done, or the next event would not fit any more; the reports in it follow it to their sessions.
  *
  * <p>The most frequent events are written field by field to the array on the heap, where the generated encoders say.
@@ -53,7 +53,16 @@ public final class EventEncoder
         this.output = output;
     }
 
-    /** The command is done: what is in the batch goes out. */
+    /** Between two commands of an entry: leaves the next one room, so that few are parted. */
+    public void flushIfHalfFull()
+    {
+        if (length > EventStream.BATCH_BYTES_MAX / 2)
+        {
+            flush();
+        }
+    }
+
+    /** The entry is done: what is in the batch goes out. */
     public void flush()
     {
         if (0 == length)

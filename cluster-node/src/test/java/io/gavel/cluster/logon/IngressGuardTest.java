@@ -4,7 +4,9 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.SessionKeys;
@@ -13,6 +15,8 @@ import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,7 +33,11 @@ class IngressGuardTest
 {
     private static final long TERM = 4;
     private static final long SESSION = 7;
+    // The header of an OrderCancelRequest.
+    private static final String CANCEL = "\35\0\2\0\1\0\1\0";
 
+    private int behaviour;
+    private int entries;
     private final Random random = new Random(1);
     private final Strictness strictness = new Strictness(true, () -> 0);
     private final VenueAuthenticator logons = new VenueAuthenticator(
@@ -51,10 +59,9 @@ class IngressGuardTest
             return Action.ABORT;
         }
         assertEquals(SESSION, buffer.getLong(offset + Envelope.SESSION_OFFSET));
-        logged.add(buffer.getStringWithoutLengthAscii(
-            offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH));
+        log(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH);
         return Action.CONTINUE;
-    }, logons, () -> TERM);
+    }, logons, () -> TERM, () -> null, () -> behaviour);
 
     IngressGuardTest()
     {
@@ -76,6 +83,35 @@ class IngressGuardTest
 
         assertEquals(sent, logged);
         assertEquals(frames.size(), strictness.refusedFrames());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { Behaviour.SIXTH, Behaviour.SEVENTH })
+    void shouldLogOrdersThatCameTogetherAsBatchesOnceTheRulesHaveThem(final int version)
+    {
+        behaviour = version;
+        final List<String> sent = IntStream.range(0, 2_000)
+            .mapToObj((i) -> (0 == i % 50 ? "query " : CANCEL) + i + "x".repeat(0 == i % 301 ? 300 : i % 60)).toList();
+        sent.forEach(this::offer);
+        publisher.flush();
+        frames.forEach(this::deliver);
+
+        assertEquals(sent, logged);
+        assertTrue(Behaviour.SIXTH == version ? 2_000 == entries : entries < 200, entries + " entries");
+    }
+
+    @Test
+    void shouldHandOnNoBatchOfAClient()
+    {
+        behaviour = Behaviour.SEVENTH;
+        final CommandBatch.Builder batch = new CommandBatch.Builder(0);
+        offer(CANCEL);
+        assertTrue(publisher.offer(batch.buffer(), 0, batch.length()));
+        publisher.flush();
+        deliver(frames.get(0));
+
+        assertEquals(List.of(CANCEL), logged);
+        assertEquals(1, strictness.refusedFrames());
     }
 
     @Test
@@ -162,6 +198,22 @@ class IngressGuardTest
             .responseStreamId(streamId).responseChannel(channel)
             .putEncodedCredentials("n=ann".getBytes(StandardCharsets.US_ASCII), 0, 5).clientInfo("");
         return new UnsafeBuffer(request.buffer(), 0, request.limit());
+    }
+
+    private void log(final DirectBuffer buffer, final int offset, final int length)
+    {
+        entries++;
+        if (!CommandBatch.isBatch(buffer, offset, length))
+        {
+            logged.add(buffer.getStringWithoutLengthAscii(offset, length));
+            return;
+        }
+        final CommandBatch batch = new CommandBatch();
+        batch.wrap(buffer, offset, length);
+        while (batch.next())
+        {
+            logged.add(buffer.getStringWithoutLengthAscii(batch.offset(), batch.length()));
+        }
     }
 
     private void offer(final String text)

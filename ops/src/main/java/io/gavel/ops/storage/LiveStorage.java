@@ -58,14 +58,12 @@ public final class LiveStorage
                 {
                     final long position = header.position() - BitUtil.align(header.frameLength(), FRAME_ALIGNMENT);
                     final String wrong = adapter.onEntry(buffer, offset, length, header.position(), false, entries);
-                    final String line = wrong == null ? entries.line(position) : position + " is not " + wrong;
-                    searched.incrementAndGet();
-                    if (search.isBlank() ? wrong != null || !entries.isQuestion() :
-                        words.stream().allMatch(line.toLowerCase(Locale.ROOT)::contains))
-                    {
-                        lines.addFirst(line);
-                    }
-                    if (lines.size() > limit)
+                    final List<String> read = wrong != null ? List.of(position + " is not " + wrong) :
+                        entries.documents(position).stream().map(LogEntries::line).toList();
+                    searched.addAndGet(read.size());
+                    read.stream().filter(line -> search.isBlank() ? wrong != null || !entries.isQuestion() :
+                        words.stream().allMatch(line.toLowerCase(Locale.ROOT)::contains)).forEach(lines::addFirst);
+                    while (lines.size() > limit)
                     {
                         lines.removeLast();
                     }

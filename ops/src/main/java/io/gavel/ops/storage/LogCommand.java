@@ -1,6 +1,7 @@
 package io.gavel.ops.storage;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeStorage;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Shows the replicated log. */
 @Command(
     name = "log",
-    description = "Print the log of a stopped node, one line for each entry: position, time, participant, " +
+    description = "Print the log of a stopped node, one line for each command: position, time, participant, " +
         "connection, client sequence, and the command with its fields.")
 public final class LogCommand extends GavelCommand
 {
@@ -117,8 +118,12 @@ public final class LogCommand extends GavelCommand
                 }
                 if (log.startPosition() >= first.position && entries.timeNs() >= first.timeNs)
                 {
-                    count++;
-                    write(json, entries, log.startPosition());
+                    for (final ObjectNode entry : entries.documents(log.startPosition()).stream()
+                        .limit(max - count).toList())
+                    {
+                        count++;
+                        write(json, entry);
+                    }
                 }
             }
             if (null != json)
@@ -139,15 +144,15 @@ public final class LogCommand extends GavelCommand
         }
     }
 
-    private void write(final JsonGenerator json, final LogEntries entries, final long position) throws IOException
+    private void write(final JsonGenerator json, final ObjectNode entry) throws IOException
     {
         if (null == json)
         {
-            output.out().println(entries.line(position));
+            output.out().println(LogEntries.line(entry));
         }
         else
         {
-            Output.JSON.writeTree(json, entries.document(position));
+            Output.JSON.writeTree(json, entry);
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.storage.LogConsumer;
 import io.gavel.cluster.storage.SnapshotConsumer;
+import io.gavel.engine.session.CommandBatch;
 import io.gavel.ops.cli.Output;
 import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
@@ -12,11 +13,16 @@ import org.agrona.SemanticVersion;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
-/** The last entry of the log that was read, in words. Knows by the entries before it whose session it is. */
+/**
+ * The last entry of the log that was read, in words; a batch has a line for each command. Knows by the entries before
+ * it whose session it is.
+ */
 final class LogEntries implements LogConsumer, SnapshotConsumer
 {
     private static final int HEADER_LENGTH = 8;
@@ -25,7 +31,8 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     private final MessageSchema admin = MessageSchema.load("admin.xml");
     private final Map<Long, Integer> participants = new HashMap<>();
     private final Map<Long, Integer> connections = new HashMap<>();
-    private ObjectNode entry;
+    private final CommandBatch batch = new CommandBatch();
+    private final List<ObjectNode> entries = new ArrayList<>();
     private long timeNs;
 
     @Override
@@ -77,6 +84,24 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
         final int offset,
         final int length)
     {
+        if (!CommandBatch.isBatch(buffer, offset, length))
+        {
+            read(sessionId, timestampNs, buffer, offset, length);
+            return;
+        }
+        final List<ObjectNode> commands = new ArrayList<>();
+        batch.wrap(buffer, offset, length);
+        while (batch.next())
+        {
+            commands.add(read(sessionId, timestampNs, buffer, batch.offset(), batch.length()));
+        }
+        entries.clear();
+        entries.addAll(commands);
+    }
+
+    private ObjectNode read(
+        final long sessionId, final long timestampNs, final DirectBuffer buffer, final int offset, final int length)
+    {
         final int schemaId = length < HEADER_LENGTH ?
             -1 : buffer.getShort(offset + 4, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
         final MessageSchema schema = NewOrderSingleDecoder.SCHEMA_ID == schemaId ? orderEntry :
@@ -84,15 +109,13 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
         final ObjectNode fields = null == schema ? null : schema.read(buffer, offset, length);
         if (null == fields)
         {
-            begin("Malformed", timestampNs, sessionId).put("bytes", length);
-            return;
+            return begin("Malformed", timestampNs, sessionId).put("bytes", length);
         }
         if (schema == orderEntry && ResumeDecoder.TEMPLATE_ID == templateId(buffer, offset))
         {
             connections.put(sessionId, fields.path("connectionId").asInt());
         }
-        begin(schema.name(templateId(buffer, offset)), timestampNs, sessionId);
-        entry.setAll(fields);
+        return begin(schema.name(templateId(buffer, offset)), timestampNs, sessionId).setAll(fields);
     }
 
     @Override
@@ -122,7 +145,9 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     private ObjectNode begin(final String name, final long timestampNs, final long sessionId)
     {
         timeNs = timestampNs;
-        entry = Output.object().put("entry", name).put("timeNs", timestampNs);
+        final ObjectNode entry = Output.object().put("entry", name).put("timeNs", timestampNs);
+        entries.clear();
+        entries.add(entry);
         if (sessionId >= 0)
         {
             entry.put("sessionId", sessionId);
@@ -152,7 +177,7 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     /** Whether it only asks something: a query, or the Resume that an idle client repeats. */
     boolean isQuestion()
     {
-        return entry.has("correlationId");
+        return entries.stream().allMatch(entry -> entry.has("correlationId"));
     }
 
     /** When it was sequenced: log time. */
@@ -162,24 +187,21 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
     }
 
     /**
-     * As a document.
+     * As documents.
      *
      * @param position where the entry begins.
      */
-    ObjectNode document(final long position)
+    List<ObjectNode> documents(final long position)
     {
-        return Output.object().put("position", position).setAll(entry);
+        return entries.stream().map(entry -> Output.object().put("position", position).<ObjectNode>setAll(entry))
+            .toList();
     }
 
-    /**
-     * As a line.
-     *
-     * @param position where the entry begins.
-     */
-    String line(final long position)
+    /** One of the documents as a line. */
+    static String line(final ObjectNode entry)
     {
-        final StringBuilder line = new StringBuilder().append(position).append(' ')
-            .append(Instant.ofEpochSecond(0, timeNs));
+        final StringBuilder line = new StringBuilder().append(entry.path("position").asLong()).append(' ')
+            .append(Instant.ofEpochSecond(0, entry.path("timeNs").asLong()));
         if (entry.has("sessionId"))
         {
             line.append(" participant ").append(entry.path("participant").asText("?")).append(" connection ")
@@ -196,7 +218,7 @@ final class LogEntries implements LogConsumer, SnapshotConsumer
             final Map.Entry<String, JsonNode> field = fields.next();
             switch (field.getKey())
             {
-                case "entry", "timeNs", "sessionId", "participant", "connection", "clientSeq" ->
+                case "position", "entry", "timeNs", "sessionId", "participant", "connection", "clientSeq" ->
                 {
                     // Said already.
                 }
