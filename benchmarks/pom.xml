@@ -60,6 +60,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For exchange-core's pipeline, which also uses the LZ4 and Chronicle Wire that our modules bring. -->
+    <dependency>
+      <groupId>com.lmax</groupId>
+      <artifactId>disruptor</artifactId>
+      <version>3.4.2</version>
+    </dependency>
     <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-bytes</artifactId>

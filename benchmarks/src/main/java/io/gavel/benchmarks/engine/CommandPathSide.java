@@ -20,6 +20,16 @@ public final class CommandPathSide implements EngineSide
     private final EventBuffer events;
     private final Digester digester;
 
+    /** How the flow's commands arrive. */
+    enum Input
+    {
+        /** One by one, with client order ids that count up. */
+        PLAIN,
+
+        /** One by one, with a UUID as each client order id. */
+        RANDOM_IDS
+    }
+
     private CommandPathSide(
         final CommandTape.Reader tape,
         final EventBuffer events,
@@ -54,11 +64,22 @@ public final class CommandPathSide implements EngineSide
      */
     static Maker prepare(final OrderFlow flow, final VenueShape venue)
     {
+        return prepare(flow, venue, Input.PLAIN);
+    }
+
+    /** Encodes the flow in another way, for the usual venue. */
+    static Maker prepare(final OrderFlow flow, final Input input)
+    {
+        return prepare(flow, VenueShape.of(flow.symbols()), input);
+    }
+
+    private static Maker prepare(final OrderFlow flow, final VenueShape venue, final Input input)
+    {
         final CommandTape tape = new CommandTape();
         final VenueCommands operator = new VenueCommands(tape);
         venue.encode(operator);
         final int setUp = (int)tape.commands();
-        final OrderCommands commands = new OrderCommands(flow, venue, operator);
+        final OrderCommands commands = new OrderCommands(flow, venue, operator, Input.RANDOM_IDS == input);
         final EventBuffer first = new EventBuffer(FIRST_BYTES);
         final CommandTape.Reader reader = tape.reader();
         final Exchange exchange = setUp(first, reader, venue, setUp);

@@ -21,6 +21,7 @@ public final class EngineCommand extends Benchmark
     static final int ROUNDS_MAX = 1_000;
 
     private final List<SideKind> sides;
+    private final List<SideKind> wholePaths;
 
     @Option(names = "--flow", paramLabel = "FILE",
         description = "Order flow to run instead of the random ones, in the format of gavel match.")
@@ -47,12 +48,13 @@ public final class EngineCommand extends Benchmark
     /** For picocli. */
     public EngineCommand()
     {
-        this(SideKind.all());
+        this(SideKind.all(), SideKind.wholePaths());
     }
 
-    EngineCommand(final List<SideKind> sides)
+    EngineCommand(final List<SideKind> sides, final List<SideKind> wholePaths)
     {
         this.sides = sides;
+        this.wholePaths = wholePaths;
     }
 
     @Override
@@ -69,20 +71,14 @@ public final class EngineCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress)
     {
-        final List<FlowStats> flows = new ArrayList<>();
-        if (null != file)
-        {
-            flows.add(measure(MarketShape.Kind.FILE, FlowReader.read(file, output::progress), progress));
-        }
-        else
-        {
-            for (final MarketShape shape : chosen(output, only, MarketShape.ALL, MarketShape::name))
-            {
-                progress.onProgress("drawing flow " + shape.name(), 0, 0);
-                flows.add(measure(shape.kind(), MarketFlow.draw(seed, shape, commands), progress));
-            }
-        }
-        return new EngineResult(settings(), flows, OpenLoop.alone()).report();
+        final OrderFlow read = null == file ? null : FlowReader.read(file, output::progress);
+        final List<FlowStats> flows = eachFlow(read, progress, flow -> new EngineRounds(sides, flow, rounds,
+            new RunProgress(progress, "flow " + flow.name(), EngineRounds.runs(sides.size(), rounds, flow))).measure());
+        // Afterwards: they take other branches of the same code, which would change how it is compiled for the rest.
+        final List<FlowStats> whole = wholePaths.isEmpty() ? List.of() : eachFlow(read, progress, flow ->
+            new EngineRounds(wholePaths, flow, rounds, new RunProgress(progress, "whole paths, flow " + flow.name(),
+                EngineRounds.rateRuns(wholePaths.size(), rounds))).measureRates());
+        return new EngineResult(settings(), flows, new WholePathResult(whole), OpenLoop.alone()).report();
     }
 
     /**
@@ -105,10 +101,22 @@ public final class EngineCommand extends Benchmark
         return all.stream().filter(one -> only.contains(name.apply(one))).collect(Collectors.toList());
     }
 
-    private FlowStats measure(final MarketShape.Kind kind, final OrderFlow flow, final Progress progress)
+    // The flow that was read, or else each random one: drawn anew, so that only one takes memory at a time.
+    private List<FlowStats> eachFlow(
+        final OrderFlow read, final Progress progress, final Function<OrderFlow, List<SideStats>> measurement)
     {
-        return new FlowStats(kind, flow.outline(), new EngineRounds(sides, flow, rounds,
-            new RunProgress(progress, "flow " + flow.name(), EngineRounds.runs(sides.size(), rounds, flow))).measure());
+        if (null != read)
+        {
+            return List.of(new FlowStats(MarketShape.Kind.FILE, read.outline(), measurement.apply(read)));
+        }
+        final List<FlowStats> flows = new ArrayList<>();
+        for (final MarketShape shape : chosen(output, only, MarketShape.ALL, MarketShape::name))
+        {
+            progress.onProgress("drawing flow " + shape.name(), 0, 0);
+            final OrderFlow flow = MarketFlow.draw(seed, shape, commands);
+            flows.add(new FlowStats(shape.kind(), flow.outline(), measurement.apply(flow)));
+        }
+        return flows;
     }
 
     private String settings()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -20,7 +21,7 @@ import org.HdrHistogram.Histogram;
  * @param flows    one or more.
  * @param alone    latency of the pacing with nothing to execute, nanoseconds.
  */
-record EngineResult(String settings, List<FlowStats> flows, Histogram alone)
+record EngineResult(String settings, List<FlowStats> flows, WholePathResult wholePaths, Histogram alone)
 {
     private static final String NOTES =
         "One thread; reports are written to a flat buffer within the time. What a peer has no command for:\n" +
@@ -35,13 +36,14 @@ record EngineResult(String settings, List<FlowStats> flows, Histogram alone)
 
     boolean isRight()
     {
-        return flows.stream().allMatch(FlowStats::isRight);
+        return wrong().isEmpty();
     }
 
     /** What differs: one sentence, empty where nothing does. */
     String wrong()
     {
-        return flows.stream().flatMap(FlowStats::wrong).collect(Collectors.joining("; "));
+        return Stream.concat(flows.stream(), wholePaths.flows().stream()).flatMap(FlowStats::wrong)
+            .collect(Collectors.joining("; "));
     }
 
     Benchmark.Report report()
@@ -55,6 +57,7 @@ record EngineResult(String settings, List<FlowStats> flows, Histogram alone)
         document.put("settings", settings);
         final ArrayNode array = document.putArray("flows");
         flows.forEach(flow -> array.add(flow.json()));
+        document.set("wholePaths", wholePaths.json());
         document.set("pacingAloneNs", Output.object().put("p50", alone.getValueAtPercentile(50))
             .put("p99", alone.getValueAtPercentile(99)).put("p99.9", alone.getValueAtPercentile(99.9))
             .put("max", alone.getMaxValue()));
@@ -81,7 +84,7 @@ record EngineResult(String settings, List<FlowStats> flows, Histogram alone)
                     side.isRight(flow.flow().expected()) ? "right" : "WRONG");
             }
         }
-        return settings + "\n\n" + table + "\n\n" + NOTES + "\n" + details() +
+        return settings + "\n\n" + table + "\n\n" + NOTES + "\n" + details() + wholePaths.text() +
             (isRight() ? "The reports of all sides are equal, and equal to those of naive books." :
                 "WRONG: " + wrong()) + "\n" + lastLine();
     }

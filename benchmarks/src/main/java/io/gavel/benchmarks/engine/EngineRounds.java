@@ -49,7 +49,13 @@ final class EngineRounds
     /** How often {@link #measure()} runs a side. */
     static int runs(final int sides, final int rounds, final OrderFlow flow)
     {
-        return sides * (WARM_UP_ROUNDS + rounds + PACED_WARM_UP_ROUNDS + pacedRounds(flow));
+        return rateRuns(sides, rounds) + sides * (PACED_WARM_UP_ROUNDS + pacedRounds(flow));
+    }
+
+    /** How often {@link #measureRates()} runs a side. */
+    static int rateRuns(final int sides, final int rounds)
+    {
+        return sides * (WARM_UP_ROUNDS + rounds);
     }
 
     private static int pacedRounds(final OrderFlow flow)
@@ -64,13 +70,20 @@ final class EngineRounds
      */
     List<SideStats> measure()
     {
-        for (int round = -WARM_UP_ROUNDS; round < rounds; round++)
-        {
-            measure(round);
-        }
+        measureRates();
         for (int side = 0; side < makers.size(); side++)
         {
             measureLatency(side);
+        }
+        return figures;
+    }
+
+    /** The same without the latency. */
+    List<SideStats> measureRates()
+    {
+        for (int round = -WARM_UP_ROUNDS; round < rounds; round++)
+        {
+            measure(round);
         }
         return figures;
     }
@@ -129,9 +142,8 @@ final class EngineRounds
     {
         progress.next();
         final SideStats side = figures.get(index);
-        try
+        try (EngineSide engine = makers.get(index).make())
         {
-            final EngineSide engine = makers.get(index).make();
             final FlowDigest digest = new FlowDigest();
             fill(engine, digest);
             System.gc();
@@ -147,9 +159,9 @@ final class EngineRounds
     {
         long wallNs = 0;
         long processorNs = 0;
-        for (int from = flow.fillSize(); from < flow.size(); from += EngineSide.SLICE)
+        for (int from = flow.fillSize(); from < flow.size(); from += engine.slice())
         {
-            final int to = Math.min(from + EngineSide.SLICE, flow.size());
+            final int to = Math.min(from + engine.slice(), flow.size());
             final long bytesBefore = threads.getCurrentThreadAllocatedBytes();
             final long processorBefore = threads.getCurrentThreadCpuTime();
             final long startNs = System.nanoTime();
@@ -172,9 +184,9 @@ final class EngineRounds
 
     private void fill(final EngineSide engine, final FlowDigest digest)
     {
-        for (int from = 0; from < flow.fillSize(); from += EngineSide.SLICE)
+        for (int from = 0; from < flow.fillSize(); from += engine.slice())
         {
-            engine.run(from, Math.min(from + EngineSide.SLICE, flow.fillSize()));
+            engine.run(from, Math.min(from + engine.slice(), flow.fillSize()));
             engine.drain(digest);
         }
     }

@@ -4,7 +4,7 @@ package io.gavel.benchmarks.engine;
  * One of those that are measured: runs an order flow from its beginning, in parts, and writes a report of all that
  * happens into a flat buffer.
  */
-public interface EngineSide
+public interface EngineSide extends AutoCloseable
 {
     /**
      * Most commands that are run between two calls of {@link #drain(FlowDigest)}: so few that their reports leave most
@@ -25,6 +25,18 @@ public interface EngineSide
 
     /** Empties the buffer, unread. */
     void discard();
+
+    /** How many commands it is given at once: a multiple of {@link #SLICE}. */
+    default int slice()
+    {
+        return SLICE;
+    }
+
+    /** Ends its threads, if it has any. */
+    @Override
+    default void close()
+    {
+    }
 
     /** Makes one at the beginning of the flow that it was prepared for. */
     @FunctionalInterface

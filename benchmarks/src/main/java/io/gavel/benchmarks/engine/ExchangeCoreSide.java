@@ -113,7 +113,7 @@ public final class ExchangeCoreSide extends BookSide
         command.size = quantity;
         command.matcherEvent = null;
         books[command.symbol].newOrder(command);
-        report();
+        report(command, reports);
     }
 
     private void replace(final long first, final int quantity, final int before)
@@ -133,7 +133,7 @@ public final class ExchangeCoreSide extends BookSide
         command.price = OrderFlow.price(first);
         command.matcherEvent = null;
         check(books[command.symbol].moveOrder(command));
-        report();
+        report(command, reports);
     }
 
     private void cancel()
@@ -159,8 +159,8 @@ public final class ExchangeCoreSide extends BookSide
         }
     }
 
-    // What is left of an IOC comes first in the chain.
-    private void report()
+    /** Reports the trades of a command, and then what is left of an IOC, which comes first in the chain. */
+    static void report(final OrderCommand command, final ReportBuffer reports)
     {
         long rejected = 0;
         for (MatcherTradeEvent event = command.matcherEvent; null != event; event = event.nextEvent)

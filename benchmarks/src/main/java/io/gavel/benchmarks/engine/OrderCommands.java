@@ -4,6 +4,9 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.agrona.collections.Long2LongHashMap;
 
 /** Encodes a flow's commands as brokers send them, each participant with client order ids and a sequence of its own. */
 final class OrderCommands
@@ -17,9 +20,15 @@ final class OrderCommands
     // By the flow's number.
     private final int[] accounts;
     private final long[] venueIds;
+    private final boolean hasRandomIds;
+    private final SplittableRandom random = new SplittableRandom(1);
+    // Only with random ids, which say nothing of the flow's number.
+    private final Long2LongHashMap numbersByVenueId = new Long2LongHashMap(0);
 
-    OrderCommands(final OrderFlow flow, final VenueShape venue, final VenueCommands commands)
+    OrderCommands(
+        final OrderFlow flow, final VenueShape venue, final VenueCommands commands, final boolean hasRandomIds)
     {
+        this.hasRandomIds = hasRandomIds;
         this.flow = flow;
         this.venue = venue;
         this.commands = commands;
@@ -33,11 +42,19 @@ final class OrderCommands
     void accepted(final int order, final long orderId)
     {
         venueIds[order] = orderId;
+        if (hasRandomIds)
+        {
+            numbersByVenueId.put(orderId, order);
+        }
     }
 
     /** Which order a report is of. */
     int number(final ExecutionReportDecoder report)
     {
+        if (hasRandomIds)
+        {
+            return (int)numbersByVenueId.get(report.orderId());
+        }
         // Without a text for each.
         final int length = report.sbeRewind().clOrdIdLength();
         return numbers[report.participantId() - 1][report.buffer().parseNaturalIntAscii(report.limit() + 1, length)];
@@ -58,9 +75,7 @@ final class OrderCommands
 
     private void enter(final int i, final int order)
     {
-        // Any of those who trade the instrument, in an order that repeats itself nowhere.
-        final int account = venue.account(flow.book(i),
-            (int)Long.remainderUnsigned(order * 0x9E3779B97F4A7C15L >>> 16, venue.accountsPerInstrument()));
+        final int account = venue.accountOfOrder(flow.book(i), order);
         final int owner = venue.owner(account);
         final int clOrdId = ++clOrdIds[owner];
         if (clOrdId == numbers[owner].length)
@@ -69,7 +84,9 @@ final class OrderCommands
         }
         numbers[owner][clOrdId] = order;
         accounts[order] = account;
-        commands.order(owner, account + 1, clOrdId, flow.book(i) + 1, flow.isBuy(i) ? Side.BUY : Side.SELL,
+        final String text =
+            hasRandomIds ? new UUID(random.nextLong(), random.nextLong()).toString() : Integer.toString(clOrdId);
+        commands.order(owner, account + 1, text, flow.book(i) + 1, flow.isBuy(i) ? Side.BUY : Side.SELL,
             flow.price(i), flow.quantity(i), switch (flow.type(i))
             {
                 case OrderFlow.ENTER -> TimeInForce.GTC;

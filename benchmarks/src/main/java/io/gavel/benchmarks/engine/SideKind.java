@@ -17,6 +17,12 @@ public record SideKind(String name, EngineSide.Preparation preparation)
     /** Another peer. */
     public static final String PARITY = "parity-match";
 
+    /** The whole pipeline of exchange-core, with risk and balances. */
+    static final String PIPELINE = "pipeline";
+
+    /** The command path, with a UUID as each client order id. */
+    static final String RANDOM_IDS = "random ids";
+
     /** All of them: this exchange's first. */
     public static List<SideKind> all()
     {
@@ -25,6 +31,15 @@ public record SideKind(String name, EngineSide.Preparation preparation)
             new SideKind(COMMAND_PATH, CommandPathSide::prepare),
             new SideKind(EXCHANGE_CORE, flow -> () -> ExchangeCoreSide.direct(flow)),
             new SideKind(PARITY, flow -> () -> new ParitySide(flow)));
+    }
+
+    /** Those that do all that an order needs: the command path, its variants, and a peer. */
+    static List<SideKind> wholePaths()
+    {
+        return List.of(
+            new SideKind(COMMAND_PATH, CommandPathSide::prepare),
+            new SideKind(RANDOM_IDS, flow -> CommandPathSide.prepare(flow, CommandPathSide.Input.RANDOM_IDS)),
+            new SideKind(PIPELINE, PipelineSide::prepare));
     }
 
     /**

@@ -191,6 +191,19 @@ public final class VenueCommands
         final long lots,
         final TimeInForce timeInForce)
     {
+        order(participant, accountId, Long.toString(clOrdId), instrumentId, side, priceTicks, lots, timeInForce);
+    }
+
+    void order(
+        final int participant,
+        final long accountId,
+        final String clOrdId,
+        final int instrumentId,
+        final Side side,
+        final long priceTicks,
+        final long lots,
+        final TimeInForce timeInForce)
+    {
         newOrder.wrapAndApplyHeader(buffer, 0, header)
             .clientSeq(nextSeq(session(participant)))
             .accountId(accountId)
@@ -211,7 +224,7 @@ public final class VenueCommands
             .selfTradePrevention(SelfTradePrevention.NULL_VAL)
             .selfTradeScope(SelfTradeScope.NULL_VAL)
             .postOnly(PostOnly.NULL_VAL)
-            .clOrdId(Long.toString(clOrdId));
+            .clOrdId(clOrdId);
         add(session(participant), newOrder.encodedLength());
     }
 

@@ -45,7 +45,7 @@ record VenueShape(int instruments, int accounts, int instrumentsPerAccount, int 
     }
 
     /** What an account trades in. */
-    private int instrument(final int account, final int i)
+    int instrument(final int account, final int i)
     {
         return (account + i * stride()) % instruments;
     }
@@ -59,6 +59,25 @@ record VenueShape(int instruments, int accounts, int instrumentsPerAccount, int 
     {
         final int each = instrumentsPerAccount;
         return Math.floorMod(instrument - i % each * stride(), instruments) + i / each * instruments;
+    }
+
+    /** Whose an order is: any of those who trade the instrument, in an order that repeats itself nowhere. */
+    int accountOfOrder(final int instrument, final int order)
+    {
+        return account(
+            instrument, (int)Long.remainderUnsigned(order * 0x9E3779B97F4A7C15L >>> 16, accountsPerInstrument()));
+    }
+
+    /** The money of each account. */
+    long cashMinor()
+    {
+        return TOTAL_MAX / (accounts + 1);
+    }
+
+    /** What each account has of each instrument that it trades in. */
+    long shares()
+    {
+        return TOTAL_MAX / (accountsPerInstrument() + 1);
     }
 
     private int stride()
@@ -84,15 +103,13 @@ record VenueShape(int instruments, int accounts, int instrumentsPerAccount, int 
         {
             operator.addTrader("broker" + i);
         }
-        final long cashMinor = TOTAL_MAX / (accounts + 1);
-        final long shares = TOTAL_MAX / (accountsPerInstrument() + 1);
         for (int account = 0; account < accounts; account++)
         {
             operator.addAccount(owner(account) + 1);
-            operator.depositMoney(account + 1, cashMinor);
+            operator.depositMoney(account + 1, cashMinor());
             for (int i = 0; i < instrumentsPerAccount; i++)
             {
-                operator.depositShares(account + 1, instrument(account, i) + 1, shares);
+                operator.depositShares(account + 1, instrument(account, i) + 1, shares());
             }
         }
         limit(operator);

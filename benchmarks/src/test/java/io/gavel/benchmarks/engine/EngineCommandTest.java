@@ -35,8 +35,8 @@ class EngineCommandTest
     @Test
     void shouldMeasureAllSidesWithEqualReports() throws IOException
     {
-        assertEquals(0, run(bench(), "engine", "--only", "crash,moves", "--commands", Integer.toString(COMMANDS),
-            "--rounds", "2", "--seed", "3", "--json"), err::toString);
+        assertEquals(0, run(new CommandLine(new EngineCommand(SideKind.all(), List.of())), "--only", "crash,moves",
+            "--commands", Integer.toString(COMMANDS), "--rounds", "2", "--seed", "3", "--json"), err::toString);
         final JsonNode document = Output.JSON.readTree(out.toString());
         assertTrue(document.path("answersRight").asBoolean());
         assertEquals(2, document.path("flows").size());
@@ -89,6 +89,12 @@ class EngineCommandTest
         Files.write(file, lines);
         assertEquals(0, run(bench(), "engine", "--flow", file.toString(), "--rounds", "1"), err::toString);
         assertTrue(out.toString().contains("left out as a venue refuses them"), out::toString);
+        for (final SideKind side : SideKind.wholePaths())
+        {
+            assertTrue(out.toString().lines().anyMatch(line -> line.matches("flow.csv +" + side.name() + " .* right")),
+                out::toString);
+        }
+        assertTrue(out.toString().contains("ratio to exchange-core's pipeline: command path "), out::toString);
         final String[] text = out.toString().split("\n");
         assertTrue(text[text.length - 1].matches("ratio to exchange-core: book file [0-9.]+ \\(flow flow.csv\\); " +
             "command path [0-9.]+ \\(flow flow.csv\\); bytes per command [0-9]+"), out::toString);
@@ -100,10 +106,28 @@ class EngineCommandTest
         for (final SabotagedSide.Sabotage sabotage : SabotagedSide.Sabotage.values())
         {
             final List<SideKind> sides = SabotagedSide.in(SideKind.all(), SideKind.PARITY, sabotage);
-            assertEquals(1, run(new CommandLine(new EngineCommand(sides)), "--only", "normal", "--commands", "5000",
-                "--rounds", "1"), sabotage::toString);
+            assertEquals(1, run(new CommandLine(new EngineCommand(sides, List.of())), "--only", "normal",
+                "--commands", "5000", "--rounds", "1"), sabotage::toString);
             assertTrue(err.toString().contains("flow normal, parity-match: expected "), err::toString);
             assertTrue(out.toString().contains("WRONG"), out::toString);
+        }
+    }
+
+    @Test
+    void shouldFailWhereAWholePathReportsSomethingElse() throws IOException
+    {
+        final List<SideKind> paths =
+            SabotagedSide.in(SideKind.wholePaths(), SideKind.RANDOM_IDS, SabotagedSide.Sabotage.ACCEPTS_ONE_MORE);
+        assertEquals(1, run(new CommandLine(new EngineCommand(SideKind.all(), paths)), "--only", "normal",
+            "--commands", "1000", "--rounds", "1", "--json"));
+        assertTrue(err.toString().contains("the reports differ: flow normal, random ids: expected "), err::toString);
+        final JsonNode sides = Output.JSON.readTree(out.toString()).at("/wholePaths/0/sides");
+        for (final SideKind side : paths)
+        {
+            final JsonNode figures = sides.path(side.name());
+            assertEquals(!SideKind.RANDOM_IDS.equals(side.name()), figures.path("isRight").asBoolean(), side::name);
+            assertEquals(!SideKind.PIPELINE.equals(side.name()), figures.has("bytesPerCommand"), side::name);
+            assertTrue(figures.at("/commandsPerSecond/median").asLong() > 0, side::name);
         }
     }
 

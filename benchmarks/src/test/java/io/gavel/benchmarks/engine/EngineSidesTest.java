@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.reference.FlowCommand;
@@ -142,6 +143,20 @@ class EngineSidesTest
         assertReports(flow, "command path", CommandPathSide.prepare(flow).make());
         assertReports(flow, "exchange-core", ExchangeCoreSide.direct(flow));
         assertReports(flow, "parity-match", new ParitySide(flow));
+        SideKind.wholePaths()
+            .forEach(side -> assertReports(flow, side.name(), side.preparation().prepare(flow).make()));
+    }
+
+    @Test
+    void shouldHaveThePipelineCheckBalances()
+    {
+        final FlowBuilder builder = new FlowBuilder();
+        builder.add(FlowCommand.enter(1, "S", "a", Side.BUY, 1_000_000_000, 1_000_000_000, TimeInForce.GTC));
+        try (EngineSide pipeline = PipelineSide.prepare(builder.build("too dear")).make())
+        {
+            assertEquals("order 1, PLACE_ORDER: RISK_NSF",
+                assertThrows(IllegalStateException.class, () -> pipeline.run(0, 1)).getMessage());
+        }
     }
 
     private static void assertShare(final int thousandths, final int count, final int commands, final String what)
@@ -152,8 +167,11 @@ class EngineSidesTest
     private static void assertReports(final OrderFlow flow, final String name, final EngineSide side)
     {
         final FlowDigest digest = new FlowDigest();
-        run(side, 0, flow.fillSize(), digest);
-        run(side, flow.fillSize(), flow.size(), digest);
+        try (side)
+        {
+            run(side, 0, flow.fillSize(), digest);
+            run(side, flow.fillSize(), flow.size(), digest);
+        }
         assertTrue(digest.isEqualTo(flow.expected()),
             () -> flow.name() + ", " + name + ": expected " + flow.expected() + ", actual " + digest);
     }
