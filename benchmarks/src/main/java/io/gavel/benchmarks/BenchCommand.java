@@ -1,6 +1,7 @@
 package io.gavel.benchmarks;
 
 import io.gavel.benchmarks.alerts.AlertsCommand;
+import io.gavel.benchmarks.all.AllCommand;
 import io.gavel.benchmarks.cluster.ClusterCommand;
 import io.gavel.benchmarks.cluster.DayCommand;
 import io.gavel.benchmarks.durability.DurabilityCommand;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Command;
 
 /** Holds the benchmarks. */
 @Command(name = "bench", description = "Measure the exchange, with its answers checked.",
-    subcommands = {AlertsCommand.class, ClusterCommand.class, DayCommand.class,
+    subcommands = {AlertsCommand.class, AllCommand.class, ClusterCommand.class, DayCommand.class,
         DurabilityCommand.class, EngineCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, IpcCommand.class, ObservedCommand.class,

@@ -174,10 +174,12 @@ public final class Examples
         drill rolling-upgrade --from /opt/gavel-old
         drill simulation --rounds 1000
         bench alerts
+        bench all --page docs/reference/performance.md
+        bench all --only engine,cluster --against ../gavel-old
         bench cluster
         bench day --engine 1e8 --cluster 1e7
         bench durability --dir /var/lib/gavel
-        bench engine --only gavel
+        bench engine --only normal
         bench failover --rounds 20
         bench fanout
         bench fanout --clients 1000 --seconds 30

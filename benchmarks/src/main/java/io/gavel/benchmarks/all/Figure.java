@@ -1,0 +1,119 @@
+package io.gavel.benchmarks.all;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.cli.Output;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * A row of the table.
+ *
+ * @param reader finds it in the document of one run; NaN where that lacks it. A yes is 1, and a no 0.
+ */
+record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, boolean isYesOrNo)
+{
+    private static final String BOOK = "book";
+    private static final String PATH = "command path";
+    private static final String PEER = "exchange-core";
+
+    static final List<Figure> ALL = List.of(
+        of("engine", "book to exchange-core's, one symbol", least("flows", "one-symbol", BOOK, PEER)),
+        of("engine", "the same, 100 symbols", least("flows", "100-symbols", BOOK, PEER)),
+        of("engine", "the same, 5,000 symbols", least("flows", "5000-symbols", BOOK, PEER)),
+        of("engine", "command path to exchange-core's book, many symbols", least("flows", ".*-symbols", PATH, PEER)),
+        of("engine", "command path to exchange-core's pipeline", least("wholePaths", ".*", PATH, "pipeline")),
+        of("engine", "random ids to the command path", least("wholePaths", ".*", "random ids", PATH)),
+        of("engine", "batches to the command path", least("wholePaths", ".*", "batches", PATH)),
+        of("engine", "command path, commands a second, 100 symbols",
+            run -> rate(find(run.path("flows"), flow -> "100-symbols".equals(flow.path("kind").asText())), PATH)),
+        of("engine", "command path, bytes allocated a command", run -> each(run.path("flows"))
+            .mapToDouble(flow -> number(flow, "/sides/" + PATH + "/bytesPerCommand")).max().orElse(Double.NaN)),
+        at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
+        at("cluster", "the same to an echo", "/throughputToEcho"),
+        at("cluster", "the same to an echo with batches", "/throughputToEchoWithBatches"),
+        new Figure("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"), true),
+        of("cluster", "median answer at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p50")),
+        of("cluster", "p99 at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p99")),
+        of("cluster", "median answer at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p50")),
+        of("cluster", "p99 at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p99")),
+        at("cluster", "bytes of log a command", "/gavel/logBytes"),
+        at("rest", "orders a second over REST", "/gateway/ordersPerSecond"),
+        at("rest", "the same to an echo", "/ofEcho"),
+        at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50"),
+        of("fix", "orders a second over FIX",
+            run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/ordersPerSecond")),
+        at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock"),
+        at("fanout", "market data updates a second", "/gateway/updatesPerSecond"),
+        of("fanout", "the same to a bare broadcast",
+            run -> number(run, "/gateway/updatesPerSecond") / number(run, "/broadcast/updatesPerSecond")),
+        of("recovery", "a snapshot's pause with 1,000,000 open orders, ms",
+            run -> Math.max(number(million(run), "/snapshotPauseMs"), number(million(run), "/clientGapMs"))),
+        of("recovery", "a restart of all nodes with them, ms", run -> number(million(run), "/restartMs")),
+        at("ipc", "median round trip over IPC to UDP's", "/medianToUdp"),
+        // The first round has an order every second.
+        of("idle", "cores of three idle nodes and a gateway", run -> each(run.path("rounds")).skip(1)
+            .mapToDouble(round -> number(round, "/cores")).max().orElse(Double.NaN)));
+
+    /** Of each run that has it, ascending. */
+    double[] values(final Build build)
+    {
+        return build.documents(benchmark).stream().mapToDouble(reader).filter(Double::isFinite).sorted().toArray();
+    }
+
+    static Stream<JsonNode> each(final JsonNode array)
+    {
+        return StreamSupport.stream(array.spliterator(), false);
+    }
+
+    /** Of a step of the open loop of {@code cluster}. */
+    static double answerMs(final JsonNode step, final String percentile)
+    {
+        return number(step, "/latencyUs/" + percentile) / 1e3;
+    }
+
+    private static Figure of(final String benchmark, final String what, final ToDoubleFunction<JsonNode> reader)
+    {
+        return new Figure(benchmark, what, reader, false);
+    }
+
+    private static Figure at(final String benchmark, final String what, final String pointer)
+    {
+        return of(benchmark, what, run -> number(run, pointer));
+    }
+
+    private static double number(final JsonNode node, final String pointer)
+    {
+        return node.at(pointer).asDouble(Double.NaN);
+    }
+
+    private static JsonNode find(final JsonNode array, final Predicate<JsonNode> isWanted)
+    {
+        return each(array).filter(isWanted).findFirst().orElse(Output.JSON.missingNode());
+    }
+
+    // The worst ratio of two sides, in the flows whose kind matches.
+    private static ToDoubleFunction<JsonNode> least(
+        final String flows, final String kinds, final String side, final String peer)
+    {
+        return run -> each(run.path(flows)).filter(flow -> flow.path("kind").asText().matches(kinds))
+            .mapToDouble(flow -> rate(flow, side) / rate(flow, peer)).min().orElse(Double.NaN);
+    }
+
+    private static double rate(final JsonNode flow, final String side)
+    {
+        return number(flow, "/sides/" + side + "/commandsPerSecond/median");
+    }
+
+    private static JsonNode open(final JsonNode run, final int rate)
+    {
+        return find(run.at("/gavel/open"), step -> rate == step.path("rate").asInt());
+    }
+
+    private static JsonNode million(final JsonNode run)
+    {
+        return find(run.path("sizes"), size -> 1_000_000 == size.path("openOrders").asInt());
+    }
+}

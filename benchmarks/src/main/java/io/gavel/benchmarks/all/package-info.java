@@ -1,0 +1,2 @@
+/** Runs the main benchmarks, also beside another build, and writes one table and one plot of their figures. */
+package io.gavel.benchmarks.all;
