@@ -17,6 +17,8 @@ public final class CommandPathSide implements EngineSide
 
     private final Exchange exchange;
     private final CommandTape.Reader tape;
+    // Null where each entry of the tape is one command.
+    private final BatchTape batches;
     private final EventBuffer events;
     private final Digester digester;
 
@@ -27,20 +29,24 @@ public final class CommandPathSide implements EngineSide
         PLAIN,
 
         /** One by one, with a UUID as each client order id. */
-        RANDOM_IDS
+        RANDOM_IDS,
+
+        /** In batches, through one gateway's session. Only whole slices can be run. */
+        BATCHES
     }
 
     private CommandPathSide(
+        final Exchange exchange,
         final CommandTape.Reader tape,
+        final BatchTape batches,
         final EventBuffer events,
-        final OrderCommands commands,
-        final VenueShape venue,
-        final int setUp)
+        final OrderCommands commands)
     {
+        this.exchange = exchange;
         this.tape = tape;
+        this.batches = batches;
         this.events = events;
         digester = new Digester(commands);
-        exchange = setUp(events, tape, venue, setUp);
     }
 
     /**
@@ -78,11 +84,17 @@ public final class CommandPathSide implements EngineSide
         final CommandTape tape = new CommandTape();
         final VenueCommands operator = new VenueCommands(tape);
         venue.encode(operator);
+        final BatchTape batches = Input.BATCHES == input ? new BatchTape(flow) : null;
+        if (null != batches)
+        {
+            operator.sendThroughGateway(venue.participants(), batches);
+        }
+        final int sessions = venue.participants() + (null == batches ? 0 : 1);
         final int setUp = (int)tape.commands();
         final OrderCommands commands = new OrderCommands(flow, venue, operator, Input.RANDOM_IDS == input);
         final EventBuffer first = new EventBuffer(FIRST_BYTES);
         final CommandTape.Reader reader = tape.reader();
-        final Exchange exchange = setUp(first, reader, venue, setUp);
+        final Exchange exchange = setUp(first, reader, sessions, setUp);
         final int[] bytes = new int[flow.size()];
         final Learner learner = new Learner(flow, commands);
         for (int i = 0; i < flow.size(); i++)
@@ -94,14 +106,20 @@ public final class CommandPathSide implements EngineSide
             first.drain(learner.of(i));
         }
         final int capacity = (int)Math.max(SLICE * 1_024, flow.sliceMax(bytes));
-        return () -> new CommandPathSide(tape.reader(), new EventBuffer(capacity), commands, venue, setUp);
+        return () ->
+        {
+            final EventBuffer events = new EventBuffer(capacity);
+            final CommandTape.Reader single = tape.reader();
+            return new CommandPathSide(setUp(events, single, sessions, setUp),
+                null == batches ? single : batches.reader(), batches, events, commands);
+        };
     }
 
     /** A venue that has executed the first commands of a tape, which make it. */
     private static Exchange setUp(
-        final EventBuffer events, final CommandTape.Reader tape, final VenueShape venue, final int commands)
+        final EventBuffer events, final CommandTape.Reader tape, final int sessions, final int commands)
     {
-        final Exchange exchange = VenueCommands.withSessions(events, venue.participants());
+        final Exchange exchange = VenueCommands.withSessions(events, sessions);
         for (int left = commands; left > 0; left -= SLICE)
         {
             tape.replay(exchange, Math.min(left, SLICE));
@@ -113,7 +131,7 @@ public final class CommandPathSide implements EngineSide
     @Override
     public void run(final int from, final int to)
     {
-        tape.replay(exchange, to - from);
+        tape.replay(exchange, null == batches ? to - from : batches.entries(from, to));
     }
 
     @Override

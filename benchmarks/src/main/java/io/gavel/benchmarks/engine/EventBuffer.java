@@ -24,6 +24,9 @@ final class EventBuffer implements EngineOutput
     private final OrderExecutedDecoder executed = new OrderExecutedDecoder();
     private final UnsafeBuffer buffer;
     private int position;
+    // Of the trade that is being read, whose events may lie in two batches.
+    private long restingOrderId;
+    private long resting;
 
     EventBuffer(final int capacity)
     {
@@ -82,8 +85,6 @@ final class EventBuffer implements EngineOutput
         {
             throw new IllegalStateException("a batch of events does not end with its end mark");
         }
-        long restingOrderId = 0;
-        long resting = 0;
         int at = offset;
         while (at < end)
         {

@@ -23,6 +23,9 @@ public record SideKind(String name, EngineSide.Preparation preparation)
     /** The command path, with a UUID as each client order id. */
     static final String RANDOM_IDS = "random ids";
 
+    /** The command path, with many commands in each entry of the log. */
+    static final String BATCHES = "batches";
+
     /** All of them: this exchange's first. */
     public static List<SideKind> all()
     {
@@ -39,6 +42,7 @@ public record SideKind(String name, EngineSide.Preparation preparation)
         return List.of(
             new SideKind(COMMAND_PATH, CommandPathSide::prepare),
             new SideKind(RANDOM_IDS, flow -> CommandPathSide.prepare(flow, CommandPathSide.Input.RANDOM_IDS)),
+            new SideKind(BATCHES, flow -> CommandPathSide.prepare(flow, CommandPathSide.Input.BATCHES)),
             new SideKind(PIPELINE, PipelineSide::prepare));
     }
 

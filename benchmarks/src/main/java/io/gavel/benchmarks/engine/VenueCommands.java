@@ -5,6 +5,7 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,6 +35,9 @@ public final class VenueCommands
     private final Long2LongCounterMap clientSeqs = new Long2LongCounterMap(0);
     private final Sink tape;
     private int assets;
+    // Null while each participant sends for itself.
+    private Sink gatewayCopies;
+    private long gatewaySession;
     private long timeNs = COMMAND_NS;
 
     /** Takes each command, as {@link CommandTape#add} does. */
@@ -105,8 +109,27 @@ public final class VenueCommands
     /** Adds a participant that may trade, whose number is one more than that of the last, from 1. */
     public void addTrader(final String name)
     {
+        addParticipant(name, Role.TRADER);
+    }
+
+    /**
+     * Adds a gateway as the last participant. From now on it sends the order commands of all others.
+     *
+     * @param participants how many others there are.
+     * @param copies       also takes each of those commands.
+     */
+    void sendThroughGateway(final int participants, final Sink copies)
+    {
+        addParticipant("gateway", Role.GATEWAY);
+        gatewaySession = session(participants);
+        gatewayCopies = copies;
+        resume(gatewaySession);
+    }
+
+    private void addParticipant(final String name, final Role role)
+    {
         final AddParticipantEncoder encoder = new AddParticipantEncoder().wrapAndApplyHeader(buffer, 0, header);
-        encoder.clientSeq(nextSeq()).iterations(4_096).role(Role.TRADER).name(name).ofParticipantId(-1).why(WHY);
+        encoder.clientSeq(nextSeq()).iterations(4_096).role(role).name(name).ofParticipantId(-1).why(WHY);
         for (int i = 0; i < AddParticipantEncoder.storedKeyLength(); i++)
         {
             encoder.storedKey(i, (short)(1 + i)).serverKey(i, (short)(2 + i));
@@ -205,7 +228,7 @@ public final class VenueCommands
         final TimeInForce timeInForce)
     {
         newOrder.wrapAndApplyHeader(buffer, 0, header)
-            .clientSeq(nextSeq(session(participant)))
+            .clientSeq(nextSeq(sender(participant)))
             .accountId(accountId)
             .priceTicks(priceTicks)
             .quantityLots(lots)
@@ -225,24 +248,24 @@ public final class VenueCommands
             .selfTradeScope(SelfTradeScope.NULL_VAL)
             .postOnly(PostOnly.NULL_VAL)
             .clOrdId(clOrdId);
-        add(session(participant), newOrder.encodedLength());
+        send(participant, newOrder.encodedLength());
     }
 
     /** Cancels an order of a participant, from 0. */
     public void cancel(final int participant, final long orderId)
     {
-        cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(nextSeq(session(participant)))
+        cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(nextSeq(sender(participant)))
             .orderId(orderId).origClOrdId("");
-        add(session(participant), cancel.encodedLength());
+        send(participant, cancel.encodedLength());
     }
 
     /** Replaces one. */
     public void replace(final int participant, final long orderId, final long priceTicks, final long lots)
     {
-        replace.wrapAndApplyHeader(buffer, 0, header).clientSeq(nextSeq(session(participant)))
+        replace.wrapAndApplyHeader(buffer, 0, header).clientSeq(nextSeq(sender(participant)))
             .orderId(orderId).priceTicks(priceTicks).orderQtyLots(lots)
             .stopPriceTicks(0).displayQtyLots(0).expireTimeNs(0).origClOrdId("").clOrdId("");
-        add(session(participant), replace.encodedLength());
+        send(participant, replace.encodedLength());
     }
 
     /** The session of a participant, from 0. */
@@ -261,10 +284,35 @@ public final class VenueCommands
         return clientSeqs.incrementAndGet(sessionId);
     }
 
+    private long sender(final int participant)
+    {
+        return null == gatewayCopies ? session(participant) : gatewaySession;
+    }
+
+    private void send(final int participant, final int bodyLength)
+    {
+        if (null == gatewayCopies)
+        {
+            add(session(participant), bodyLength);
+            return;
+        }
+        // A gateway names the participant behind the message.
+        final int length = finish(bodyLength);
+        buffer.putInt(length, participant + 1, ByteOrder.LITTLE_ENDIAN);
+        tape.add(gatewaySession, timeNs, buffer, 0, length + Integer.BYTES);
+        gatewayCopies.add(gatewaySession, timeNs, buffer, 0, length + Integer.BYTES);
+    }
+
     private void add(final long sessionId, final int bodyLength)
     {
+        final int length = finish(bodyLength);
+        tape.add(sessionId, timeNs, buffer, 0, length);
+    }
+
+    // Gives the command its time and its version, and returns its length.
+    private int finish(final int bodyLength)
+    {
         timeNs += COMMAND_NS;
-        tape.add(sessionId, timeNs, buffer, 0,
-            SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength));
+        return SchemaVersion.FIRST.rewrite(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
     }
 }
