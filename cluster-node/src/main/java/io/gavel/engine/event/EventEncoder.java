@@ -2,6 +2,7 @@ package io.gavel.engine.event;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Venue;
+import io.gavel.engine.event.EventLayouts.Layout;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
@@ -9,7 +10,6 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.schema.*;
 import io.gavel.schema.CollarSetEncoder;
 import io.gavel.venue.EventStream;
-import io.gavel.venue.SchemaVersion;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -31,12 +31,12 @@ public final class EventEncoder
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final int SCHEMA_ID = OrderAddedEncoder.SCHEMA_ID;
     // The last word of a client order id, and fields that are not in force, are written beyond an event's end.
     private static final int SLACK_BYTES = 1024;
 
     private final Venue venue;
     private final EngineOutput output;
+    private final EventLayouts layouts;
     private final byte[] array = new byte[EventStream.BATCH_BYTES_MAX + SLACK_BYTES];
     private final UnsafeBuffer batch = new UnsafeBuffer(array);
     private final AuctionExecutedEncoder auctionExecuted = new AuctionExecutedEncoder();
@@ -51,6 +51,7 @@ public final class EventEncoder
     {
         this.venue = venue;
         this.output = output;
+        layouts = new EventLayouts(venue.behaviour());
     }
 
     /** Between two commands of an entry: leaves the next one room, so that few are parted. */
@@ -83,43 +84,51 @@ public final class EventEncoder
     /** Begins an event of fixed length: the caller sets what is behind its sequence and time. */
     public <E extends MessageEncoderFlyweight> E begin(final E event)
     {
-        event.wrap(batch, begin(event.sbeTemplateId(), event.sbeBlockLength(), event.sbeBlockLength()));
+        event.wrap(batch, begin(event.sbeTemplateId(), event.sbeBlockLength()));
         return event;
     }
 
-    /** The bytes of an event's fixed fields in the version that is in force. */
-    int blockLength(final int templateId, final int newestLength)
+    /** How an event looks in the version that is in force. */
+    Layout layout(final int templateId, final int newestBlockLength)
     {
-        return venue.behaviour().schema().blockLength(SCHEMA_ID, templateId, newestLength);
+        return layouts.get(templateId, newestBlockLength);
+    }
+
+    // Begins an event of fixed length, in which fields that came after its first version are zero.
+    private int begin(final int templateId, final int newestBlockLength)
+    {
+        final Layout layout = layout(templateId, newestBlockLength);
+        final int body = begin(layout, 0);
+        if (layout.firstBlockLength() < layout.blockLength())
+        {
+            clear(body + layout.firstBlockLength(), body + layout.blockLength());
+        }
+        return body;
     }
 
     /**
-     * Makes room for an event, writes header, sequence and time, and gives its body's offset. The lengths are those of
-     * the newest version. Fields that came after the event's first version are zero.
+     * Makes room for an event, writes header, sequence and time, and gives its body's offset.
+     *
+     * @param tailLength most bytes behind its fixed fields.
      */
-    int begin(final int templateId, final int newestBlockLength, final int newestBodyLength)
+    int begin(final Layout layout, final int tailLength)
     {
-        final SchemaVersion schema = venue.behaviour().schema();
-        final int blockLength = schema.blockLength(SCHEMA_ID, templateId, newestBlockLength);
-        final int bodyLength = newestBodyLength - newestBlockLength + blockLength;
+        final int eventLength = HEADER + layout.blockLength() + tailLength;
         // The end mark has to fit behind the last event.
-        if (length + HEADER + bodyLength + 1 > EventStream.BATCH_BYTES_MAX)
+        if (length + eventLength + 1 > EventStream.BATCH_BYTES_MAX)
         {
             flush();
         }
+        final long eventSeq = venue.nextEventSeq();
         if (0 == length)
         {
-            firstEventSeq = venue.eventSeq() + 1;
+            firstEventSeq = eventSeq;
         }
         lastOffset = length;
-        length += HEADER + bodyLength;
+        length += eventLength;
         final int body = lastOffset + HEADER;
-        putLong(lastOffset, blockLength | (long)templateId << 16 | (long)SCHEMA_ID << 32 | (long)schema.number() << 48);
-        if (SchemaVersion.FIRST != schema)
-        {
-            clear(body + SchemaVersion.firstBlockLength(SCHEMA_ID, templateId, blockLength), body + blockLength);
-        }
-        putLong(body + OrderAddedEncoder.eventSeqEncodingOffset(), venue.nextEventSeq());
+        putLong(lastOffset, layout.header());
+        putLong(body + OrderAddedEncoder.eventSeqEncodingOffset(), eventSeq);
         putLong(body + OrderAddedEncoder.timeNsEncodingOffset(), venue.timeNs());
         return body;
     }
@@ -134,7 +143,7 @@ public final class EventEncoder
     /** The event begun last is a report: it goes into the connection's window, and to its owner. */
     void endReport(final Connection connection)
     {
-        connection.reports().add(batch, lastOffset, length - lastOffset);
+        connection.reports().add(array, lastOffset, length - lastOffset);
         if (Connection.NO_SESSION != connection.ownerSessionId())
         {
             tell(connection.ownerSessionId());
@@ -181,8 +190,7 @@ public final class EventEncoder
     public void orderAdded(
         final long orderId, final long priceTicks, final int quantityLots, final int instrumentId, final Side side)
     {
-        final int at = begin(OrderAddedEncoder.TEMPLATE_ID, OrderAddedEncoder.BLOCK_LENGTH,
-            OrderAddedEncoder.BLOCK_LENGTH);
+        final int at = begin(OrderAddedEncoder.TEMPLATE_ID, OrderAddedEncoder.BLOCK_LENGTH);
         putLong(at + OrderAddedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderAddedEncoder.priceTicksEncodingOffset(), priceTicks);
         putLong(at + OrderAddedEncoder.quantityLotsEncodingOffset(), quantityLots);
@@ -195,8 +203,7 @@ public final class EventEncoder
         final long orderId, final long matchId, final long priceTicks, final int lastQtyLots, final int leavesQtyLots,
         final int instrumentId, final Side aggressorSide)
     {
-        final int at = begin(OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH,
-            OrderExecutedEncoder.BLOCK_LENGTH);
+        final int at = begin(OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH);
         putLong(at + OrderExecutedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderExecutedEncoder.matchIdEncodingOffset(), matchId);
         putLong(at + OrderExecutedEncoder.priceTicksEncodingOffset(), priceTicks);
@@ -210,8 +217,7 @@ public final class EventEncoder
     public void orderReduced(
         final long orderId, final int canceledLots, final int leavesQtyLots, final int instrumentId)
     {
-        final int at = begin(OrderReducedEncoder.TEMPLATE_ID, OrderReducedEncoder.BLOCK_LENGTH,
-            OrderReducedEncoder.BLOCK_LENGTH);
+        final int at = begin(OrderReducedEncoder.TEMPLATE_ID, OrderReducedEncoder.BLOCK_LENGTH);
         putLong(at + OrderReducedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderReducedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLong(at + OrderReducedEncoder.leavesQtyLotsEncodingOffset(), leavesQtyLots);
@@ -221,8 +227,7 @@ public final class EventEncoder
     /** An order left the book otherwise than by trading. */
     public void orderDeleted(final long orderId, final int canceledLots, final int instrumentId)
     {
-        final int at = begin(OrderDeletedEncoder.TEMPLATE_ID, OrderDeletedEncoder.BLOCK_LENGTH,
-            OrderDeletedEncoder.BLOCK_LENGTH);
+        final int at = begin(OrderDeletedEncoder.TEMPLATE_ID, OrderDeletedEncoder.BLOCK_LENGTH);
         putLong(at + OrderDeletedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderDeletedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putInt(at + OrderDeletedEncoder.instrumentIdEncodingOffset(), instrumentId);

@@ -2,11 +2,14 @@ package io.gavel.engine.event;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
+import io.gavel.engine.event.EventLayouts.Layout;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
+
+import static io.gavel.schema.ExecutionReportEncoder.*;
 
 /**
  * Encodes the events that are reports: the answers to commands, and what happens to orders afterwards. Each belongs to
@@ -17,8 +20,6 @@ import org.agrona.DirectBuffer;
  */
 public final class ReportEncoder
 {
-    private static final int LENGTH_MAX = ExecutionReportEncoder.BLOCK_LENGTH + 2 * ClOrdId.ENCODED_LENGTH_MAX;
-
     private final Venue venue;
     private final EventEncoder events;
     private final ClOrdId clOrdId = new ClOrdId();
@@ -27,7 +28,7 @@ public final class ReportEncoder
     private final OrderTermsEncoder orderTerms = new OrderTermsEncoder();
     // Of the ExecutionReport that is being encoded: offsets of its body, and behind its last byte.
     private int body;
-    // The client order ids begin here, so a field must not be written before its version is in force.
+    // The client order ids begin here, and overwrite the fields that are not in force yet.
     private int fieldsEnd;
     private int end;
 
@@ -43,13 +44,26 @@ public final class ReportEncoder
         final OrdStatus ordStatus, final int leavesLots)
     {
         final Orders orders = venue.orders();
-        return begin(connection, orders.participantId(slot), clientSeq, execType, ordStatus)
-            .accountId(venue.accountId(slot)).orderId(venue.pool().orderId(slot)).clOrdId(orders.clOrdId(slot, clOrdId))
-            .priceTicks(orders.isMarket(slot) ? 0 : orders.priceTicks(slot)).orderQtyLots(orders.orderQty(slot))
-            .putLong(ExecutionReportEncoder.cumQtyLotsEncodingOffset(), orders.cumQty(slot))
-            .putLong(ExecutionReportEncoder.leavesQtyLotsEncodingOffset(), leavesLots)
-            .instrumentId(orders.instrumentId(slot)).side(orders.side(slot)).ordType(orders.ordType(slot))
-            .timeInForce(orders.timeInForce(slot)).stopPriceTicks(orders.isStop(slot) ? orders.stopTicks(slot) : 0);
+        begin(connection, orders.participantId(slot), clientSeq);
+        final int at = body;
+        events.putLong(at + accountIdEncodingOffset(), venue.accountId(slot));
+        events.putLong(at + orderIdEncodingOffset(), venue.pool().orderId(slot));
+        events.putLong(at + matchIdEncodingOffset(), 0);
+        events.putLong(at + priceTicksEncodingOffset(), orders.isMarket(slot) ? 0 : orders.priceTicks(slot));
+        events.putLong(at + orderQtyLotsEncodingOffset(), orders.orderQty(slot));
+        events.putLong(at + lastPxTicksEncodingOffset(), 0);
+        events.putLong(at + lastQtyLotsEncodingOffset(), 0);
+        events.putLong(at + cumQtyLotsEncodingOffset(), orders.cumQty(slot));
+        events.putLong(at + leavesQtyLotsEncodingOffset(), leavesLots);
+        events.putInt(at + instrumentIdEncodingOffset(), orders.instrumentId(slot));
+        // Two bytes of the reject reason, the type and the status; then side, type, time in force and cancel reason.
+        events.putInt(at + rejectReasonEncodingOffset(), execType.value() << 16 | ordStatus.value() << 24);
+        events.putInt(at + sideEncodingOffset(),
+            orders.side(slot).value() | orders.ordType(slot).value() << 8 | orders.timeInForce(slot).value() << 16);
+        events.putLong(at + feeMinorEncodingOffset(), 0);
+        events.putLong(at + stopPriceTicksEncodingOffset(), orders.isStop(slot) ? orders.stopTicks(slot) : 0);
+        events.putByte(at + liquidityEncodingOffset(), Liquidity.NULL_VAL.value());
+        return clOrdId(orders.clOrdId(slot, clOrdId));
     }
 
     /** Emits OrderTerms, for readers of the event stream: the connection that sent the terms is not told them. */
@@ -72,30 +86,36 @@ public final class ReportEncoder
         final Connection connection, final int participantId, final long clientSeq, final ExecType execType,
         final RejectReason reason)
     {
-        return begin(connection, participantId, clientSeq, execType, OrdStatus.REJECTED).rejectReason(reason);
+        return beginBlank(connection, participantId, clientSeq, execType, OrdStatus.REJECTED).rejectReason(reason);
     }
 
     /** Begins a report with nothing in it: each number is 0, each reason NONE, all else the null value. */
-    private ReportEncoder begin(
+    private ReportEncoder beginBlank(
         final Connection connection, final int participantId, final long clientSeq, final ExecType execType,
         final OrdStatus ordStatus)
     {
-        body = events.begin(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH, LENGTH_MAX);
-        fieldsEnd = body + events.blockLength(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH);
+        begin(connection, participantId, clientSeq);
         end = fieldsEnd + 2;
-        events.clear(body + ExecutionReportEncoder.reportSeqEncodingOffset(), end);
-        if (0 != venue.lineage().epoch())
-        {
-            putInt(ExecutionReportEncoder.epochEncodingOffset(), venue.lineage().epoch());
-        }
-        return putLong(ExecutionReportEncoder.reportSeqEncodingOffset(), connection.reports().last() + 1)
-            .putLong(ExecutionReportEncoder.clientSeqEncodingOffset(), clientSeq)
-            .putInt(ExecutionReportEncoder.participantIdEncodingOffset(), participantId)
-            .putInt(ExecutionReportEncoder.senderIdEncodingOffset(), connection.participantId())
-            .putInt(ExecutionReportEncoder.connectionIdEncodingOffset(), connection.connectionId())
-            .putByte(ExecutionReportEncoder.execTypeEncodingOffset(), execType.value())
-            .putByte(ExecutionReportEncoder.ordStatusEncodingOffset(), ordStatus.value()).side(Side.NULL_VAL)
-            .ordType(OrdType.NULL_VAL).timeInForce(TimeInForce.NULL_VAL).liquidity(Liquidity.NULL_VAL);
+        events.clear(body + accountIdEncodingOffset(), body + senderIdEncodingOffset());
+        events.clear(fieldsEnd, end);
+        return putByte(execTypeEncodingOffset(), execType.value()).putByte(ordStatusEncodingOffset(), ordStatus.value())
+            .side(Side.NULL_VAL).ordType(OrdType.NULL_VAL).timeInForce(TimeInForce.NULL_VAL)
+            .liquidity(Liquidity.NULL_VAL);
+    }
+
+    // Writes whose report it is. The caller writes each byte from the account to the liquidity, and the ids.
+    private void begin(final Connection connection, final int participantId, final long clientSeq)
+    {
+        final Layout layout = events.layout(TEMPLATE_ID, BLOCK_LENGTH);
+        final int at = events.begin(layout, 2 * ClOrdId.ENCODED_LENGTH_MAX);
+        body = at;
+        fieldsEnd = at + layout.blockLength();
+        events.putLong(at + reportSeqEncodingOffset(), connection.reports().last() + 1);
+        events.putLong(at + clientSeqEncodingOffset(), clientSeq);
+        events.putInt(at + participantIdEncodingOffset(), participantId);
+        events.putInt(at + connectionIdEncodingOffset(), connection.connectionId());
+        events.putInt(at + senderIdEncodingOffset(), connection.participantId());
+        events.putInt(at + epochEncodingOffset(), venue.lineage().epoch());
     }
 
     /** The report that was begun is whole. */
@@ -112,7 +132,7 @@ public final class ReportEncoder
     {
         final Connection connection = venue.participants().connection(trade.connection(side));
         final int accountId = trade.accountId(side);
-        begin(connection, venue.accounts().participantId(accountId), 0, execType, OrdStatus.NULL_VAL)
+        beginBlank(connection, venue.accounts().participantId(accountId), 0, execType, OrdStatus.NULL_VAL)
             .accountId(accountId).orderId(trade.orderId(side)).clOrdId(trade.clOrdId(side, clOrdId))
             .matchId(trade.matchId())
             .lastPxTicks(trade.priceTicks()).lastQtyLots(trade.lots()).instrumentId(trade.instrumentId()).side(side)
@@ -140,9 +160,10 @@ public final class ReportEncoder
     public void statusToOwner(
         final Connection changedBy, final int slot, final OrdStatus ordStatus, final int leavesLots)
     {
-        final Connection owner = venue.participants().connection(venue.orders().connection(slot));
-        if (owner != changedBy)
+        final int handle = venue.orders().connection(slot);
+        if (handle != changedBy.handle())
         {
+            final Connection owner = venue.participants().connection(handle);
             order(owner, 0, slot, ExecType.ORDER_STATUS, ordStatus, leavesLots);
             end(owner);
         }
@@ -187,12 +208,12 @@ public final class ReportEncoder
 
     public ReportEncoder accountId(final long value)
     {
-        return putLong(ExecutionReportEncoder.accountIdEncodingOffset(), value);
+        return putLong(accountIdEncodingOffset(), value);
     }
 
     public ReportEncoder orderId(final long value)
     {
-        return putLong(ExecutionReportEncoder.orderIdEncodingOffset(), value);
+        return putLong(orderIdEncodingOffset(), value);
     }
 
     /** Sets the field, and that there is no {@link #origClOrdId(ClOrdId)}. */
@@ -223,73 +244,73 @@ public final class ReportEncoder
 
     public ReportEncoder matchId(final long value)
     {
-        return putLong(ExecutionReportEncoder.matchIdEncodingOffset(), value);
+        return putLong(matchIdEncodingOffset(), value);
     }
 
     public ReportEncoder priceTicks(final long value)
     {
-        return putLong(ExecutionReportEncoder.priceTicksEncodingOffset(), value);
+        return putLong(priceTicksEncodingOffset(), value);
     }
 
     public ReportEncoder orderQtyLots(final long value)
     {
-        return putLong(ExecutionReportEncoder.orderQtyLotsEncodingOffset(), value);
+        return putLong(orderQtyLotsEncodingOffset(), value);
     }
 
     public ReportEncoder lastPxTicks(final long value)
     {
-        return putLong(ExecutionReportEncoder.lastPxTicksEncodingOffset(), value);
+        return putLong(lastPxTicksEncodingOffset(), value);
     }
 
     public ReportEncoder lastQtyLots(final long value)
     {
-        return putLong(ExecutionReportEncoder.lastQtyLotsEncodingOffset(), value);
+        return putLong(lastQtyLotsEncodingOffset(), value);
     }
 
     public ReportEncoder instrumentId(final int value)
     {
-        return putInt(ExecutionReportEncoder.instrumentIdEncodingOffset(), value);
+        return putInt(instrumentIdEncodingOffset(), value);
     }
 
     public ReportEncoder rejectReason(final RejectReason value)
     {
-        return putByte(ExecutionReportEncoder.rejectReasonEncodingOffset(), value.value())
-            .putByte(ExecutionReportEncoder.rejectReasonEncodingOffset() + 1, value.value() >> Byte.SIZE);
+        return putByte(rejectReasonEncodingOffset(), value.value())
+            .putByte(rejectReasonEncodingOffset() + 1, value.value() >> Byte.SIZE);
     }
 
     public ReportEncoder side(final Side value)
     {
-        return putByte(ExecutionReportEncoder.sideEncodingOffset(), value.value());
+        return putByte(sideEncodingOffset(), value.value());
     }
 
     public ReportEncoder ordType(final OrdType value)
     {
-        return putByte(ExecutionReportEncoder.ordTypeEncodingOffset(), value.value());
+        return putByte(ordTypeEncodingOffset(), value.value());
     }
 
     public ReportEncoder timeInForce(final TimeInForce value)
     {
-        return putByte(ExecutionReportEncoder.timeInForceEncodingOffset(), value.value());
+        return putByte(timeInForceEncodingOffset(), value.value());
     }
 
     public ReportEncoder cancelReason(final CancelReason value)
     {
-        return putByte(ExecutionReportEncoder.cancelReasonEncodingOffset(), value.value());
+        return putByte(cancelReasonEncodingOffset(), value.value());
     }
 
     public ReportEncoder feeMinor(final long value)
     {
-        return putLong(ExecutionReportEncoder.feeMinorEncodingOffset(), value);
+        return putLong(feeMinorEncodingOffset(), value);
     }
 
     public ReportEncoder stopPriceTicks(final long value)
     {
-        return putLong(ExecutionReportEncoder.stopPriceTicksEncodingOffset(), value);
+        return putLong(stopPriceTicksEncodingOffset(), value);
     }
 
     public ReportEncoder liquidity(final Liquidity value)
     {
-        return putByte(ExecutionReportEncoder.liquidityEncodingOffset(), value.value());
+        return putByte(liquidityEncodingOffset(), value.value());
     }
 
     private ReportEncoder putLong(final int field, final long value)

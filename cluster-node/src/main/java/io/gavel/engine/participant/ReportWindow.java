@@ -26,13 +26,25 @@ public final class ReportWindow extends Window
     /** Keeps the next report, header and body. */
     public void add(final DirectBuffer source, final int offset, final int length)
     {
+        records.putBytes(begin(length), source, offset, length);
+    }
+
+    /** The same from an array, which is copied faster. */
+    public void add(final byte[] source, final int offset, final int length)
+    {
+        final int at = begin(length);
+        System.arraycopy(source, offset, records.byteArray(), at, length);
+    }
+
+    private int begin(final int length)
+    {
         if (length > REPORT_LENGTH_MAX)
         {
             throw new InvariantViolation("report: expected at most " + REPORT_LENGTH_MAX + " bytes, actual " + length);
         }
         final int at = next();
         records.putInt(at, length);
-        records.putBytes(at + PREFIX, source, offset, length);
+        return at + PREFIX;
     }
 
     @Override

@@ -1,0 +1,47 @@
+package io.gavel.engine.event;
+
+import io.gavel.engine.Behaviour;
+import io.gavel.schema.OrderAddedEncoder;
+import io.gavel.venue.SchemaVersion;
+
+/** How events look in the version that is in force. Each is looked up once after an activation. */
+final class EventLayouts
+{
+    private static final int SCHEMA_ID = OrderAddedEncoder.SCHEMA_ID;
+    private static final int TEMPLATES = 256;
+
+    private final Behaviour behaviour;
+    private final Layout[] layouts = new Layout[TEMPLATES];
+
+    /**
+     * One kind of event in one version.
+     *
+     * @param header           the eight bytes that it begins with.
+     * @param blockLength      bytes of its fixed fields.
+     * @param firstBlockLength the same in the version that added it.
+     */
+    record Layout(SchemaVersion schema, long header, int blockLength, int firstBlockLength)
+    {
+    }
+
+    EventLayouts(final Behaviour behaviour)
+    {
+        this.behaviour = behaviour;
+    }
+
+    Layout get(final int templateId, final int newestBlockLength)
+    {
+        final Layout layout = layouts[templateId];
+        return null != layout && behaviour.schema() == layout.schema ? layout : lookUp(templateId, newestBlockLength);
+    }
+
+    private Layout lookUp(final int templateId, final int newestBlockLength)
+    {
+        final SchemaVersion schema = behaviour.schema();
+        final int blockLength = schema.blockLength(SCHEMA_ID, templateId, newestBlockLength);
+        final long header = blockLength | (long)templateId << 16 | (long)SCHEMA_ID << 32 | (long)schema.number() << 48;
+        layouts[templateId] = new Layout(
+            schema, header, blockLength, SchemaVersion.firstBlockLength(SCHEMA_ID, templateId, blockLength));
+        return layouts[templateId];
+    }
+}
