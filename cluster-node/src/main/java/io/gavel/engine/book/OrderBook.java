@@ -37,7 +37,7 @@ public final class OrderBook
      */
     public boolean canRest(final Side side, final long priceTicks)
     {
-        return pool.hasRoomForAnyLevel && pool.hasBytesForLevel() || hasLevel(side, priceTicks);
+        return pool.hasRoomForNewLevel || hasLevel(side, priceTicks);
     }
 
     /** Whether orders rest at a price. */
@@ -92,6 +92,7 @@ public final class OrderBook
             throw cannotRest(order, priceTicks, lots);
         }
         final int page = pool.findOrAddPage(sides, PriceTree.at(side), PriceTree.key(side, priceTicks));
+        pool.onPagesChanged();
         pages = PageTable.with(pages, side.ordinal(), page, pool);
         rest(order, side, priceTicks, lots);
     }
@@ -187,6 +188,7 @@ public final class OrderBook
     {
         if (pool.remove(sides, side, level))
         {
+            pool.onPagesChanged();
             PageTable.remove(pages, side >> PriceTree.SIDE_SHIFT, Nodes.page(level), key);
         }
     }

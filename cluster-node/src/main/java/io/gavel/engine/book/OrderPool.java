@@ -38,6 +38,9 @@ public final class OrderPool extends PriceTree
     // A slot whose generations are used up: it is neither free nor allocated, and stays so.
     private static final int RETIRED = Integer.MIN_VALUE;
 
+    /** Whether a level fits at any price, in the trees and in the capacity. */
+    boolean hasRoomForNewLevel = true;
+
     private int slotCount;
     private int freeOrder = NIL;
     private int allocatedCount;
@@ -102,12 +105,14 @@ public final class OrderPool extends PriceTree
     public void limitLevels(final long peakBytesMax)
     {
         levelBytesMax = peakBytesMax;
+        onPagesChanged();
     }
 
-    boolean hasBytesForLevel()
+    /** Pages come and go far less often than orders ask for room. */
+    void onPagesChanged()
     {
         final long after = levelBytes(Math.max(pagesPeak, pageCount() + 1), Math.max(chargePeak, charge + HEIGHT_MAX));
-        return after <= levelBytesMax || after == levelPeakBytes();
+        hasRoomForNewLevel = hasRoomForAnyLevel && (after <= levelBytesMax || after == levelPeakBytes());
     }
 
     public int pagesPeak()
@@ -125,6 +130,7 @@ public final class OrderPool extends PriceTree
     {
         pagesPeak = Math.max(pages, pageCount());
         chargePeak = Math.max(treeNodes, charge);
+        onPagesChanged();
     }
 
     /** Whether {@link #allocate()} would give nothing. */
