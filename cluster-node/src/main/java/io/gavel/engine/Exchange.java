@@ -136,13 +136,13 @@ public final class Exchange
             // The log's time says which phase it is, also where the timer is late.
             onTimer(venue.timers().id(Timers.CALENDAR), nowNs);
         }
-        venue.advanceTime(nowNs);
+        frame.wrap(buffer, offset, length, venue.behaviour().schema());
+        venue.advanceTime(nowNs, InboundMessage.Kind.ORDER == frame.kind());
         if (NodeNotice.isNotice(buffer, offset, length) && venue.behaviour().version() >= Behaviour.FIFTH)
         {
             NodeNotice.decode(buffer, offset).applyTo(venue.capacity());
             return;
         }
-        frame.wrap(buffer, offset, length, venue.behaviour().schema());
         final boolean isWhole = RejectReason.NONE == frame.reason();
         final Session session = venue.sessions().get(sessionId);
         if (null == session && venue.behaviour().version() >= Behaviour.SECOND)

@@ -137,9 +137,21 @@ public record Venue(
     /** An input begins. Time moves on; one that is earlier than what was seen is ignored. */
     void advanceTime(final long nowNs)
     {
+        advanceTime(nowNs, false);
+    }
+
+    void advanceTime(final long nowNs, final boolean isOrderCommand)
+    {
         counts.previousTimeNs = counts.timeNs;
         counts.timeNs = Math.max(counts.timeNs, nowNs);
-        counts.capacity.beginInput(this);
+        if (isOrderCommand)
+        {
+            counts.capacity.beginOrderCommand(this);
+        }
+        else
+        {
+            counts.capacity.beginInput(this);
+        }
     }
 
     /** The last event's number: 0 before the first. */

@@ -1,7 +1,9 @@
 package io.gavel.engine.capacity;
 
 import io.gavel.engine.Venue;
+import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.SnapshotCapacityDecoder;
 import io.gavel.schema.SnapshotCapacityEncoder;
@@ -16,6 +18,9 @@ public final class Capacity
     public static final int TIGHT_PERCENT = 80;
 
     private static final Table[] TABLES = Table.values();
+    // Whatever a command on orders adds to the tables comes with an event. No event stands for more than this.
+    private static final int EVENT_BYTES_MAX = Table.ORDER_BYTES + OrderPool.LEVEL_BYTES_MAX +
+        2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES);
 
     private final long[] shareBytes = new long[TABLES.length];
     private final long[] liveBytes = new long[TABLES.length];
@@ -31,6 +36,8 @@ public final class Capacity
     private long olderIdBytes;
     private long usedBytes;
     private boolean isTight;
+    // Invariant: commands on orders make nothing tight before the events reach this number.
+    private long roomyBelowSeq;
 
     /** The capacity; 0 where there is none yet, and nothing is refused for it. */
     public long bytes()
@@ -41,6 +48,7 @@ public final class Capacity
     public void bytes(final long capacityBytes)
     {
         bytes = capacityBytes;
+        roomyBelowSeq = 0;
         for (final Table table : TABLES)
         {
             shareBytes[table.ordinal()] = table.shareBytes(capacityBytes);
@@ -113,12 +121,36 @@ public final class Capacity
     /** Before each input: notes what the tables take, and tells the books how far their levels may grow. */
     public void beginInput(final Venue venue)
     {
+        roomyBelowSeq = 0;
         if (0 != bytes)
         {
             measure(venue);
             venue.pool().limitLevels(Math.min(
                 shareBytes(Table.PRICE_LEVELS), heldBytes(Table.PRICE_LEVELS) + bytes - usedBytes));
         }
+    }
+
+    /**
+     * The same before a command on orders. It measures only where the events since could have made something tight:
+     * until then nobody is refused, and the levels have their whole share.
+     */
+    public void beginOrderCommand(final Venue venue)
+    {
+        if (venue.eventSeq() >= roomyBelowSeq)
+        {
+            beginInput(venue);
+            roomyBelowSeq = venue.eventSeq() + bytesUntilTight() / EVENT_BYTES_MAX;
+        }
+    }
+
+    private long bytesUntilTight()
+    {
+        long least = bytes / 100 * TIGHT_PERCENT - usedBytes;
+        for (final Table table : TABLES)
+        {
+            least = Math.min(least, shareBytes(table) / 100 * TIGHT_PERCENT - liveBytes(table));
+        }
+        return least;
     }
 
     /** Notes what the tables take now, for the methods below. It changes no state. */
