@@ -46,6 +46,13 @@ public final class ClOrdId
     public ClOrdId read(final DirectBuffer buffer, final int at, final long salt)
     {
         final int length = buffer.getByte(at) & 0xFF;
+        if (0 == length)
+        {
+            words[0] = 0;
+            hash = 0;
+            isValid = true;
+            return this;
+        }
         isValid = length <= LENGTH_MAX && read(buffer, at, length, 0);
         // Most ids have one word: what is done for it is in no loop, here and wherever else ids are.
         for (int i = 1; isValid && i <= length / Long.BYTES; i++)
@@ -138,28 +145,54 @@ public final class ClOrdId
     public long key(final long salt)
     {
         final int length = (int)(words[0] & LENGTH_MASK);
-        int firstLetter = NO_LETTERS;
-        for (int at = length; at > Math.max(0, length - DECIMALS_MIN) && NO_LETTERS == firstLetter; at--)
-        {
-            final int character = character(at);
-            firstLetter = character >= 'a' ? 'a' : character < '0' || character > '9' ? 'A' : NO_LETTERS;
-        }
-        final int radix = NO_LETTERS == firstLetter ? 10 : Character.MAX_RADIX;
-        final int endMin = Math.max(0, length - (NO_LETTERS == firstLetter ? DECIMALS_MAX : LETTERS_MAX));
+        // The length, and the zeros before it, are no digits.
+        final long digits = lastEightBytes(length) ^ '0' * EACH_BYTE;
+        final long others = digits + (0x80 - 10) * EACH_BYTE & HIGHEST_BITS;
+        final int count = Math.min(DECIMALS_MAX, Long.numberOfLeadingZeros(others) >> 3);
+        return count < Math.min(DECIMALS_MIN, length) ? keyOfLetters(length, length - count, salt) :
+            hashOfRest(length - count, NO_LETTERS, salt) + decimal(digits & ~(-1L >>> count * Byte.SIZE));
+    }
+
+    // The last character is the highest byte.
+    private long lastEightBytes(final int length)
+    {
+        final int last = length / Long.BYTES;
+        final int bits = length % Long.BYTES * Byte.SIZE;
+        return words[last] << Long.SIZE - Byte.SIZE - bits | (0 == last ? 0 : words[last - 1] >>> Byte.SIZE >>> bits);
+    }
+
+    // Of eight digits, one a byte and the last the highest: they are joined to pairs, to fours, and to the whole.
+    private static long decimal(final long digits)
+    {
+        final long pairs = digits * 10 + (digits >>> 8) & 0x00FF_00FF_00FF_00FFL;
+        final long fours = pairs * 100 + (pairs >>> 16) & 0x0000_FFFF_0000_FFFFL;
+        return fours * 10_000 + (fours >>> 32) & 0xFFFF_FFFFL;
+    }
+
+    // The last character that is no digit says which case the letters have.
+    private long keyOfLetters(final int length, final int lastOtherAt, final long salt)
+    {
+        final int firstLetter = character(lastOtherAt) >= 'a' ? 'a' : 'A';
+        final int endMin = Math.max(0, length - LETTERS_MAX);
         long number = 0;
         int end = length;
-        for (long weight = 1; end > endMin && digit(character(end), firstLetter) >= 0; weight *= radix)
+        for (long weight = 1; end > endMin && digit(character(end), firstLetter) >= 0; weight *= Character.MAX_RADIX)
         {
             number += weight * digit(character(end--), firstLetter);
         }
-        // The first word has the length, and no character is zero: no two ids have the same rest and number.
+        return hashOfRest(end, firstLetter, salt) + number;
+    }
+
+    // The first word has the length, and no character is zero: no two ids have the same rest and number.
+    private long hashOfRest(final int end, final int firstLetter, final long salt)
+    {
+        final int last = end / Long.BYTES;
         long mixed = firstLetter;
-        for (int i = 0; i <= end / Long.BYTES; i++)
+        for (int i = 0; i < last; i++)
         {
-            final int keptBytes = Math.min(Long.BYTES, end + 1 - i * Long.BYTES);
-            mixed = SaltedHash.mix(words[i] & -1L >>> (Long.BYTES - keptBytes) * Byte.SIZE, salt + mixed);
+            mixed = SaltedHash.mix(words[i], salt + mixed);
         }
-        return mixed + number;
+        return SaltedHash.mix(words[last] & -1L >>> (Long.BYTES - 1 - end % Long.BYTES) * Byte.SIZE, salt + mixed);
     }
 
     // The first is at 1.

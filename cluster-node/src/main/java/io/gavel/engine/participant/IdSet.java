@@ -19,6 +19,9 @@ public final class IdSet
     private final IdTable bitmaps;
     private final long salt;
     private long count;
+    // The bitmap that was found last, which the next keys are likely to share. Forgotten when any bitmap comes or goes.
+    private long recentGroupNumber = NONE;
+    private long recentBitmap;
 
     IdSet(final IdBlocks blocks, final long salt)
     {
@@ -30,14 +33,17 @@ public final class IdSet
 
     boolean contains(final long key)
     {
-        if (0 == count)
-        {
-            return false;
-        }
+        return key >>> LOW_BITS == recentGroupNumber ? hasBit(recentBitmap, key) : 0 != count && find(key);
+    }
+
+    private boolean find(final long key)
+    {
         final long group = group(key);
         final long bitmap = bitmaps.find(group);
         if (NONE != bitmap)
         {
+            recentGroupNumber = key >>> LOW_BITS;
+            recentBitmap = bitmap;
             return hasBit(bitmap, key);
         }
         final long single = singles.find(group);
@@ -53,14 +59,16 @@ public final class IdSet
     void add(final long key)
     {
         count++;
-        final long group = group(key);
-        final long bitmap = bitmaps.find(group);
+        final boolean isRecent = key >>> LOW_BITS == recentGroupNumber;
+        final long group = isRecent ? 0 : group(key);
+        final long bitmap = isRecent ? recentBitmap : bitmaps.find(group);
         if (NONE == bitmap)
         {
             addWithoutBitmap(group, key);
         }
         else if (COMPLETE == setBit(bitmap, key))
         {
+            recentGroupNumber = NONE;
             bitmaps.remove(bitmap);
             final long groups = bitmaps.find(groups(key));
             if (NONE == groups)
@@ -83,6 +91,7 @@ public final class IdSet
         }
         else
         {
+            recentGroupNumber = NONE;
             bitmaps.add(group, 1L << blocks.get(single) | 1L << key);
             singles.remove(single);
         }
@@ -116,6 +125,7 @@ public final class IdSet
     {
         singles.clear();
         bitmaps.clear();
+        recentGroupNumber = NONE;
         count = 0;
     }
 
@@ -123,6 +133,7 @@ public final class IdSet
     {
         singles.beginDay();
         bitmaps.beginDay();
+        recentGroupNumber = NONE;
         count = 0;
     }
 
