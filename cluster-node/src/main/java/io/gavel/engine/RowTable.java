@@ -165,6 +165,12 @@ public abstract class RowTable
         return (int)get(row, 0);
     }
 
+    /** All rows, one behind the other. It is replaced when a row is made. */
+    protected final long[] cells()
+    {
+        return cells;
+    }
+
     protected final long get(final int row, final int cell)
     {
         return NIL == row ? 0 : cells[(row << rowShift) + cell];

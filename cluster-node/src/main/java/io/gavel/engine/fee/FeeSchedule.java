@@ -28,6 +28,8 @@ public final class FeeSchedule
 
     private static final int KINDS = 3;
     private static final long MILLION = 1_000_000;
+    // A notional of so many bits can be multiplied by any rate.
+    private static final int PRODUCT_FITS_BITS = 46;
 
     private final int[] common = new int[CLASSES * KINDS];
     private int[][] own = new int[16][];
@@ -39,7 +41,7 @@ public final class FeeSchedule
      */
     public static long feeMinor(final long notionalMinor, final int rate)
     {
-        return 0 == rate ? 0 :
+        return 0 == notionalMinor >>> PRODUCT_FITS_BITS ? notionalMinor * rate / MILLION :
             notionalMinor / MILLION * rate + notionalMinor % MILLION * rate / MILLION;
     }
 

@@ -8,10 +8,10 @@ import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import io.gavel.schema.RejectReason;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
 
 /** Instruments, numbered from 1 without holes. */
 public final class Instruments
@@ -22,8 +22,9 @@ public final class Instruments
     private final Assets assets;
     private final OrderPool pool;
     private final SymbolTable symbols = new SymbolTable();
-    private final Int2ObjectHashMap<Instrument> firstOfBase = new Int2ObjectHashMap<>();
-    private final List<Instrument> instruments = new ArrayList<>();
+    // By id, and by the id of the base asset; null where there is none.
+    private Instrument[] instruments = {};
+    private Instrument[] firstOfBase = {};
 
     /** No instruments; every book will take its orders from the pool. */
     public Instruments(final Assets assets, final OrderPool pool)
@@ -68,7 +69,7 @@ public final class Instruments
         final Instrument predecessor = get(symbols.newestId(buffer, offset));
         final int id = count() + 1;
         final Instrument instrument = new Instrument(id, baseAssetId, quoteAssetId, tickSize, lotSize, tickLotMinor,
-            firstOfBase.get(baseAssetId), new OrderBook(pool, id),
+            firstOfBase(baseAssetId), new OrderBook(pool, id),
             new TradingState(new OrderBook(pool, id), new OrderBook(pool, id)));
         if (null != predecessor && predecessor.trading().isDelisted)
         {
@@ -80,15 +81,22 @@ public final class Instruments
         {
             symbols.add(buffer, offset);
         }
-        instruments.add(instrument);
-        firstOfBase.put(baseAssetId, instrument);
+        instruments = with(instruments, id, instrument);
+        firstOfBase = with(firstOfBase, baseAssetId, instrument);
         return instrument;
+    }
+
+    private static Instrument[] with(final Instrument[] table, final int id, final Instrument instrument)
+    {
+        final Instrument[] grown = id < table.length ? table : Arrays.copyOf(table, 2 * id + 1);
+        grown[id] = instrument;
+        return grown;
     }
 
     /** An instrument by its id, as a command has it; null where there is none. */
     public Instrument get(final int instrumentId)
     {
-        return instrumentId > 0 && instrumentId <= count() ? instruments.get(instrumentId - 1) : null;
+        return instrumentId >= 0 && instrumentId < instruments.length ? instruments[instrumentId] : null;
     }
 
     /** Whether a symbol is new, or of a delisted instrument. All trades under a symbol are in the same assets. */
@@ -127,7 +135,7 @@ public final class Instruments
     /** The first of the instruments that trade a base asset, see {@link Instrument#nextOfBase()}. */
     public Instrument firstOfBase(final int assetId)
     {
-        return firstOfBase.get(assetId);
+        return assetId >= 0 && assetId < firstOfBase.length ? firstOfBase[assetId] : null;
     }
 
     /** The instruments that trade a base asset and are not delisted, oldest first. */

@@ -348,7 +348,8 @@ public final class OrderEntry
             venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
         final Ledger ledger = venue.accounts().balances();
         final boolean isPaidFor = Side.SELL == side ?
-            leaves - leavesBefore <= ledger.available(rows.base) / instrument.lotSize() :
+            PreTradeRisk.product(Math.max(0, leaves - leavesBefore), instrument.lotSize()) <=
+                ledger.available(rows.base) :
             OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : OpenOrders.neededMinor(
                 instrument, ticksBefore, leavesBefore, orders.feeRate(slot))) <= ledger.available(rows.quote);
         return isPaidFor ? NONE : RejectReason.INSUFFICIENT_BALANCE;

@@ -45,7 +45,9 @@ public final class DayAllowance
     /** How many of these lots may trade where each costs lotMinor, &gt; 0. */
     public int lots(final long lotMinor, final int lots)
     {
-        return leftMinor <= 0 ? 0 : (int)Math.min(lots, leftMinor / lotMinor);
+        // A division is slow, and all lots fit as a rule.
+        return leftMinor <= 0 ? 0 :
+            PreTradeRisk.product(lotMinor, lots) < leftMinor ? lots : (int)Math.min(lots, leftMinor / lotMinor);
     }
 
     /** Something traded. */

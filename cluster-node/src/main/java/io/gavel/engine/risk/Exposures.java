@@ -24,6 +24,8 @@ public final class Exposures extends RowTable
     private static final int DAY_LOTS = 5;
     private static final int DAY_NOTIONAL = 6;
     private static final int BALANCES = 7;
+    // A row is as long as a line of the cache.
+    private static final int ROW_SHIFT = 3;
 
     // Below this, idle rows are not worth the search.
     private static final int ROWS_KEPT = 1 << 16;
@@ -43,8 +45,7 @@ public final class Exposures extends RowTable
 
     Exposures(final int rowsMax)
     {
-        // A row is a line of the cache.
-        super(3, rowsMax);
+        super(ROW_SHIFT, rowsMax);
     }
 
     /** Whether another row can be made. Those without figures do not count, as no snapshot has them. */
@@ -198,17 +199,20 @@ public final class Exposures extends RowTable
 
     private void open(final int row, final Side side, final long lots, final long notionalMinor)
     {
-        final int cell = Side.BUY == side ? OPEN_BUY : OPEN_SELL;
-        final long lotsAfter = get(row, cell) + lots;
-        final long notionalAfter = get(row, OPEN_NOTIONAL) + notionalMinor;
+        final int cell = OPEN_BUY + side.ordinal();
+        final int at = row << ROW_SHIFT;
+        final long[] cells = cells();
+        final long before = cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | cells[at + OPEN_NOTIONAL];
+        final long lotsAfter = cells[at + cell] + lots;
+        final long notionalAfter = cells[at + OPEN_NOTIONAL] + notionalMinor;
         if (lotsAfter < 0 || notionalAfter < 0)
         {
             throw violation(row, lots, notionalMinor);
         }
-        final boolean wasOpen = isOpen(row);
-        set(row, cell, lotsAfter);
-        set(row, OPEN_NOTIONAL, notionalAfter);
-        if (wasOpen != isOpen(row))
+        cells[at + cell] = lotsAfter;
+        cells[at + OPEN_NOTIONAL] = notionalAfter;
+        final boolean wasOpen = 0 != before;
+        if (wasOpen != (0 != (cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | notionalAfter)))
         {
             openRows += wasOpen ? -1 : 1;
             addLive(hasTraded(row) ? 0 : wasOpen ? -1 : 1);
@@ -219,6 +223,15 @@ public final class Exposures extends RowTable
     public void onTrade(final int row, final long lots, final long notionalMinor)
     {
         requirePositive(row, lots, notionalMinor);
+        final int at = row << ROW_SHIFT;
+        final long[] cells = cells();
+        if (day == cells[at + DAY] && 0 != cells[at + DAY_LOTS])
+        {
+            // It is not idle, before or after.
+            cells[at + DAY_LOTS] = sum(cells[at + DAY_LOTS], lots);
+            cells[at + DAY_NOTIONAL] = sum(cells[at + DAY_NOTIONAL], notionalMinor);
+            return;
+        }
         restoreDay(row, sum(dayTradedLots(row), lots), sum(dayTradedNotionalMinor(row), notionalMinor));
     }
 

@@ -25,7 +25,7 @@ public final class KillSwitches
     /** {@link #BY_VENUE}, {@link #BY_TRADER}, both, or 0 for nobody. */
     public int engagedBy(final Scope scope, final int ownerId)
     {
-        return engaged.get(key(scope, ownerId));
+        return engaged.isEmpty() ? 0 : engaged.get(key(scope, ownerId));
     }
 
     public void set(final Scope scope, final int ownerId, final int engagedBy)

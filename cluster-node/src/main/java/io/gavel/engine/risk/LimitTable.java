@@ -31,6 +31,7 @@ public final class LimitTable
 
     private Owner[] owners = new Owner[64];
     private int rowCount;
+    private final long[] merged = new long[TYPES.length];
 
     /** Limits of one account or participant. */
     private static final class Owner
@@ -39,16 +40,18 @@ public final class LimitTable
         private int[] instruments = { 0 };
         private final long[] each = NO_LIMITS.clone();
         private final List<long[]> limits = new ArrayList<>(List.of(each));
+        // Whether it ever had a limit of a single instrument, as few have.
+        private boolean hasOwn;
         private int burst;
+        // Between two orders at its ORDER_RATE.
+        private long intervalNs;
         private long arrivalNs;
         private int count;
 
         private long[] get(final int instrumentId)
         {
-            // Few owners have limits of a single instrument.
-            final int at = 0 == instrumentId || 1 == instruments.length ? 0 :
-                Arrays.binarySearch(instruments, instrumentId);
-            return 0 == instrumentId ? each : at > 0 ? limits.get(at) : NO_LIMITS;
+            final int at = Arrays.binarySearch(instruments, instrumentId);
+            return at < 0 ? NO_LIMITS : limits.get(at);
         }
 
         private void set(final int instrumentId, final LimitType type, final long value)
@@ -57,6 +60,7 @@ public final class LimitTable
             if (at < 0)
             {
                 at = -at - 1;
+                hasOwn = true;
                 final int[] before = instruments;
                 instruments = Arrays.copyOf(before, before.length + 1);
                 System.arraycopy(before, at, instruments, at + 1, before.length - at);
@@ -115,6 +119,7 @@ public final class LimitTable
         if (isRate)
         {
             owner.burst = burst;
+            owner.intervalNs = value > 0 ? NS_PER_SECOND / value : 0;
             owner.arrivalNs = 0;
         }
         owners[ownerId] = 0 == owner.count ? null : owner;
@@ -122,13 +127,23 @@ public final class LimitTable
 
     private long get(final int ownerId, final int instrumentId, final LimitType type)
     {
-        return get(ownerId, instrumentId)[type.value()];
+        return hasLimits(ownerId) ? owners[ownerId].get(instrumentId)[type.value()] : NONE;
     }
 
-    /** An owner's limits in an instrument, by type, {@link #NONE} where there is none: to read only. */
-    long[] get(final int ownerId, final int instrumentId)
+    /** All that {@link #limit} gives, by type, for an owner who has limits: to read only, until the next call. */
+    long[] binding(final int ownerId, final int instrumentId)
     {
-        return hasLimits(ownerId) ? owners[ownerId].get(instrumentId) : NO_LIMITS;
+        final Owner owner = owners[ownerId];
+        return owner.hasOwn ? merge(owner.get(instrumentId), owner.each) : owner.each;
+    }
+
+    private long[] merge(final long[] own, final long[] each)
+    {
+        for (int type = 0; type < merged.length; type++)
+        {
+            merged[type] = NONE == own[type] ? each[type] : own[type];
+        }
+        return merged;
     }
 
     public boolean hasLimits(final int ownerId)
@@ -139,26 +154,30 @@ public final class LimitTable
     /** The limit that binds an owner in an instrument: the instrument's own, else that for each; or {@link #NONE}. */
     public long limit(final int ownerId, final int instrumentId, final LimitType type)
     {
-        final long own = get(ownerId, instrumentId, type);
-        return NONE == own ? get(ownerId, 0, type) : own;
+        if (!hasLimits(ownerId))
+        {
+            return NONE;
+        }
+        final Owner owner = owners[ownerId];
+        final long own = owner.hasOwn ? owner.get(instrumentId)[type.value()] : NONE;
+        return NONE == own ? owner.each[type.value()] : own;
     }
 
     /** Lets an order through, and counts it, where the owner's ORDER_RATE does; false where it has to be refused. */
     public boolean acquire(final int ownerId, final long nowNs)
     {
-        final long rate = get(ownerId, 0, LimitType.ORDER_RATE);
+        final long rate = hasLimits(ownerId) ? owners[ownerId].each[LimitType.ORDER_RATE.value()] : NONE;
         if (rate <= 0)
         {
             return NONE == rate;
         }
         final Owner owner = owners[ownerId];
-        final long intervalNs = NS_PER_SECOND / rate;
         final long arrivalNs = Math.max(owner.arrivalNs, nowNs);
-        if (arrivalNs - nowNs > (owner.burst - 1) * intervalNs)
+        if (arrivalNs - nowNs > (owner.burst - 1) * owner.intervalNs)
         {
             return false;
         }
-        owner.arrivalNs = arrivalNs + intervalNs;
+        owner.arrivalNs = arrivalNs + owner.intervalNs;
         return true;
     }
 

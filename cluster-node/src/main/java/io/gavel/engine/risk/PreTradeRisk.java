@@ -16,9 +16,8 @@ import io.gavel.schema.Side;
 public final class PreTradeRisk
 {
     private final Venue venue;
-    // Whose limits are being checked, and for what: those in its instrument, and those in each.
-    private long[] own;
-    private long[] each;
+    // Whose limits are being checked, and for what.
+    private long[] limits;
     private Exposures exposures;
     private int ownerId;
     private Instrument instrument;
@@ -89,22 +88,22 @@ public final class PreTradeRisk
             RejectReason.NONE;
     }
 
-    private void take(final LimitTable limits, final Exposures ofOwners, final int owner)
+    private void take(final LimitTable table, final Exposures ofOwners, final int owner)
     {
-        own = limits.get(owner, instrument.instrumentId());
-        each = limits.get(owner, 0);
+        limits = table.binding(owner, instrument.instrumentId());
         exposures = ofOwners;
         ownerId = owner;
     }
 
     private long limit(final LimitType type)
     {
-        return LimitTable.NONE == own[type.value()] ? each[type.value()] : own[type.value()];
+        return limits[type.value()];
     }
 
     private boolean exceeds(final long value, final LimitType type)
     {
-        return LimitTable.NONE != limit(type) && value > limit(type);
+        final long limit = limit(type);
+        return LimitTable.NONE != limit && value > limit;
     }
 
     // Whatever may come in counts, from all instruments that trade the same asset.
@@ -125,7 +124,8 @@ public final class PreTradeRisk
         return mostMinor > product(limit(LimitType.MAX_POSITION_LOTS), instrument.lotSize());
     }
 
-    private static long product(final long a, final long b)
+    /** A product of numbers from 0 that stops at the most that a long holds. */
+    public static long product(final long a, final long b)
     {
         final long product = a * b;
         return 0 != Math.multiplyHigh(a, b) || product < 0 ? Long.MAX_VALUE : product;
