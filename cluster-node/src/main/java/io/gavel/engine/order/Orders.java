@@ -2,6 +2,7 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.*;
@@ -38,34 +39,27 @@ public final class Orders implements ExpiryQueue.Terms
         SelfTradePrevention.DECREMENT_AND_CANCEL };
     static final PostOnly[] POST_ONLY = { PostOnly.NONE, PostOnly.REJECT, PostOnly.REPRICE };
 
-    // Fields of a record, in ints. What each command asks comes first, so that it lies in one line of the cache.
-    private static final int CL_ORD_ID_HASH = 0;
-    private static final int ENTRY_SEQ = 2;
-    private static final int PRICE = 4;
-    private static final int ORDER_QTY = 6;
-    private static final int CUM_QTY = 7;
-    private static final int CONNECTION = 8;
+    // Fields of a record, in ints. What each command asks comes first.
+    private static final int FLAGS = 0;
+    private static final int CL_ORD_ID_HASH = 1;
+    private static final int PRICE = 2;
+    private static final int ORDER_QTY = 4;
+    private static final int CUM_QTY = 5;
+    private static final int CONNECTION = 6;
     // The instrument's id less 1, and above it the owner's: 16 bits each.
-    private static final int INSTRUMENT_AND_OWNER = 9;
-    private static final int FLAGS = 10;
-    private static final int NEXT_IN_BUCKET = 11;
+    private static final int INSTRUMENT_AND_OWNER = 7;
     // Rows of the ledger and of the exposures.
-    private static final int QUOTE_ROW = 12;
-    private static final int BASE_ROW = 13;
-    private static final int ACCOUNT_EXPOSURE = 14;
-    private static final int PARTICIPANT_EXPOSURE = 15;
+    private static final int QUOTE_ROW = 8;
+    private static final int BASE_ROW = 9;
+    private static final int ACCOUNT_EXPOSURE = 10;
+    private static final int PARTICIPANT_EXPOSURE = 11;
     /** The first word of the id, which is all of most. */
-    private static final int CL_ORD_ID = 16;
-    private static final int FEE_RATE = 18;
-    private static final int HEAP_POSITION = 19;
-    private static final int EXPIRE_TIME = 20;
-    private static final int STOP_PRICE = 22;
-    private static final int DISPLAY_QTY = 24;
-    private static final int MIN_QTY = 25;
-    private static final int ENTRY_TIME = 26;
-    private static final int TRAIL = 28;
-    private static final int STOP_LIMIT = 30;
-    private static final int RECORD_SHIFT = 5;
+    private static final int CL_ORD_ID = 12;
+    private static final int FEE_RATE = 14;
+    private static final int NEXT_IN_BUCKET = 15;
+    private static final int ENTRY_SEQ = 16;
+    private static final int ENTRY_TIME = 18;
+    private static final int RECORD_FIELDS = 20;
     private static final int MORE_WORDS = ClOrdId.WORDS_MAX - 1;
 
     // What the flags hold.
@@ -85,6 +79,18 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int OF_BRACKET = 1 << 21;
     private static final int IF_TOUCHED = 1 << 22;
     private static final int POST_ONLY_MASK = 3 << POST_ONLY_SHIFT;
+    // No snapshot has this one. Without it all rare terms are 0, whatever their memory has.
+    private static final int HAS_RARE_TERMS = 1 << 30;
+
+    // The rare terms, in longs.
+    private static final int STOP_PRICE = 0;
+    private static final int TRAIL = 1;
+    private static final int STOP_LIMIT = 2;
+    private static final int EXPIRE_TIME = 3;
+    private static final int DISPLAY_QTY = 4;
+    private static final int MIN_QTY = 5;
+    private static final int HEAP_POSITION = 6;
+    private static final int RARE_FIELDS = 7;
 
     // Fields of a bracket, in longs.
     private static final int PARENT = 0;
@@ -96,21 +102,20 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int CHUNK_BITS = 12;
     private static final int CHUNK_MASK = (1 << CHUNK_BITS) - 1;
     private static final int BUCKETS_MAX = 1 << 24;
+    private static final int SLOT_BITS = Integer.numberOfTrailingZeros(Limits.ORDERS_MAX);
+    private static final int SLOT_MASK = Limits.ORDERS_MAX - 1;
 
     private int[][] chunks = new int[1][];
     // The other words of the ids, by chunk: null where none of its orders had a second one.
     private long[][] longIds = new long[1][];
     // By chunk: null where none of its orders was part of a bracket.
     private long[][] brackets = new long[1][];
+    // By chunk: null where none of its orders had a rare term.
+    private long[][] rareTerms = new long[1][];
+    // Each has the first slot of its chain, and above it a bit for each id that is or was in the chain; 0 where empty.
     private int[] buckets = new int[1 << 10];
     private int openCount;
     private int openDayCount;
-
-    /** No orders. */
-    public Orders()
-    {
-        Arrays.fill(buckets, NIL);
-    }
 
     /**
      * Begins the record of an order, with flags of {@link #flags(OrderForm)}, or as a snapshot has them.
@@ -123,22 +128,28 @@ public final class Orders implements ExpiryQueue.Terms
         final int flags, final long entrySeq)
     {
         final int chunk = slot >> CHUNK_BITS;
-        if (chunk >= chunks.length)
+        if (chunk >= chunks.length || null == chunks[chunk])
         {
-            chunks = Arrays.copyOf(chunks, Math.max(chunk + 1, chunks.length * 2));
-            longIds = Arrays.copyOf(longIds, chunks.length);
-            brackets = Arrays.copyOf(brackets, chunks.length);
-        }
-        if (null == chunks[chunk])
-        {
-            chunks[chunk] = new int[1 << CHUNK_BITS + RECORD_SHIFT];
+            addChunk(chunk);
         }
         name(slot, clOrdId);
         putLong(slot, ENTRY_SEQ, entrySeq);
         put(slot, CONNECTION, connection);
         put(slot, INSTRUMENT_AND_OWNER, participantId << Character.SIZE | instrumentId - 1);
-        put(slot, FLAGS, flags & ~LISTED);
+        put(slot, FLAGS, flags & ~(LISTED | HAS_RARE_TERMS));
         put(slot, CUM_QTY, 0);
+    }
+
+    private void addChunk(final int chunk)
+    {
+        if (chunk >= chunks.length)
+        {
+            chunks = Arrays.copyOf(chunks, Math.max(chunk + 1, chunks.length * 2));
+            longIds = Arrays.copyOf(longIds, chunks.length);
+            brackets = Arrays.copyOf(brackets, chunks.length);
+            rareTerms = Arrays.copyOf(rareTerms, chunks.length);
+        }
+        chunks[chunk] = new int[RECORD_FIELDS << CHUNK_BITS];
     }
 
     /** Sets what is seldom asked of an order. */
@@ -147,12 +158,15 @@ public final class Orders implements ExpiryQueue.Terms
         final long expireTimeNs, final int displayQty, final int minQty)
     {
         putLong(slot, ENTRY_TIME, entryTimeNs);
-        putLong(slot, STOP_PRICE, stopTicks);
-        putLong(slot, TRAIL, trail);
-        putLong(slot, STOP_LIMIT, stopLimitTicks);
-        putLong(slot, EXPIRE_TIME, expireTimeNs);
-        put(slot, DISPLAY_QTY, displayQty);
-        put(slot, MIN_QTY, minQty);
+        if (hasRareTerms(slot) || 0 != (stopTicks | trail | stopLimitTicks | expireTimeNs | displayQty | minQty))
+        {
+            putRare(slot, STOP_PRICE, stopTicks);
+            putRare(slot, TRAIL, trail);
+            putRare(slot, STOP_LIMIT, stopLimitTicks);
+            putRare(slot, EXPIRE_TIME, expireTimeNs);
+            putRare(slot, DISPLAY_QTY, displayQty);
+            putRare(slot, MIN_QTY, minQty);
+        }
     }
 
     /** Makes it part of a bracket: the exit, which has a parent, or the entry, which has the prices. */
@@ -167,7 +181,7 @@ public final class Orders implements ExpiryQueue.Terms
         brackets[chunk][at + TAKE_PROFIT] = takeProfitTicks;
         brackets[chunk][at + STOP_LOSS] = stopLossTicks;
         brackets[chunk][at + STOP_LOSS_LIMIT] = stopLossLimitTicks;
-        put(slot, FLAGS, flags(slot) | OF_BRACKET);
+        put(slot, FLAGS, get(slot, FLAGS) | OF_BRACKET);
     }
 
     /** Sets its limit and what is ordered, filled part included. */
@@ -204,7 +218,8 @@ public final class Orders implements ExpiryQueue.Terms
     /** Takes post-only and self-trade prevention from a replace. */
     void instructions(final int slot, final OrderForm form)
     {
-        put(slot, FLAGS, flags(slot) & ~(7 << STP_SHIFT | SCOPE_PARTICIPANT | POST_ONLY_MASK) | instructionFlags(form));
+        put(slot, FLAGS,
+            get(slot, FLAGS) & ~(7 << STP_SHIFT | SCOPE_PARTICIPANT | POST_ONLY_MASK) | instructionFlags(form));
     }
 
     public void fill(final int slot, final int lots)
@@ -227,7 +242,7 @@ public final class Orders implements ExpiryQueue.Terms
             grow();
         }
         link(slot);
-        put(slot, FLAGS, flags(slot) | LISTED);
+        put(slot, FLAGS, get(slot, FLAGS) | LISTED);
         openCount++;
         openDayCount += endsWithDay(slot) ? 1 : 0;
     }
@@ -236,7 +251,7 @@ public final class Orders implements ExpiryQueue.Terms
     public void close(final int slot)
     {
         unlink(slot);
-        put(slot, FLAGS, flags(slot) & ~LISTED);
+        put(slot, FLAGS, get(slot, FLAGS) & ~LISTED);
         openCount--;
         openDayCount -= endsWithDay(slot) ? 1 : 0;
     }
@@ -252,10 +267,12 @@ public final class Orders implements ExpiryQueue.Terms
     /** Finds an open order: its slot, or {@link #NIL}. */
     public int find(final int participantId, final ClOrdId clOrdId)
     {
-        final long hash = clOrdId.hash();
-        int slot = buckets[bucket(hash)];
+        final int hash = (int)clOrdId.hash();
+        final int head = buckets[bucket(hash)];
+        // The bits tell of most new ids that they are not there, with no record to wait for.
+        int slot = 0 == (head & bit(hash)) ? NIL : head & SLOT_MASK;
         while (NIL != slot &&
-            (clOrdIdHash(slot) != hash || participantId(slot) != participantId || !isNamed(slot, clOrdId)))
+            (get(slot, CL_ORD_ID_HASH) != hash || participantId(slot) != participantId || !isNamed(slot, clOrdId)))
         {
             slot = get(slot, NEXT_IN_BUCKET);
         }
@@ -273,7 +290,7 @@ public final class Orders implements ExpiryQueue.Terms
 
     private void name(final int slot, final ClOrdId clOrdId)
     {
-        putLong(slot, CL_ORD_ID_HASH, clOrdId.hash());
+        put(slot, CL_ORD_ID_HASH, (int)clOrdId.hash());
         putLong(slot, CL_ORD_ID, clOrdId.word(0));
         for (int i = 1; i < clOrdId.wordCount(); i++)
         {
@@ -303,9 +320,9 @@ public final class Orders implements ExpiryQueue.Terms
     {
         final int[] old = buckets;
         buckets = new int[old.length * 2];
-        Arrays.fill(buckets, NIL);
-        for (int slot : old)
+        for (final int head : old)
         {
+            int slot = first(head);
             while (NIL != slot)
             {
                 final int next = get(slot, NEXT_IN_BUCKET);
@@ -317,16 +334,17 @@ public final class Orders implements ExpiryQueue.Terms
 
     private void link(final int slot)
     {
-        final int bucket = bucket(clOrdIdHash(slot));
-        put(slot, NEXT_IN_BUCKET, buckets[bucket]);
-        buckets[bucket] = slot;
+        final int hash = get(slot, CL_ORD_ID_HASH);
+        final int head = buckets[bucket(hash)];
+        put(slot, NEXT_IN_BUCKET, first(head));
+        buckets[bucket(hash)] = head & ~SLOT_MASK | bit(hash) | slot;
     }
 
     private void unlink(final int slot)
     {
-        final int bucket = bucket(clOrdIdHash(slot));
+        final int bucket = bucket(get(slot, CL_ORD_ID_HASH));
         int before = NIL;
-        int at = buckets[bucket];
+        int at = first(buckets[bucket]);
         while (NIL != at && at != slot)
         {
             before = at;
@@ -336,19 +354,31 @@ public final class Orders implements ExpiryQueue.Terms
         {
             throw new InvariantViolation("order in slot " + slot + " is not in the index of open orders");
         }
+        final int next = get(slot, NEXT_IN_BUCKET);
         if (NIL == before)
         {
-            buckets[bucket] = get(slot, NEXT_IN_BUCKET);
+            buckets[bucket] = (buckets[bucket] & ~SLOT_MASK | next) & ~(next >> 31);
         }
         else
         {
-            put(before, NEXT_IN_BUCKET, get(slot, NEXT_IN_BUCKET));
+            put(before, NEXT_IN_BUCKET, next);
         }
     }
 
-    private int bucket(final long clOrdIdHash)
+    private int bucket(final int hash)
     {
-        return (int)clOrdIdHash & buckets.length - 1;
+        return hash & buckets.length - 1;
+    }
+
+    private static int bit(final int hash)
+    {
+        return 1 << SLOT_BITS + (hash >>> 29);
+    }
+
+    // NIL for an empty bucket. No branch on that, which would be guessed wrong often.
+    private static int first(final int head)
+    {
+        return head & SLOT_MASK | (head >>> SLOT_BITS) - 1 >> 31;
     }
 
     public int openCount()
@@ -373,9 +403,10 @@ public final class Orders implements ExpiryQueue.Terms
         return into;
     }
 
+    /** The lower half of its id's hash. */
     public long clOrdIdHash(final int slot)
     {
-        return getLong(slot, CL_ORD_ID_HASH);
+        return get(slot, CL_ORD_ID_HASH);
     }
 
     /** The event by which it was accepted. */
@@ -484,70 +515,70 @@ public final class Orders implements ExpiryQueue.Terms
 
     public long stopTicks(final int slot)
     {
-        return getLong(slot, STOP_PRICE);
+        return getRare(slot, STOP_PRICE);
     }
 
     void stopTicks(final int slot, final long ticks)
     {
-        putLong(slot, STOP_PRICE, ticks);
+        putRare(slot, STOP_PRICE, ticks);
     }
 
     /** The distance at which its stop price follows the last trade: above 0 ticks, below 0 basis points. */
     public long trail(final int slot)
     {
-        return getLong(slot, TRAIL);
+        return getRare(slot, TRAIL);
     }
 
     /** The limit that a {@link #isOneCancelsOther(int)} order gets when it is triggered, 0 for market. */
     public long stopLimitTicks(final int slot)
     {
-        return getLong(slot, STOP_LIMIT);
+        return getRare(slot, STOP_LIMIT);
     }
 
     /** When it ends: log time, nanoseconds; 0 for no such time. */
     @Override
     public long expireTimeNs(final int slot)
     {
-        return getLong(slot, EXPIRE_TIME);
+        return getRare(slot, EXPIRE_TIME);
     }
 
     void expireTimeNs(final int slot, final long timeNs)
     {
-        putLong(slot, EXPIRE_TIME, timeNs);
+        putRare(slot, EXPIRE_TIME, timeNs);
     }
 
     /** What it shows at a time, 0 for all. */
     public int displayQty(final int slot)
     {
-        return get(slot, DISPLAY_QTY);
+        return (int)getRare(slot, DISPLAY_QTY);
     }
 
     void displayQty(final int slot, final int lots)
     {
-        put(slot, DISPLAY_QTY, lots);
+        putRare(slot, DISPLAY_QTY, lots);
     }
 
     public int minQty(final int slot)
     {
-        return get(slot, MIN_QTY);
+        return (int)getRare(slot, MIN_QTY);
     }
 
     @Override
     public int heapPosition(final int slot)
     {
-        return get(slot, HEAP_POSITION);
+        return (int)getRare(slot, HEAP_POSITION);
     }
 
     @Override
     public void heapPosition(final int slot, final int position)
     {
-        put(slot, HEAP_POSITION, position);
+        putRare(slot, HEAP_POSITION, position);
     }
 
     /** Type, side and the like, as a snapshot has them; the methods below say what is in them. */
     public int flags(final int slot)
     {
-        return get(slot, FLAGS);
+        return get(slot, FLAGS) & ~HAS_RARE_TERMS;
     }
 
     public Side side(final int slot)
@@ -606,7 +637,7 @@ public final class Orders implements ExpiryQueue.Terms
     {
         final long limitTicks = stopLimitTicks(slot);
         final OrdType ordType = 0 == limitTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
-        put(slot, FLAGS, flags(slot) & ~(TYPE_MASK | POST_ONLY_MASK) | ordType.value() << TYPE_SHIFT);
+        put(slot, FLAGS, get(slot, FLAGS) & ~(TYPE_MASK | POST_ONLY_MASK) | ordType.value() << TYPE_SHIFT);
         putLong(slot, PRICE, limitTicks);
     }
 
@@ -636,7 +667,7 @@ public final class Orders implements ExpiryQueue.Terms
 
     void peakGone(final int slot, final boolean isGone)
     {
-        put(slot, FLAGS, flags(slot) & ~PEAK_GONE | (isGone ? PEAK_GONE : 0));
+        put(slot, FLAGS, get(slot, FLAGS) & ~PEAK_GONE | (isGone ? PEAK_GONE : 0));
     }
 
     SelfTradePrevention prevention(final int slot)
@@ -668,7 +699,7 @@ public final class Orders implements ExpiryQueue.Terms
 
     void trigger(final int slot)
     {
-        put(slot, FLAGS, flags(slot) & ~WATCHED | TRIGGERED);
+        put(slot, FLAGS, get(slot, FLAGS) & ~WATCHED | TRIGGERED);
     }
 
     /** Whether its stop price is compared with each trade: of a trailing stop, and of an order that rests meanwhile. */
@@ -685,7 +716,7 @@ public final class Orders implements ExpiryQueue.Terms
 
     void place(final int slot, final int place)
     {
-        put(slot, FLAGS, flags(slot) & ~(PLACE_MASK | PEAK_GONE) | place << PLACE_SHIFT);
+        put(slot, FLAGS, get(slot, FLAGS) & ~(PLACE_MASK | PEAK_GONE) | place << PLACE_SHIFT);
     }
 
     public boolean isListed(final int slot)
@@ -728,31 +759,62 @@ public final class Orders implements ExpiryQueue.Terms
     /** Whether it has terms for which an ExecutionReport has no field. */
     boolean hasMoreTerms(final int slot)
     {
-        return 0 != (flags(slot) & (ICEBERG | OF_BRACKET | POST_ONLY_MASK) | minQty(slot) | expireTimeNs(slot)) ||
-            isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot));
+        return 0 != (flags(slot) & (ICEBERG | OF_BRACKET | POST_ONLY_MASK)) || hasRareTerms(slot) &&
+            (0 != (minQty(slot) | expireTimeNs(slot)) || isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot)));
+    }
+
+    private boolean hasRareTerms(final int slot)
+    {
+        return 0 != (get(slot, FLAGS) & HAS_RARE_TERMS);
+    }
+
+    private long getRare(final int slot, final int field)
+    {
+        return hasRareTerms(slot) ? rareTerms[slot >> CHUNK_BITS][(slot & CHUNK_MASK) * RARE_FIELDS + field] : 0;
+    }
+
+    private void putRare(final int slot, final int field, final long value)
+    {
+        if (value != getRare(slot, field))
+        {
+            obtainRareTerms(slot)[(slot & CHUNK_MASK) * RARE_FIELDS + field] = value;
+        }
+    }
+
+    private long[] obtainRareTerms(final int slot)
+    {
+        final int chunk = slot >> CHUNK_BITS;
+        if (!hasRareTerms(slot))
+        {
+            final int at = (slot & CHUNK_MASK) * RARE_FIELDS;
+            rareTerms[chunk] = null == rareTerms[chunk] ? new long[RARE_FIELDS << CHUNK_BITS] : rareTerms[chunk];
+            Arrays.fill(rareTerms[chunk], at, at + RARE_FIELDS, 0);
+            put(slot, FLAGS, get(slot, FLAGS) | HAS_RARE_TERMS);
+        }
+        return rareTerms[chunk];
     }
 
     private int get(final int slot, final int field)
     {
-        return chunks[slot >> CHUNK_BITS][(slot & CHUNK_MASK) << RECORD_SHIFT | field];
+        return chunks[slot >> CHUNK_BITS][(slot & CHUNK_MASK) * RECORD_FIELDS + field];
     }
 
     private void put(final int slot, final int field, final int value)
     {
-        chunks[slot >> CHUNK_BITS][(slot & CHUNK_MASK) << RECORD_SHIFT | field] = value;
+        chunks[slot >> CHUNK_BITS][(slot & CHUNK_MASK) * RECORD_FIELDS + field] = value;
     }
 
     private long getLong(final int slot, final int field)
     {
         final int[] chunk = chunks[slot >> CHUNK_BITS];
-        final int at = (slot & CHUNK_MASK) << RECORD_SHIFT | field;
+        final int at = (slot & CHUNK_MASK) * RECORD_FIELDS + field;
         return (long)chunk[at + 1] << 32 | chunk[at] & 0xFFFF_FFFFL;
     }
 
     private void putLong(final int slot, final int field, final long value)
     {
         final int[] chunk = chunks[slot >> CHUNK_BITS];
-        final int at = (slot & CHUNK_MASK) << RECORD_SHIFT | field;
+        final int at = (slot & CHUNK_MASK) * RECORD_FIELDS + field;
         chunk[at] = (int)value;
         chunk[at + 1] = (int)(value >>> 32);
     }
