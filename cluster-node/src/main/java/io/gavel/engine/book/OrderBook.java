@@ -40,6 +40,22 @@ public final class OrderBook
         return pool.hasRoomForNewLevel || hasLevel(side, priceTicks);
     }
 
+    /** Reads what says where the best levels are. The result has no meaning. */
+    public long readAhead()
+    {
+        return sides[PriceTree.BEST_KEY] ^ sides[(1 << PriceTree.SIDE_SHIFT) + PriceTree.BEST];
+    }
+
+    /** The same, and the places that change where an order rests. Side and price may be any. */
+    public long readAhead(final Side side, final long priceTicks)
+    {
+        final int isSell = side.ordinal() & 1;
+        final long key = priceTicks ^ -isSell;
+        final int page = pages[PageTable.index(pages, isSell, key)];
+        final int tail = pool.get(page + 1 + ((int)key & Nodes.PAGE_MASK), Nodes.PREV);
+        return readAhead() ^ pool.get(page, Nodes.BITS) ^ pool.get(tail, Nodes.NEXT);
+    }
+
     /** Whether orders rest at a price. */
     public boolean hasLevel(final Side side, final long priceTicks)
     {

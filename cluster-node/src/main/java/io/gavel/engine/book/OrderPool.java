@@ -221,7 +221,8 @@ public final class OrderPool extends PriceTree
     public int readAround(final int order)
     {
         final int level = ofOrder(order, LEVEL);
-        return NIL == level ? 0 : get(level, COUNT) ^ get(ofOrder(order, PREV), NEXT) ^ get(ofOrder(order, NEXT), PREV);
+        return NIL == level ? 0 : get(level, COUNT) ^ get(level - 1 - (ofOrder(order, KEY_LOW) & PAGE_MASK), BITS) ^
+            get(ofOrder(order, PREV), NEXT) ^ get(ofOrder(order, NEXT), PREV);
     }
 
     /** What a book has of an order: lots, 0 while its last execution is told. */

@@ -23,6 +23,7 @@ final class Matcher implements MatchListener
     private final Trades trades;
     private final FillCheck fillCheck;
     private final DayAllowance allowance;
+    private final ReadAhead ahead;
     // Set once, by who takes instruments from phase to phase.
     Trading.Pauses pauses;
     // The order that trades.
@@ -44,6 +45,7 @@ final class Matcher implements MatchListener
         this.trades = trades;
         this.fillCheck = fillCheck;
         allowance = new DayAllowance(venue);
+        ahead = new ReadAhead(venue);
     }
 
     /** Puts an order, committed and in no book, where it belongs in its instrument's phase. Emits what comes of it. */
@@ -201,6 +203,7 @@ final class Matcher implements MatchListener
     @Override
     public int decide(final int restingOrder, final long priceTicks, final int lots)
     {
+        ahead.tradedOrder(restingOrder);
         isDecrement = false;
         if (CancelReason.SELF_TRADE == stop)
         {

@@ -31,8 +31,6 @@ public final class OpenOrders
     private final ReportEncoder reports;
     private final Indicatives indicatives;
     private final ExpiryQueue expiry;
-    // What an order leads to lies in many places of memory: read together, they are waited for once. It has no meaning.
-    private long ahead;
 
     OpenOrders(
         final Venue venue, final EngineOutput output, final EventEncoder events, final ReportEncoder reports,
@@ -52,13 +50,7 @@ public final class OpenOrders
     {
         final Orders orders = venue.orders();
         final int slot = 0 == orderId ? orders.find(participantId, clOrdId) : venue.pool().find(orderId);
-        if (Orders.NIL == slot || orders.participantId(slot) != participantId)
-        {
-            return Orders.NIL;
-        }
-        ahead = venue.pool().readAround(slot) ^ venue.accounts().balances().held(heldRow(slot)) ^
-            venue.accountExposures().openNotionalMinor(orders.accountExposure(slot));
-        return slot;
+        return Orders.NIL != slot && orders.participantId(slot) == participantId ? slot : Orders.NIL;
     }
 
     /** The worst price at which an order may trade. */
@@ -383,21 +375,15 @@ public final class OpenOrders
     /** Binds what an order needs. */
     void hold(final int slot, final Instrument instrument)
     {
-        venue.accounts().balances().hold(heldRow(slot), heldMinor(venue.orders(), slot, instrument));
+        venue.accounts().balances().hold(venue.orders().heldRow(slot), heldMinor(venue.orders(), slot, instrument));
         open(slot, instrument);
     }
 
     /** Frees what an order still binds. */
     void release(final int slot, final Instrument instrument)
     {
-        venue.accounts().balances().hold(heldRow(slot), -heldMinor(venue.orders(), slot, instrument));
+        venue.accounts().balances().hold(venue.orders().heldRow(slot), -heldMinor(venue.orders(), slot, instrument));
         close(slot, instrument, venue.orders().leavesQty(slot));
-    }
-
-    private int heldRow(final int slot)
-    {
-        final Orders orders = venue.orders();
-        return Side.BUY == orders.side(slot) ? orders.quoteRow(slot) : orders.baseRow(slot);
     }
 
     /** What an order binds: of the base asset for a sell, else of the quote asset, fees included. */

@@ -35,6 +35,7 @@ public final class OrderEntry
     private final OrderRows rows;
     private final Admission admission;
     private final ClOrdIdUse idUse;
+    private final ReadAhead ahead;
     private final OrderForm commandForm = new OrderForm();
     private final UnsafeBuffer exitId = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
     private final ClOrdId clOrdId = new ClOrdId();
@@ -61,6 +62,7 @@ public final class OrderEntry
         rows = new OrderRows(venue);
         admission = new Admission(venue);
         idUse = new ClOrdIdUse(venue, admission);
+        ahead = new ReadAhead(venue);
     }
 
     /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
@@ -72,6 +74,10 @@ public final class OrderEntry
         clOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
         instrument = venue.instruments().get(command.instrumentId());
         isReduction = false;
+        if (null != instrument && venue.accounts().exists(command.accountId()))
+        {
+            findRows((int)command.accountId(), participant.participantId(), connection);
+        }
         final RejectReason reason = check(command.accountId(), participant, connection.participantId(), isLate);
         if (NONE != reason)
         {
@@ -84,6 +90,15 @@ public final class OrderEntry
         final int slot = accept(participant, connection, command.clientSeq());
         answer.set(venue.pool().orderId(slot), venue.eventSeq(), NONE);
         matcher.enter(slot, instrument);
+    }
+
+    // Before any check, so that all that the order needs from memory is waited for at once.
+    private void findRows(final int accountId, final int participantId, final Connection connection)
+    {
+        ahead.windows(connection);
+        ahead.newOrder(participantId, instrument, form.side, form.priceTicks, clOrdId);
+        rows.find(accountId, participantId, instrument);
+        ahead.rows(rows);
     }
 
     /** Enters the exits of brackets that are due. Emits each one's acceptance or rejection, then what comes of it. */
@@ -106,10 +121,11 @@ public final class OrderEntry
         instrument = venue.instruments().get(exit.instrumentId);
         priceTicks = form.priceTicks;
         isReduction = false;
+        findRows(exit.accountId, owner.participantId(), connection);
         RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
             risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
-        reason = NONE != reason ? reason : checkMeansAndRoom(exit.accountId, owner);
+        reason = NONE != reason ? reason : checkMeansAndRoom(owner);
         if (NONE == reason)
         {
             matcher.enter(accept(owner, connection, 0), instrument);
@@ -180,7 +196,7 @@ public final class OrderEntry
         reason = NONE != reason ? reason : askMarket((int)account, participantId);
         reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(form.awaitsRise());
         reason = NONE != reason || !form.areFundsRequired ? reason : checkFunds((int)account, participantId);
-        reason = NONE != reason ? reason : checkMeansAndRoom((int)account, participant);
+        reason = NONE != reason ? reason : checkMeansAndRoom(participant);
         return NONE != reason ? reason : checkCapacity(participant);
     }
 
@@ -205,9 +221,8 @@ public final class OrderEntry
         return isStop || !instrument.book().hasLevel(side, priceTicks);
     }
 
-    private RejectReason checkMeansAndRoom(final int accountId, final Participant participant)
+    private RejectReason checkMeansAndRoom(final Participant participant)
     {
-        rows.find(accountId, participant.participantId(), instrument);
         final RejectReason reason = checkMeans(Orders.NIL, form.side, Math.max(priceTicks, form.stopLimitTicks));
         return NONE != reason ? reason : checkRoom(participant);
     }
@@ -312,7 +327,6 @@ public final class OrderEntry
         {
             return NONE;
         }
-        rows.find(accountId, participantId, instrument);
         final long balanceMinor = venue.accounts().balances().available(rows.quote);
         final int paid = fillCheck.lotsPaidFor(form, instrument, accountId,
             venue.fees().rate(participantId, instrument.trading().feeClass, FeeSchedule.TAKER), balanceMinor);
@@ -393,7 +407,11 @@ public final class OrderEntry
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
         // The limit stays behind the fixed fields: the form tells a plain replace by it.
         clOrdId.read(command.buffer(), command.limit() + 1 + command.origClOrdIdLength(), participant.hashSalt());
-        final int slot = openOrders.find(participant.participantId(), command.orderId(), origClOrdId);
+        final int slot = find(participant, connection, command.orderId());
+        if (Orders.NIL != slot)
+        {
+            ahead.movedOrder(slot, command.priceTicks());
+        }
         final RejectReason reason = check(command, participant, connection, slot);
         if (NONE != reason)
         {
@@ -536,7 +554,7 @@ public final class OrderEntry
         final Answer answer)
     {
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
-        final int slot = openOrders.find(participant.participantId(), command.orderId(), origClOrdId);
+        final int slot = find(participant, connection, command.orderId());
         final RejectReason reason = Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
             command.actingVersion() < SchemaVersion.CONDITIONS || fits(command, slot) ? NONE :
             RejectReason.ORDER_MISMATCH;
@@ -550,6 +568,17 @@ public final class OrderEntry
         }
         answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
         openOrders.end(slot, connection, command.clientSeq(), ExecType.CANCELED, CancelReason.REQUESTED);
+    }
+
+    private int find(final Participant participant, final Connection connection, final long orderId)
+    {
+        ahead.windows(connection);
+        final int slot = openOrders.find(participant.participantId(), orderId, origClOrdId);
+        if (Orders.NIL != slot)
+        {
+            ahead.openOrder(slot);
+        }
+        return slot;
     }
 
     private boolean fits(final OrderCancelRequestDecoder command, final int slot)

@@ -279,6 +279,18 @@ public final class Orders implements ExpiryQueue.Terms
         return slot;
     }
 
+    /** Reads where {@link #find} begins. The result has no meaning. */
+    int readAhead(final ClOrdId clOrdId)
+    {
+        return buckets[bucket((int)clOrdId.hash())];
+    }
+
+    /** Reads the end of an order's record, and its place in the index. */
+    int readAhead(final int slot)
+    {
+        return get(slot, RECORD_FIELDS - 1) ^ buckets[bucket(get(slot, CL_ORD_ID_HASH))];
+    }
+
     /** Makes room for so many open orders, where there are none. */
     public void reserve(final int count)
     {
@@ -485,6 +497,12 @@ public final class Orders implements ExpiryQueue.Terms
     public int baseRow(final int slot)
     {
         return get(slot, BASE_ROW);
+    }
+
+    /** The row that it holds something of: the quote asset's for a buy, the base asset's for a sell. */
+    int heldRow(final int slot)
+    {
+        return get(slot, QUOTE_ROW + (flags(slot) & 1));
     }
 
     public int accountExposure(final int slot)

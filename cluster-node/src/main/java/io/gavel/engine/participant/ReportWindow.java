@@ -17,6 +17,8 @@ public final class ReportWindow extends Window
 
     // Before each report is its length.
     private static final int PREFIX = Integer.BYTES;
+    private static final int LINE_BYTES = 64;
+    private static final int USUAL_BYTES = PREFIX + REPORT_LENGTH_MAX - 2 * ClOrdId.LENGTH_MAX + Long.BYTES;
 
     ReportWindow()
     {
@@ -45,6 +47,14 @@ public final class ReportWindow extends Window
         final int at = next();
         records.putInt(at, length);
         return at + PREFIX;
+    }
+
+    /** Reads where the next report goes, as far as most reach. The result has no meaning. */
+    public int readAhead()
+    {
+        final byte[] bytes = records.byteArray();
+        final int at = afterLast();
+        return bytes[at] ^ bytes[at + LINE_BYTES] ^ bytes[at + 2 * LINE_BYTES] ^ bytes[at + USUAL_BYTES];
     }
 
     @Override
