@@ -3,38 +3,60 @@ package io.gavel.engine.trade;
 import io.gavel.engine.ClOrdId;
 import io.gavel.schema.Side;
 
+import java.util.Arrays;
+
 /**
  * A window on one trade of a {@link TradeHistory}: what it reads and sets is there, not here. It shows another trade
  * once the history is asked for one. Price, quantity and fees are as they are after corrections.
  */
 public final class Trade
 {
+    // Fields, in longs. Where there are two, the buyer's comes first.
     private static final int PRICE = 0;
-    private static final int LOTS = 1;
-    private static final int INSTRUMENT = 2;
-    private static final int DAY = 3;
-    private static final int BUSTED = 4;
-    // The buyer's, each with the seller's behind it.
-    private static final int ORDERS = 5;
-    private static final int FEES = 7;
-    private static final int ACCOUNTS = 9;
-    private static final int CONNECTIONS = 11;
-    private static final int RATES = 13;
-    private static final int BUY_CL_ORD_ID = 15;
-    private static final int SELL_CL_ORD_ID = BUY_CL_ORD_ID + ClOrdId.WORDS_MAX;
+    private static final int ORDERS = 1;
+    private static final int FEES = 3;
+    /** The first word of each id, which is all of most. */
+    private static final int CL_ORD_IDS = 5;
+    // Fields that are half a long, counted in ints.
+    private static final int LOTS = 14;
+    private static final int INSTRUMENT = 15;
+    private static final int DAY = 16;
+    private static final int BUSTED = 17;
+    private static final int ACCOUNTS = 18;
+    private static final int CONNECTIONS = 20;
+    private static final int RATES = 22;
+    private static final int LENGTH = 12;
+    private static final int MORE_WORDS = ClOrdId.WORDS_MAX - 1;
 
-    /** Longs of a trade. */
-    static final int LENGTH = SELL_CL_ORD_ID + ClOrdId.WORDS_MAX;
-
+    private Chunk chunk;
     private long[] trades;
+    private int index;
     private int at;
     private long matchId;
 
-    Trade wrap(final long[] ofHistory, final int index, final long id)
+    /** The memory of neighbouring trades. */
+    static final class Chunk
     {
-        trades = ofHistory;
-        at = index * LENGTH;
+        static final int TRADES = 1 << 13;
+
+        private final long[] trades = new long[TRADES * LENGTH];
+        // The other words of the ids: null where none had a second one.
+        private long[] longIds;
+    }
+
+    Trade wrap(final Chunk ofHistory, final int indexInChunk, final long id)
+    {
+        chunk = ofHistory;
+        trades = ofHistory.trades;
+        index = indexInChunk;
+        at = indexInChunk * LENGTH;
         matchId = id;
+        return this;
+    }
+
+    Trade clear()
+    {
+        Arrays.fill(trades, at, at + LENGTH, 0);
         return this;
     }
 
@@ -49,13 +71,34 @@ public final class Trade
         return put(field, buy).put(field + 1, sell);
     }
 
-    private void put(final int field, final ClOrdId clOrdId)
+    private int getInt(final int field)
     {
-        put(field, clOrdId.word(0));
+        return (int)(trades[at + field / 2] >> field % 2 * Integer.SIZE);
+    }
+
+    private Trade putInt(final int field, final int value)
+    {
+        return 0 == field % 2 ? putInts(field, value, getInt(field + 1)) : putInts(field - 1, getInt(field - 1), value);
+    }
+
+    private Trade putInts(final int field, final int first, final int second)
+    {
+        return put(field / 2, (long)second << Integer.SIZE | first & 0xFFFF_FFFFL);
+    }
+
+    private void put(final Side side, final ClOrdId clOrdId)
+    {
+        put(CL_ORD_IDS + side.ordinal(), clOrdId.word(0));
         for (int i = 1; i < clOrdId.wordCount(); i++)
         {
-            put(field + i, clOrdId.word(i));
+            chunk.longIds = null == chunk.longIds ? new long[Chunk.TRADES * 2 * MORE_WORDS] : chunk.longIds;
+            chunk.longIds[wordAt(side, i)] = clOrdId.word(i);
         }
+    }
+
+    private int wordAt(final Side side, final int word)
+    {
+        return (2 * index + side.ordinal()) * MORE_WORDS + word - 1;
     }
 
     public long matchId()
@@ -75,42 +118,42 @@ public final class Trade
 
     public int lots()
     {
-        return (int)trades[at + LOTS];
+        return getInt(LOTS);
     }
 
     public Trade lots(final int value)
     {
-        return put(LOTS, value);
+        return putInt(LOTS, value);
     }
 
     public int instrumentId()
     {
-        return (int)trades[at + INSTRUMENT];
+        return getInt(INSTRUMENT);
     }
 
     public Trade instrumentId(final int value)
     {
-        return put(INSTRUMENT, value);
+        return putInt(INSTRUMENT, value);
     }
 
     public int day()
     {
-        return (int)trades[at + DAY];
+        return getInt(DAY);
     }
 
     public Trade day(final int value)
     {
-        return put(DAY, value);
+        return putInt(DAY, value);
     }
 
     public boolean busted()
     {
-        return 0 != trades[at + BUSTED];
+        return 0 != getInt(BUSTED);
     }
 
     public Trade busted(final boolean value)
     {
-        return put(BUSTED, value ? 1 : 0);
+        return putInt(BUSTED, value ? 1 : 0);
     }
 
     public long orderId(final Side side)
@@ -136,51 +179,52 @@ public final class Trade
 
     public int accountId(final Side side)
     {
-        return (int)trades[at + ACCOUNTS + side.ordinal()];
+        return getInt(ACCOUNTS + side.ordinal());
     }
 
     public Trade accounts(final int buy, final int sell)
     {
-        return put(ACCOUNTS, buy, sell);
+        return putInts(ACCOUNTS, buy, sell);
     }
 
     /** Handle of the connection that entered the order. */
     public int connection(final Side side)
     {
-        return (int)trades[at + CONNECTIONS + side.ordinal()];
+        return getInt(CONNECTIONS + side.ordinal());
     }
 
     public Trade connections(final int buy, final int sell)
     {
-        return put(CONNECTIONS, buy, sell);
+        return putInts(CONNECTIONS, buy, sell);
     }
 
     /** The rate of the fee: millionths of the notional. */
     public int rate(final Side side)
     {
-        return (int)trades[at + RATES + side.ordinal()];
+        return getInt(RATES + side.ordinal());
     }
 
     public Trade rates(final int buy, final int sell)
     {
-        return put(RATES, buy, sell);
+        return putInts(RATES, buy, sell);
     }
 
     /** The client order id at the time. */
     public ClOrdId clOrdId(final Side side, final ClOrdId into)
     {
-        final int first = at + (Side.BUY == side ? BUY_CL_ORD_ID : SELL_CL_ORD_ID);
-        for (int i = ClOrdId.wordCount(trades[first]) - 1; i >= 0; i--)
+        final long first = trades[at + CL_ORD_IDS + side.ordinal()];
+        into.word(0, first);
+        for (int i = 1; i < ClOrdId.wordCount(first); i++)
         {
-            into.word(i, trades[first + i]);
+            into.word(i, chunk.longIds[wordAt(side, i)]);
         }
         return into;
     }
 
     public Trade clOrdIds(final ClOrdId buy, final ClOrdId sell)
     {
-        put(BUY_CL_ORD_ID, buy);
-        put(SELL_CL_ORD_ID, sell);
+        put(Side.BUY, buy);
+        put(Side.SELL, sell);
         return this;
     }
 }

@@ -1,7 +1,6 @@
 package io.gavel.engine.trade;
 
 import io.gavel.engine.InvariantViolation;
-import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -15,9 +14,8 @@ public final class TradeHistory
 
     private final Trade trade = new Trade();
     private final LongUnaryOperator matchIds;
-    // Invariant: the capacity is a power of two, and a trade is at its number modulo the capacity.
-    private int capacity = 64;
-    private long[] trades = new long[capacity * Trade.LENGTH];
+    // A trade is at its number modulo TRADES_MAX. A chunk is made when it is first needed, so nothing is ever copied.
+    private final Trade.Chunk[] chunks = new Trade.Chunk[TRADES_MAX / Trade.Chunk.TRADES];
     private int count;
     private long newest;
 
@@ -41,15 +39,13 @@ public final class TradeHistory
             throw new InvariantViolation("trades: expected " + (0 == count ? "a number > 0" : newest + 1) +
                 ", actual " + matchId);
         }
-        if (count == capacity && capacity < TRADES_MAX)
+        if (null == chunks[chunk(matchId)])
         {
-            grow();
+            chunks[chunk(matchId)] = new Trade.Chunk();
         }
         count = Math.min(count + 1, TRADES_MAX);
         newest = matchId;
-        final int index = index(matchId, capacity);
-        Arrays.fill(trades, index * Trade.LENGTH, (index + 1) * Trade.LENGTH, 0);
-        return trade.wrap(trades, index, matchIds.applyAsLong(matchId));
+        return get(matchId).clear();
     }
 
     public boolean contains(final long matchId)
@@ -76,7 +72,8 @@ public final class TradeHistory
             throw new InvariantViolation("trades: expected one of " + oldest() + ".." + newest + ", actual " +
                 matchId);
         }
-        return window.wrap(trades, index(matchId, capacity), matchIds.applyAsLong(matchId));
+        final int index = (int)matchId & Trade.Chunk.TRADES - 1;
+        return window.wrap(chunks[chunk(matchId)], index, matchIds.applyAsLong(matchId));
     }
 
     public int count()
@@ -96,20 +93,8 @@ public final class TradeHistory
         return newest;
     }
 
-    private void grow()
+    private static int chunk(final long matchId)
     {
-        final long[] more = new long[trades.length * 2];
-        for (long matchId = oldest(); matchId <= newest; matchId++)
-        {
-            System.arraycopy(trades, index(matchId, capacity) * Trade.LENGTH, more,
-                index(matchId, capacity * 2) * Trade.LENGTH, Trade.LENGTH);
-        }
-        trades = more;
-        capacity *= 2;
-    }
-
-    private static int index(final long matchId, final int capacity)
-    {
-        return (int)matchId & capacity - 1;
+        return ((int)matchId & TRADES_MAX - 1) / Trade.Chunk.TRADES;
     }
 }
