@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.participant.ClOrdIdHistory;
+import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import java.lang.management.ManagementFactory;
@@ -34,7 +37,7 @@ class AllocationTest
         {
             heard[1]++;
         }
-    });
+    }, NodeBuild.newestBehaviour());
     private final CommandEncoder encoder = new CommandEncoder();
     private final OrderSpec amount = new OrderSpec();
     private final OrderSpec trailing = new OrderSpec();
@@ -48,6 +51,37 @@ class AllocationTest
     void shouldAllocateNothingOnOrderCommandsOnceWarm()
     {
         setUp();
+        // There is room for the day's client order ids before it counts.
+        final ClOrdIdHistory history = exchange.venue().participants().get(1).clOrdIds();
+        while (!history.isFull())
+        {
+            history.add(history.count());
+        }
+        history.beginDay();
+        assertRoundsAllocateNothing();
+        assertTrue(history.count() > ROUNDS, "ids must have been used");
+    }
+
+    @Test
+    void shouldAllocateNothingUnderTheNewestRulesWithCapacityLimitsAndFees()
+    {
+        exchange.onNewLeadershipTerm(++nowNs, NodeBuild.newestBehaviour());
+        exchange.venue().capacity().bytes(1L << 30);
+        setUp();
+        final AdminEncoder admin = new AdminEncoder(encoder);
+        send(1, admin.setLimit(8, Scope.PARTICIPANT, 1, 0, LimitType.MAX_POSITION_LOTS, 1L << 60, 0));
+        send(1, admin.setLimit(9, Scope.ACCOUNT, 1, 1, LimitType.MAX_DAY_NOTIONAL, 1L << 60, 0));
+        send(1, admin.setFeeAccount(10, 1));
+        send(1, admin.setFees(11, -1, 0, 10, 30, 30));
+        send(1, admin.setLimit(12, Scope.PARTICIPANT, 1, 0, LimitType.CL_ORD_ID_WINDOW, ROUNDS, 0));
+        assertRoundsAllocateNothing();
+        assertEquals(3, exchange.venue().participantLimits().rowCount() + exchange.venue().accountLimits().rowCount());
+        assertTrue(exchange.venue().fees().isSet(-1, 0));
+        assertEquals(ROUNDS, exchange.venue().participants().get(1).usedIds().generation(1).count());
+    }
+
+    private void assertRoundsAllocateNothing()
+    {
         amount.type = OrdType.MARKET;
         amount.lots = 0;
         amount.amount = 30_000;
@@ -61,13 +95,7 @@ class AllocationTest
         either.stop = 103;
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long thread = Thread.currentThread().getId();
-        // There is room for the day's client order ids, and everything is compiled, before it counts.
-        final ClOrdIdHistory history = exchange.venue().participants().get(1).clOrdIds();
-        while (!history.isFull())
-        {
-            history.add(history.count());
-        }
-        history.beginDay();
+        // Tables grow up to their bounds first, so one attempt without a byte is enough.
         for (int i = 0; i < ROUNDS; i++)
         {
             round();
@@ -88,7 +116,6 @@ class AllocationTest
         }
         assertEquals(0, least, "bytes allocated by " + ROUNDS + " rounds");
         assertEquals(heard[0], exchange.eventSeq());
-        assertTrue(history.count() > ROUNDS, "ids must have been used");
     }
 
     private void setUp()

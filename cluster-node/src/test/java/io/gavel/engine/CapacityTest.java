@@ -66,6 +66,23 @@ class CapacityTest
     }
 
     @Test
+    void shouldRefuseTheSameOrderWhetherOtherInputsComeBetweenOrNot()
+    {
+        final SmallVenue busy = new SmallVenue(CAPACITY, 2 * CAPACITY);
+        final int trader = small.addTrader();
+        busy.addTrader();
+        RejectReason reason = NONE;
+        // Prices so far apart that each order takes nearly as much as one can.
+        for (long far = 1; NONE == reason; far++)
+        {
+            busy.exchange.onTimer(0, 1);
+            reason = busy.buy(trader, far << 26, GTC);
+            assertEquals(reason, small.buy(trader, far << 26, GTC), "order " + far);
+        }
+        assertEquals(RejectReason.PRICE_LEVELS_FULL, reason);
+    }
+
+    @Test
     void shouldLetTheHeaviestLogOnAndReduceInAFullVenue()
     {
         final int heavy = small.addTrader();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -65,6 +66,21 @@ class ClOrdIdTest
             IntStream.range(0, 10).forEach((i) -> lines.add(hash(group + i) >> 4));
             assertEquals(1, lines.size(), group);
         }
+    }
+
+    @Test
+    void shouldGiveIdsTheKeysThatStoredSnapshotsHave()
+    {
+        final String letters = "0123456789012345678901234567890123456789azAZ-_{`@[/:!~";
+        final Random random = new Random(1);
+        long sum = 0;
+        for (int i = 0; i < 20_000; i++)
+        {
+            final StringBuilder id = new StringBuilder();
+            random.ints(1 + i % ClOrdId.LENGTH_MAX, 0, letters.length()).forEach((at) -> id.append(letters.charAt(at)));
+            sum = 31 * sum + NumberedIds.read(id.toString(), SALT).key(SALT);
+        }
+        assertEquals(-5218878144683143146L, sum);
     }
 
     private static long hash(final String text)
