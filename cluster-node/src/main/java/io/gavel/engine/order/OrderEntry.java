@@ -76,7 +76,7 @@ public final class OrderEntry
         isReduction = false;
         if (null != instrument && venue.accounts().exists(command.accountId()))
         {
-            findRows((int)command.accountId(), participant.participantId(), connection);
+            findRows((int)command.accountId(), participant.participantId());
         }
         final RejectReason reason = check(command.accountId(), participant, connection.participantId(), isLate);
         if (NONE != reason)
@@ -93,9 +93,8 @@ public final class OrderEntry
     }
 
     // Before any check, so that all that the order needs from memory is waited for at once.
-    private void findRows(final int accountId, final int participantId, final Connection connection)
+    private void findRows(final int accountId, final int participantId)
     {
-        ahead.windows(connection);
         ahead.newOrder(participantId, instrument, form.side, form.priceTicks, clOrdId);
         rows.find(accountId, participantId, instrument);
         ahead.rows(rows);
@@ -121,7 +120,7 @@ public final class OrderEntry
         instrument = venue.instruments().get(exit.instrumentId);
         priceTicks = form.priceTicks;
         isReduction = false;
-        findRows(exit.accountId, owner.participantId(), connection);
+        findRows(exit.accountId, owner.participantId());
         RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
             risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
@@ -407,7 +406,7 @@ public final class OrderEntry
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
         // The limit stays behind the fixed fields: the form tells a plain replace by it.
         clOrdId.read(command.buffer(), command.limit() + 1 + command.origClOrdIdLength(), participant.hashSalt());
-        final int slot = find(participant, connection, command.orderId());
+        final int slot = find(participant, command.orderId());
         if (Orders.NIL != slot)
         {
             ahead.movedOrder(slot, command.priceTicks());
@@ -554,7 +553,7 @@ public final class OrderEntry
         final Answer answer)
     {
         origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
-        final int slot = find(participant, connection, command.orderId());
+        final int slot = find(participant, command.orderId());
         final RejectReason reason = Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
             command.actingVersion() < SchemaVersion.CONDITIONS || fits(command, slot) ? NONE :
             RejectReason.ORDER_MISMATCH;
@@ -570,9 +569,8 @@ public final class OrderEntry
         openOrders.end(slot, connection, command.clientSeq(), ExecType.CANCELED, CancelReason.REQUESTED);
     }
 
-    private int find(final Participant participant, final Connection connection, final long orderId)
+    private int find(final Participant participant, final long orderId)
     {
-        ahead.windows(connection);
         final int slot = openOrders.find(participant.participantId(), orderId, origClOrdId);
         if (Orders.NIL != slot)
         {

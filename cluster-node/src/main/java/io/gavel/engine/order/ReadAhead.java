@@ -4,7 +4,6 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.participant.Connection;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.Side;
 
@@ -21,12 +20,6 @@ final class ReadAhead
     ReadAhead(final Venue venue)
     {
         this.venue = venue;
-    }
-
-    /** Where a connection keeps its next report and outcome. */
-    void windows(final Connection connection)
-    {
-        sum ^= connection.reports().readAhead() ^ connection.outcomes().readAhead();
     }
 
     /** What a new order needs besides its {@link OrderRows}. Side and price may be any. */
@@ -73,8 +66,7 @@ final class ReadAhead
         final Ledger ledger = venue.accounts().balances();
         sum ^= orders.readAhead(slot) ^ ledger.held(orders.quoteRow(slot)) ^ ledger.held(orders.baseRow(slot)) ^
             venue.accountExposures().readAhead(orders.accountExposure(slot)) ^
-            venue.participantExposures().readAhead(orders.participantExposure(slot)) ^
-            venue.participants().connection(orders.connection(slot)).reports().readAhead();
+            venue.participantExposures().readAhead(orders.participantExposure(slot));
     }
 
     private long terms(final int participantId, final Instrument instrument, final Side side, final long priceTicks)

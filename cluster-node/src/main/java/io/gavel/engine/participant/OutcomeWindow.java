@@ -21,12 +21,6 @@ public final class OutcomeWindow extends Window
         records.putLong(at + Long.BYTES, eventSeq << REASON_BITS | reason);
     }
 
-    /** Reads where the next outcome goes. The result has no meaning. */
-    public int readAhead()
-    {
-        return records.byteArray()[afterLast()];
-    }
-
     /** What a command made: order id, or what an admin command made. */
     public long resultId(final long clientSeq)
     {

@@ -18,7 +18,10 @@ public final class ReportWindow extends Window
     // Before each report is its length.
     private static final int PREFIX = Integer.BYTES;
     private static final int LINE_BYTES = 64;
-    private static final int USUAL_BYTES = PREFIX + REPORT_LENGTH_MAX - 2 * ClOrdId.LENGTH_MAX + Long.BYTES;
+    private static final int READ_AHEAD_REPORTS = 16;
+
+    // Keeps the compiler from leaving the reads out. It has no meaning.
+    private int readSum;
 
     ReportWindow()
     {
@@ -45,16 +48,25 @@ public final class ReportWindow extends Window
             throw new InvariantViolation("report: expected at most " + REPORT_LENGTH_MAX + " bytes, actual " + length);
         }
         final int at = next();
+        if (1 == (last() & READ_AHEAD_REPORTS - 1))
+        {
+            readAhead(at);
+        }
         records.putInt(at, length);
         return at + PREFIX;
     }
 
-    /** Reads where the next report goes, as far as most reach. The result has no meaning. */
-    public int readAhead()
+    // Each report goes to memory that has left the caches. Waiting for it once in many reports costs less.
+    private void readAhead(final int from)
     {
         final byte[] bytes = records.byteArray();
-        final int at = afterLast();
-        return bytes[at] ^ bytes[at + LINE_BYTES] ^ bytes[at + 2 * LINE_BYTES] ^ bytes[at + USUAL_BYTES];
+        final int end = Math.min(bytes.length, from + READ_AHEAD_REPORTS * (PREFIX + REPORT_LENGTH_MAX));
+        int sum = 0;
+        for (int at = from; at < end; at += LINE_BYTES)
+        {
+            sum ^= bytes[at];
+        }
+        readSum = sum;
     }
 
     @Override

@@ -54,12 +54,6 @@ abstract class Window
         return ((int)seq - 1 & capacity - 1) * recordLength;
     }
 
-    /** Where the next record goes, unless the window grows before. */
-    final int afterLast()
-    {
-        return at(last + 1);
-    }
-
     /** Where the next record goes. */
     final int next()
     {
