@@ -26,6 +26,7 @@ import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
+import io.gavel.schema.Liquidity;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.TradingPhase;
@@ -449,7 +450,14 @@ public final class TradingService implements AutoCloseable
         final int participantId, final ExecutionReport first, final boolean wantsLaterOnes)
     {
         return read(reader -> reader.allExecutions(participantId, first.orderId(), first.eventSeq() - 1)
-            .takeWhile(each -> wantsLaterOnes || each.report().timeNs() == first.timeNs()).toList());
+            .takeWhile(each -> wantsLaterOnes || isOfSameCommand(first, each.report())).toList());
+    }
+
+    // The commands of a batch have one time. A later one answers for itself, or finds the order in the book.
+    private static boolean isOfSameCommand(final ExecutionReport first, final ExecutionReport report)
+    {
+        return report.eventSeq() == first.eventSeq() ||
+            report.timeNs() == first.timeNs() && 0 == report.clientSeq() && Liquidity.MAKER != report.liquidity();
     }
 
     /**

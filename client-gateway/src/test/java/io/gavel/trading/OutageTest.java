@@ -2,17 +2,21 @@ package io.gavel.trading;
 
 import io.gavel.client.Account;
 import io.gavel.client.NewOrder;
+import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.trading.SigningClient.Answer;
 import io.gavel.client.ExecutionReport;
+import io.gavel.trading.records.Execution;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import static io.gavel.trading.DialectClient.assertRefused;
 import static io.gavel.trading.DialectClient.ok;
@@ -80,6 +84,34 @@ class OutageTest extends TwoTraders
         assertEquals(new BigDecimal(10_001), own.join().balance("AAPL").balance());
         assertEquals("10001", ok(account.join()).at("/balances/1/free").asText());
         assertEquals("10001", position.join().text("qty"));
+    }
+
+    @Test
+    void shouldTellAnOrderNothingOfTheLaterCommandsInItsBatch()
+    {
+        ok(client.alpaca("GET", "account", ""));
+        venue.cluster().stopAll();
+        // What waits for the venue reaches it together.
+        final List<CompletableFuture<List<Execution>>> outcomes = Stream.of(Side.BUY, Side.SELL).map(side ->
+        {
+            final OrderRequest order = new OrderRequest();
+            order.clOrdId = side.name();
+            order.accountId = trader.accountId();
+            order.symbol = "AAPL";
+            order.side = side;
+            order.ordType = OrdType.LIMIT;
+            order.orderQty = BigDecimal.ONE;
+            order.price = new BigDecimal(100);
+            return venue.gateway().service().placeAndFollow(trader.participantId(), order);
+        }).toList();
+        venue.cluster().startAll();
+
+        final List<Execution> bought = outcomes.get(0).join();
+        final List<Execution> sold = outcomes.get(1).join();
+        assertEquals(bought.get(0).report().timeNs(), sold.get(0).report().timeNs());
+        assertEquals(List.of(ExecType.NEW), bought.stream().map(each -> each.report().execType()).toList());
+        assertEquals(
+            List.of(ExecType.NEW, ExecType.TRADE), sold.stream().map(each -> each.report().execType()).toList());
     }
 
     @Test
