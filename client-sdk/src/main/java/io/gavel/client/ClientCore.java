@@ -12,6 +12,7 @@ import io.gavel.client.session.CommandFlow;
 import io.gavel.client.session.CommandRecovery;
 import io.gavel.client.session.Listeners;
 import io.gavel.client.session.OrderInstruments;
+import io.gavel.client.session.RawCommand;
 import io.gavel.client.session.ReportFlow;
 import io.gavel.client.session.VenueSession;
 import io.gavel.client.transport.AeronTransport;
@@ -87,6 +88,7 @@ final class ClientCore implements AutoCloseable
     private final Duration backPressureTimeout;
     private final Duration answerTimeout;
     private final SessionJournal journal;
+    private final Listeners listeners;
     private final VenueSession session;
     private final ClientAgent agent;
     private int participantId;
@@ -105,6 +107,7 @@ final class ClientCore implements AutoCloseable
         backPressureTimeout = settings.backPressureTimeout();
         answerTimeout = settings.connectTimeout();
         this.journal = journal;
+        this.listeners = listeners;
         final CommandRecovery recovery = new CommandRecovery(
             journal, settings.recovery(), listeners, instruments);
         final CommandFlow commandFlow = new CommandFlow(commands, recovery, journal);
@@ -199,22 +202,45 @@ final class ClientCore implements AutoCloseable
     <T extends Report> CommandFuture<T> submit(
         final UnsafeBuffer message, final Listing instrument, final CommandFuture<T> future)
     {
-        final Call<T> call = new Call<>(message, instrument, future);
-        Throwable over = session.refusalOf(message);
-        if (over == null)
-        {
-            if (!offer(call))
-            {
-                awaitRoom(call);
-            }
-            agent.wake();
-            over = session.terminalCause();
-        }
+        final Throwable over = enqueue(new Call<>(message, instrument, future), message);
         if (over != null)
         {
             future.fail(over);
         }
         return future;
+    }
+
+    boolean hasRawListener()
+    {
+        return listeners.hasRaw();
+    }
+
+    /** Queues a command that has no future, and so throws what that would fail with. */
+    void submitRaw(final UnsafeBuffer message, final long clOrdId, final Listing instrument)
+    {
+        final RawCommand command = new RawCommand(message, clOrdId, instrument, listeners);
+        final Throwable over = enqueue(command, message);
+        if (over != null && command.claimFailure())
+        {
+            throw over instanceof VersionMismatchException mismatch ? mismatch :
+                new ClientClosedException("the client has ended: " + over.getMessage(), over);
+        }
+    }
+
+    /** Gives why no answer may come: the client has ended, or the venue's rules are older. Else null. */
+    private Throwable enqueue(final Command command, final UnsafeBuffer message)
+    {
+        final Throwable refusal = session.refusalOf(message);
+        if (refusal != null)
+        {
+            return refusal;
+        }
+        if (!offer(command))
+        {
+            awaitRoom(command);
+        }
+        agent.wake();
+        return session.terminalCause();
     }
 
     /** Queues the command, and writes it to the journal first; false where there is no room in one of them. */

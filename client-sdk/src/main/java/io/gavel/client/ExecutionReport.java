@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.client.session.ReportView;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import io.gavel.schema.*;
@@ -66,7 +67,7 @@ public record ExecutionReport(
     long stopPriceTicks,
     Liquidity liquidity,
     Listing instrument,
-    int epoch) implements Report
+    int epoch) implements Report, RawReport
 {
     /** A report of a venue that was never restored. */
     @SuppressWarnings("checkstyle:ParameterNumber")
@@ -104,6 +105,18 @@ public record ExecutionReport(
     public boolean isReconstructed()
     {
         return reportSeq == 0;
+    }
+
+    @Override
+    public long clOrdIdNumber()
+    {
+        return ReportView.numberOf(clOrdId);
+    }
+
+    @Override
+    public ExecutionReport toExecutionReport()
+    {
+        return this;
     }
 
     /** Symbol of the instrument; empty where the report names none. */

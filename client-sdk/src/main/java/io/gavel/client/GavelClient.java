@@ -4,6 +4,7 @@ import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
+import io.gavel.client.session.Listeners;
 import io.gavel.client.transport.Gateways;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
@@ -193,6 +194,20 @@ public final class GavelClient implements AutoCloseable
     {
         final Listing instrument = core.instrument(order.symbol());
         return submit(order.encode(instrument, clOrdIds::next), order.versionMin(), instrument);
+    }
+
+    /**
+     * Orders without futures, decimals and strings, with this client's deadline and for whom it is. Needs no closing.
+     *
+     * @throws IllegalStateException where the context had no {@link Context#rawListener}.
+     */
+    public RawOrders rawOrders()
+    {
+        if (!core.hasRawListener())
+        {
+            throw new IllegalStateException("nobody would get the answers: give the context a rawListener");
+        }
+        return new RawOrders(core, onBehalfOf, deadlineNs);
     }
 
     /**
@@ -621,7 +636,8 @@ public final class GavelClient implements AutoCloseable
         private Duration backPressureTimeout = Duration.ofSeconds(10);
         private Duration connectTimeout = Duration.ofSeconds(10);
         private IdleMode idleMode = IdleMode.BACKOFF;
-        private ExecutionListener executionListener = (report) -> {};
+        private ExecutionListener executionListener = Listeners.NO_EXECUTION_LISTENER;
+        private RawListener rawListener;
         private ConnectionListener connectionListener = new ConnectionListener() {};
         private Path journal;
         private boolean isJournalForced;
@@ -802,6 +818,16 @@ public final class GavelClient implements AutoCloseable
             return this;
         }
 
+        /**
+         * Receives every execution report, and the failures of {@link GavelClient#rawOrders()}. Where there is no
+         * execution listener, it reads most reports where they lie, and no object is made of them.
+         */
+        public Context rawListener(final RawListener rawListener)
+        {
+            this.rawListener = rawListener;
+            return this;
+        }
+
         /** Told what happens to the connection; called on the client's thread. */
         public Context connectionListener(final ConnectionListener connectionListener)
         {
@@ -889,7 +915,7 @@ public final class GavelClient implements AutoCloseable
             return new ClientSettings(gateways == null ? Members.parse(members) : gateways.names(), gateways,
                 participant, password, connectionId, egressHost, aeronDirectory,
                 ipcDirectories, lastReportSeq, queueCapacity, backPressure, backPressureTimeout, connectTimeout,
-                idleMode, executionListener, connectionListener, errorHandler,
+                idleMode, executionListener, rawListener, connectionListener, errorHandler,
                 journal, isJournalForced, recovery, recoveredCommandListener, restoreListener);
         }
     }

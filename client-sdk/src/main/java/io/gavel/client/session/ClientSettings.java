@@ -5,6 +5,7 @@ import io.gavel.client.ConnectionListener;
 import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.client.IdleMode;
+import io.gavel.client.RawListener;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.Recovery;
 import io.gavel.client.VenueRestore;
@@ -33,6 +34,7 @@ public record ClientSettings(
     Duration connectTimeout,
     IdleMode idleMode,
     ExecutionListener executionListener,
+    RawListener rawListener,
     ConnectionListener connectionListener,
     Consumer<Throwable> errorHandler,
     Path journal,

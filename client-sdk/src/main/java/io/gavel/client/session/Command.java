@@ -142,17 +142,25 @@ public abstract class Command
     {
         return switch (kind)
         {
-            case NEW_ORDER -> report instanceof ExecutionReport execution &&
-                (execution.clOrdId().isEmpty() || execution.clOrdId().equals(clOrdId())) &&
-                (execution.execType() == ExecType.NEW || execution.execType() == ExecType.REJECTED);
-            case CANCEL -> report instanceof ExecutionReport execution && isSame(execution.orderId(), orderId()) &&
-                (execution.execType() == ExecType.CANCELED || execution.execType() == ExecType.CANCEL_REJECTED);
-            case REPLACE -> report instanceof ExecutionReport execution && isSame(execution.orderId(), orderId()) &&
-                (execution.execType() == ExecType.REPLACED || execution.execType() == ExecType.REPLACE_REJECTED);
+            case NEW_ORDER -> report instanceof ExecutionReport execution && isAnswer(execution.execType()) &&
+                (execution.clOrdId().isEmpty() || execution.clOrdId().equals(clOrdId()));
+            case CANCEL, REPLACE -> report instanceof ExecutionReport execution && isAnswer(execution.execType()) &&
+                isSame(execution.orderId(), orderId());
             case ADMIN -> report instanceof AdminReport admin && admin.commandTemplateId() == header.templateId();
             case MASS_CANCEL, CANCEL_ON_DISCONNECT, DEAD_MANS_TIMER ->
                 report instanceof CommandReport answer && answer.commandTemplateId() == header.templateId();
             case OTHER -> true;
+        };
+    }
+
+    final boolean isAnswer(final ExecType type)
+    {
+        return switch (kind)
+        {
+            case NEW_ORDER -> type == ExecType.NEW || type == ExecType.REJECTED;
+            case CANCEL -> type == ExecType.CANCELED || type == ExecType.CANCEL_REJECTED;
+            case REPLACE -> type == ExecType.REPLACED || type == ExecType.REPLACE_REJECTED;
+            default -> false;
         };
     }
 

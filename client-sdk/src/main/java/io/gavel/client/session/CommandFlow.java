@@ -2,6 +2,7 @@ package io.gavel.client.session;
 
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelException;
+import io.gavel.client.RawReport;
 import io.gavel.client.Report;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.transport.Transport;
@@ -169,6 +170,23 @@ public final class CommandFlow
             pending.remove(clientSeq);
             command.onAnswer(report);
             settled(command, clientSeq);
+        }
+    }
+
+    /** Whether a report answers no command, or plainly one that has no future. */
+    boolean takesRaw(final RawReport report)
+    {
+        return report.clientSeq() == 0 ||
+            pending.get(report.clientSeq()) instanceof RawCommand command && command.isPlainlyAnsweredBy(report);
+    }
+
+    /** The application has had a report that {@link #takesRaw} took. */
+    void onRawAnswer(final long clientSeq, final long nowNs)
+    {
+        if (clientSeq != 0)
+        {
+            lastProgressNs = nowNs;
+            settled(pending.remove(clientSeq), clientSeq);
         }
     }
 

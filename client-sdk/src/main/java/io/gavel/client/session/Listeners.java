@@ -1,9 +1,12 @@
 package io.gavel.client.session;
 
+import io.gavel.client.CommandKind;
 import io.gavel.client.ConnectionListener;
 import io.gavel.client.ExecutionListener;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
+import io.gavel.client.RawListener;
+import io.gavel.client.RawReport;
 import io.gavel.client.RecoveredCommand;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.VenueRestore;
@@ -12,7 +15,11 @@ import java.util.function.Consumer;
 /** Calls the application's listeners so that nothing that they throw reaches the client. */
 public final class Listeners
 {
+    /** Of a context that was given none. */
+    public static final ExecutionListener NO_EXECUTION_LISTENER = (report) -> {};
+
     private final ExecutionListener execution;
+    private final RawListener raw;
     private final ConnectionListener connection;
     private final RecoveredCommandListener recovered;
     private final Consumer<VenueRestore> restore;
@@ -21,6 +28,7 @@ public final class Listeners
     public Listeners(final ClientSettings settings)
     {
         execution = settings.executionListener();
+        raw = settings.rawListener();
         connection = settings.connectionListener();
         recovered = settings.recoveredCommandListener();
         restore = settings.restoreListener();
@@ -54,6 +62,31 @@ public final class Listeners
     public void onExecution(final ExecutionReport report)
     {
         call(() -> execution.onExecution(report));
+        if (hasRaw())
+        {
+            onRawReport(report);
+        }
+    }
+
+    public boolean hasRaw()
+    {
+        return raw != null;
+    }
+
+    /** Whether no listener needs reports that it may keep. */
+    boolean isRawOnly()
+    {
+        return hasRaw() && execution == NO_EXECUTION_LISTENER;
+    }
+
+    void onRawReport(final RawReport report)
+    {
+        call(() -> raw.onReport(report));
+    }
+
+    void onRawFailure(final CommandKind kind, final long clOrdId, final Throwable cause)
+    {
+        call(() -> raw.onFailure(kind, clOrdId, cause));
     }
 
     void onConnection(final Consumer<ConnectionListener> event)

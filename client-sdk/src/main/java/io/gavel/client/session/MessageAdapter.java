@@ -34,6 +34,7 @@ public final class MessageAdapter
     private final SessionFencedDecoder sessionFenced = new SessionFencedDecoder();
     private final QueryRejectDecoder queryReject = new QueryRejectDecoder();
     private final ExecutionReportDecoder executionReport = new ExecutionReportDecoder();
+    private final ReportView view = new ReportView(executionReport);
     private final AdminReportDecoder adminReport = new AdminReportDecoder();
     private final CommandReportDecoder commandReport = new CommandReportDecoder();
     private final PackedEvents batches = new PackedEvents();
@@ -95,8 +96,8 @@ public final class MessageAdapter
         switch (header.templateId())
         {
             case ExecutionReportDecoder.TEMPLATE_ID ->
-                session.onReport(report(executionReport.wrapAndApplyHeader(buffer, offset, header),
-                    instruments.get(executionReport.instrumentId())));
+                session.onExecution(view.of(
+                    instruments.get(executionReport.wrapAndApplyHeader(buffer, offset, header).instrumentId())));
             case AdminReportDecoder.TEMPLATE_ID ->
                 session.onReport(report(adminReport.wrapAndApplyHeader(buffer, offset, header)));
             case CommandReportDecoder.TEMPLATE_ID ->

@@ -1,6 +1,6 @@
 package io.gavel.client.session;
 
-import io.gavel.client.ExecutionReport;
+import io.gavel.client.RawReport;
 import io.gavel.venue.Listing;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -10,7 +10,7 @@ public final class OrderInstruments
     private final Long2ObjectHashMap<Listing> byOrderId = new Long2ObjectHashMap<>();
 
     /** Learns from a report. */
-    public void onReport(final ExecutionReport report)
+    public void onReport(final RawReport report)
     {
         if (report.instrument() == null)
         {

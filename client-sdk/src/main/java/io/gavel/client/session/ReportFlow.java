@@ -4,6 +4,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.JournalException;
+import io.gavel.client.RawReport;
 import io.gavel.client.Report;
 import io.gavel.client.VenueRestore;
 import io.gavel.client.journal.JournalWord;
@@ -105,6 +106,23 @@ public final class ReportFlow
                 "begin a new journal") :
             new GavelException("lastReportSeq " + last + " is beyond the newest report of connection " +
                 connectionId + ", which is " + newestReportSeq + ": give the last one that was received");
+    }
+
+    /** Delivers a report where it lies. False where somebody needs it as an object: then nothing was done. */
+    boolean onRawReport(final RawReport report, final long nowNs)
+    {
+        if (!listeners.isRawOnly() || !sequence.isPlainlyNext(report.reportSeq()) || !commands.takesRaw(report))
+        {
+            return false;
+        }
+        final long reportSeq = report.reportSeq();
+        sequence.accept(reportSeq);
+        handledBefore(reportSeq - 1);
+        orderInstruments.onReport(report);
+        listeners.onRawReport(report);
+        commands.onRawAnswer(report.clientSeq(), nowNs);
+        handled(reportSeq);
+        return true;
     }
 
     /** A report came; false where it is early, since others are missing before it. */

@@ -81,6 +81,12 @@ public final class ReportSequence
         return Verdict.NEXT;
     }
 
+    /** Whether a report is the next one, and none waits for it. */
+    boolean isPlainlyNext(final long reportSeq)
+    {
+        return isStarted() && reportSeq == lastSeq + 1 && held.isEmpty();
+    }
+
     /** Keeps an early report. */
     public void hold(final Report report)
     {

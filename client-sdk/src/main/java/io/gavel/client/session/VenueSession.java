@@ -457,6 +457,18 @@ public final class VenueSession implements TransportListener
         return state != SessionState.ENDED;
     }
 
+    void onExecution(final ReportView report)
+    {
+        if (report.rejectReason() != RejectReason.INSTRUMENT_CHANGED && reports.onRawReport(report, nowNs))
+        {
+            resume.nothingIsMissing(nowNs);
+        }
+        else
+        {
+            onReport(report.toExecutionReport());
+        }
+    }
+
     void onReport(final Report report)
     {
         if (report.rejectReason() == RejectReason.INSTRUMENT_CHANGED)
