@@ -38,6 +38,9 @@ public final class AeronTransport implements Transport, EgressListener
     /** Messages taken before commands are sent again. */
     private static final int MESSAGES_PER_CYCLE = 256;
 
+    /** Over shared memory no message passes a driver, and their sockets would only take the orders' time. */
+    private static final long IPC_DRIVERS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private static final String LOOPBACK = "127.0.0.1";
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -58,6 +61,7 @@ public final class AeronTransport implements Transport, EgressListener
     private TransportListener listener;
     private int failedAttempts;
     private long nextAttemptNs;
+    private long driversPolledNs;
     private String sessionEvent = "";
 
     public AeronTransport(
@@ -95,7 +99,7 @@ public final class AeronTransport implements Transport, EgressListener
                 driver = new LocalDriver(aeronDirectory, LOOPBACK.equals(egressHost) ?
                     LocalDriver.LOOPBACK_MTU_LENGTH : LocalDriver.NETWORK_MTU_LENGTH, errorHandler);
             }
-            final int work = driver.poll() + ipc.pollDriver();
+            final int work = pollDrivers(nowNs);
             if (driver.aeron().isClosed())
             {
                 // The process slept for longer than Aeron lets a client sleep.
@@ -125,6 +129,16 @@ public final class AeronTransport implements Transport, EgressListener
             onFailure(e, nowNs);
             return 1;
         }
+    }
+
+    private int pollDrivers(final long nowNs)
+    {
+        if (isOverIpc && nowNs - driversPolledNs < IPC_DRIVERS_INTERVAL_NS)
+        {
+            return 0;
+        }
+        driversPolledNs = nowNs;
+        return driver.poll() + ipc.pollDriver();
     }
 
     private void onFailure(final Exception failure, final long nowNs)
