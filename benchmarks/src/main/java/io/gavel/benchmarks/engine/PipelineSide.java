@@ -43,7 +43,7 @@ final class PipelineSide implements EngineSide
     private static final long TIMEOUT_SECONDS = 60;
     // They tell of each start and end. They are held, or their levels would be collected with them.
     private static final List<Logger> LOGS =
-        List.of(Logger.getLogger("exchange.core2"), Logger.getLogger("net.openhft.chronicle.core.Jvm"));
+        List.of(Logger.getLogger("exchange.core2"), Logger.getLogger("net.openhft.chronicle"));
 
     private final OrderFlow flow;
     private final Orders orders;
@@ -69,7 +69,7 @@ final class PipelineSide implements EngineSide
         final FlowDigest all = flow.expected();
         reports = new ReportBuffer((int)Math.min(
             (long)SLICES_AT_ONCE * flow.reportsMax(), all.accepted() + all.trades() + all.canceled() + all.replaced()));
-        LOGS.forEach(log -> log.setLevel(Level.SEVERE));
+        LOGS.forEach(log -> log.setLevel(Level.WARNING));
         core = new ExchangeCore(this::onResult, configuration());
         api = core.getApi();
         core.startup();

@@ -1,5 +1,6 @@
 package io.gavel.benchmarks.engine;
 
+import static io.gavel.benchmarks.engine.SabotagedSide.Sabotage.ACCEPTS_ONE_MORE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +18,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,7 +105,8 @@ class EngineCommandTest
     @Test
     void shouldFailWhereASideReportsSomethingElse() throws IOException
     {
-        for (final SabotagedSide.Sabotage sabotage : SabotagedSide.Sabotage.values())
+        // The last kind is that of the next test.
+        for (final SabotagedSide.Sabotage sabotage : EnumSet.complementOf(EnumSet.of(ACCEPTS_ONE_MORE)))
         {
             final List<SideKind> sides = SabotagedSide.in(SideKind.all(), SideKind.PARITY, sabotage);
             assertEquals(1, run(new CommandLine(new EngineCommand(sides, List.of())), "--only", "normal",
@@ -116,8 +119,7 @@ class EngineCommandTest
     @Test
     void shouldFailWhereAWholePathReportsSomethingElse() throws IOException
     {
-        final List<SideKind> paths =
-            SabotagedSide.in(SideKind.wholePaths(), SideKind.RANDOM_IDS, SabotagedSide.Sabotage.ACCEPTS_ONE_MORE);
+        final List<SideKind> paths = SabotagedSide.in(SideKind.wholePaths(), SideKind.RANDOM_IDS, ACCEPTS_ONE_MORE);
         assertEquals(1, run(new CommandLine(new EngineCommand(SideKind.all(), paths)), "--only", "normal",
             "--commands", "1000", "--rounds", "1", "--json"));
         assertTrue(err.toString().contains("the reports differ: flow normal, random ids: expected "), err::toString);
