@@ -14,6 +14,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NoOpIdleStrategy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ final class IpcLink implements AutoCloseable
     private State state = State.UNUSED;
     private long dueNs;
     private Path directory;
+    private DriverClock clock;
     private Aeron aeron;
     private AeronCluster.AsyncConnect attempt;
     private ProvedSession session;
@@ -111,7 +113,7 @@ final class IpcLink implements AutoCloseable
         }
         catch (final Exception e)
         {
-            // Aeron also throws IOException, undeclared, where a driver's files go away.
+            // Aeron throws IOException too, undeclared, where a driver's files go away.
             close();
             state = State.DUE;
             dueNs = nowNs + RETRY_NS;
@@ -122,11 +124,13 @@ final class IpcLink implements AutoCloseable
         }
     }
 
-    private void begin()
+    private void begin() throws IOException
     {
+        clock = new DriverClock(directory);
         aeron = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(directory.toString())
             .useConductorAgentInvoker(true)
+            .epochClock(clock)
             .keepAliveIntervalNs(DRIVER_CHECK_NS)
             .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(LocalDriver.IMAGE_LIVENESS_TIMEOUT_NS))
             .errorHandler(this::onError));
@@ -175,7 +179,8 @@ final class IpcLink implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(attempt, aeron);
+        CloseHelper.quietCloseAll(attempt, aeron, clock);
+        clock = null;
         attempt = null;
         aeron = null;
         session = null;
