@@ -10,6 +10,7 @@ import io.gavel.cluster.ProcessCluster;
 import io.gavel.cluster.TestCluster;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
 import io.gavel.venue.DriverDirectory;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -51,8 +53,10 @@ class IpcTest
             try (GavelClient operator = GavelClient.connect(context(nodes, "operator")
                 .password(TestCluster.OPERATOR_PASSWORD.toCharArray()).ipcDirectories(directories)))
             {
-                final NewOrder order = NewOrder.limit("AAPL", Side.BUY, 1, "1.00").account(openAlice(operator));
+                final long accountId = openAlice(operator);
+                final NewOrder order = NewOrder.limit("AAPL", Side.BUY, 1, "1.00").account(accountId);
                 final int leader = nodes.status().awaitLeader();
+                assertNoReportIsLostInTheMove(context(nodes, "alice").ipcDirectories(directories), accountId);
                 try (GavelClient alice = GavelClient.connect(context(nodes, "alice").executionListener(reports::add)
                     .ipcDirectories(directories[leader], dir.resolve("slip")).errorHandler(errors::add)))
                 {
@@ -75,6 +79,27 @@ class IpcTest
         }
         assertEquals(1, errors.size(), errors::toString);
         assertTrue(errors.get(0).getMessage().contains("slip is not used: no node runs there"), errors::toString);
+    }
+
+    // Each order has two reports, so more may be under way than a Resume brings again.
+    private static void assertNoReportIsLostInTheMove(final GavelClient.Context context, final long accountId)
+    {
+        final NewOrder order =
+            NewOrder.limit("AAPL", Side.BUY, 1, "1.00").account(accountId).timeInForce(TimeInForce.IOC);
+        final AtomicLong reported = new AtomicLong();
+        try (GavelClient client =
+            GavelClient.connect(context.connectionId(1).executionListener((report) -> reported.incrementAndGet())))
+        {
+            long placed = 0;
+            while (!client.isOverIpc())
+            {
+                client.placeOrder(order);
+                placed++;
+            }
+            get(client.placeOrder(order));
+            get(client.self());
+            assertEquals(2 * (placed + 1), reported.get());
+        }
     }
 
     private CompletableFuture<ExecutionReport> place(final GavelClient client, final NewOrder order)

@@ -237,6 +237,12 @@ public final class VenueSession implements TransportListener
     }
 
     @Override
+    public boolean awaitsAnswers()
+    {
+        return commands.pending().isAnyInFlight();
+    }
+
+    @Override
     public void onNewLeader(final int newLeaderNodeId)
     {
         queries.resend();

@@ -41,6 +41,9 @@ public final class AeronTransport implements Transport, EgressListener
     /** Over shared memory no message passes a driver, and their sockets would only take the orders' time. */
     private static final long IPC_DRIVERS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** Well below the time after which unanswered commands count as stalled. */
+    private static final long MOVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final String LOOPBACK = "127.0.0.1";
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -58,6 +61,9 @@ public final class AeronTransport implements Transport, EgressListener
     // Of the attempt, and then of the cluster's client.
     private ProvedSession session;
     private AeronCluster cluster;
+    // Open over shared memory. Nothing is sent until it takes over.
+    private ProvedSession nextSession;
+    private long moveByNs;
     private TransportListener listener;
     private int failedAttempts;
     private long nextAttemptNs;
@@ -187,7 +193,7 @@ public final class AeronTransport implements Transport, EgressListener
             return 1;
         }
         session.publisher().poll(nowNs);
-        return work + moveToIpc(nowNs);
+        return work + moveToIpc(work == 0, nowNs);
     }
 
     // The old session owns the connection, so the new one's Resume fences it, and whatever it still has under way.
@@ -197,16 +203,22 @@ public final class AeronTransport implements Transport, EgressListener
         ipc.look(nowNs);
     }
 
-    private int moveToIpc(final long nowNs)
+    // A Resume brings only the newest reports again. So the old session first takes those that are on their way.
+    private int moveToIpc(final boolean isDrained, final long nowNs)
     {
-        final ProvedSession local = ipc.pollLogon(cluster.ingressPublication(), nowNs);
-        if (local == null)
+        if (nextSession == null)
+        {
+            nextSession = ipc.pollLogon(cluster.ingressPublication(), nowNs);
+            moveByNs = nowNs + MOVE_TIMEOUT_NS;
+        }
+        if (nextSession == null || (!isDrained || listener.awaitsAnswers()) && nowNs - moveByNs < 0)
         {
             return 0;
         }
         CloseHelper.quietClose(session);
-        session = local;
-        cluster = local.cluster();
+        session = nextSession;
+        nextSession = null;
+        cluster = session.cluster();
         isOverIpc = true;
         listener.onSessionOpened(cluster.leaderMemberId());
         return 1;
@@ -291,7 +303,7 @@ public final class AeronTransport implements Transport, EgressListener
     @Override
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {
-        return cluster != null && session.publisher().offer(buffer, offset, length);
+        return cluster != null && nextSession == null && session.publisher().offer(buffer, offset, length);
     }
 
     @Override
@@ -343,7 +355,8 @@ public final class AeronTransport implements Transport, EgressListener
 
     private void closeSession()
     {
-        CloseHelper.quietCloseAll(attempt, session, ipc);
+        CloseHelper.quietCloseAll(nextSession, attempt, session, ipc);
+        nextSession = null;
         isOverIpc = false;
         attempt = null;
         cluster = null;

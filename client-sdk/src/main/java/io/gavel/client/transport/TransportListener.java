@@ -31,4 +31,10 @@ public interface TransportListener
      * @param buffer readable during the call only.
      */
     void onMessage(DirectBuffer buffer, int offset, int length);
+
+    /** Whether commands were sent that have no answer yet. */
+    default boolean awaitsAnswers()
+    {
+        return false;
+    }
 }
