@@ -198,6 +198,20 @@ class RawOrdersTest implements RawListener
     }
 
     @Test
+    void shouldNameTheOrderOfEachRejection()
+    {
+        connect(new GavelClient.Context());
+        client.rawOrders().replace(1, apple, 101, 1);
+        client.rawOrders().cancel(2);
+        client.withDeadline(Instant.ofEpochSecond(0, 1)).rawOrders().cancel(3);
+        client.onBehalfOf(0xFF).rawOrders().place(4, account, apple, Side.BUY, 100, 2, TimeInForce.DAY);
+        letASecondPass();
+
+        assertEquals(List.of("REPLACE_REJECTED 1", "CANCEL_REJECTED 2", "CANCEL_REJECTED 3", "REJECTED 4"),
+            reports.stream().map((each) -> each.execType() + " " + each.clOrdIdNumber()).toList());
+    }
+
+    @Test
     void shouldRefuseWhatCannotBeRight()
     {
         connect(new GavelClient.Context());

@@ -1,6 +1,7 @@
 package io.gavel.client.session;
 
 import io.gavel.client.CommandRejectedException;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelException;
 import io.gavel.client.RawReport;
 import io.gavel.client.Report;
@@ -178,6 +179,13 @@ public final class CommandFlow
     {
         return report.clientSeq() == 0 ||
             pending.get(report.clientSeq()) instanceof RawCommand command && command.isPlainlyAnsweredBy(report);
+    }
+
+    /** A report as the raw listener gets it. */
+    ExecutionReport forRaw(final ExecutionReport report)
+    {
+        return report.clientSeq() != 0 && pending.get(report.clientSeq()) instanceof RawCommand command ?
+            command.named(report) : report;
     }
 
     /** The application has had a report that {@link #takesRaw} took. */

@@ -62,10 +62,6 @@ public final class Listeners
     public void onExecution(final ExecutionReport report)
     {
         call(() -> execution.onExecution(report));
-        if (hasRaw())
-        {
-            onRawReport(report);
-        }
     }
 
     public boolean hasRaw()

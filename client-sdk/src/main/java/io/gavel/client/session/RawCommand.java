@@ -1,6 +1,5 @@
 package io.gavel.client.session;
 
-import io.gavel.client.CommandKind;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.RawReport;
 import io.gavel.client.Report;
@@ -27,8 +26,19 @@ public final class RawCommand extends Command
     /** Whether a report is plainly the answer. Any other has to be judged as an {@link ExecutionReport}. */
     boolean isPlainlyAnsweredBy(final RawReport report)
     {
-        return isAnswer(report.execType()) &&
-            (commandKind() != CommandKind.NEW_ORDER || report.clOrdIdNumber() == clOrdId);
+        return isAnswer(report.execType()) && report.clOrdIdNumber() == clOrdId;
+    }
+
+    /** A rejection that names no order, with this command's id: its caller has nothing else to know it by. */
+    ExecutionReport named(final ExecutionReport report)
+    {
+        return !report.clOrdId().isEmpty() ? report : new ExecutionReport(
+            report.eventSeq(), report.timeNs(), report.reportSeq(), report.clientSeq(), report.participantId(),
+            report.accountId(), report.orderId(), Long.toString(clOrdId), report.origClOrdId(), report.matchId(),
+            report.priceTicks(), report.orderQtyLots(), report.lastPxTicks(), report.lastQtyLots(), report.cumQtyLots(),
+            report.leavesQtyLots(), report.rejectReason(), report.execType(), report.ordStatus(), report.side(),
+            report.ordType(), report.timeInForce(), report.cancelReason(), report.feeMinor(), report.stopPriceTicks(),
+            report.liquidity(), report.instrument(), report.epoch());
     }
 
     /** True for the first to ask: the caller and the client's thread may both see the client end. */
@@ -51,7 +61,7 @@ public final class RawCommand extends Command
         // The listener has had every other report.
         if (report instanceof ExecutionReport execution && execution.isReconstructed())
         {
-            listeners.onRawReport(execution);
+            listeners.onRawReport(named(execution));
         }
     }
 

@@ -196,6 +196,10 @@ public final class ReportFlow
         {
             orderInstruments.onReport(execution);
             listeners.onExecution(execution);
+            if (listeners.hasRaw())
+            {
+                listeners.onRawReport(commands.forRaw(execution));
+            }
         }
         commands.onAnswer(report, nowNs);
         handled(report.reportSeq());
