@@ -32,6 +32,9 @@ public final class SchemaVersion
     /** The version that brings splits, dividends and changes of symbol. */
     public static final int CORPORATE_ACTIONS = 7;
 
+    /** The version that brings batches of commands. */
+    public static final int BATCHES = 8;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

@@ -7,6 +7,7 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleDecoder;
 import io.gavel.schema.OrderCancelReplaceRequestDecoder;
 import io.gavel.schema.OrderCancelRequestDecoder;
+import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,7 +26,9 @@ public final class CommandBatch
     public static final int BYTES_MAX = 1_344;
 
     private static final int COUNT_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
-    private static final int HEADER = COUNT_OFFSET + CommandBatchDecoder.BLOCK_LENGTH;
+    // A batch keeps the form of its first version, as nodes of other builds execute it.
+    private static final int BLOCK_LENGTH = CommandBatchDecoder.countEncodingLength();
+    private static final int HEADER = COUNT_OFFSET + BLOCK_LENGTH;
     private static final int COMMAND_BYTES_MAX = 255;
     private static final int IDS = CommandBatchDecoder.SCHEMA_ID << Short.SIZE | CommandBatchDecoder.TEMPLATE_ID;
     private static final int ORDER_ENTRY = NewOrderSingleDecoder.SCHEMA_ID << Short.SIZE;
@@ -49,7 +52,9 @@ public final class CommandBatch
         {
             this.offset = offset;
             buffer = new UnsafeBuffer(new byte[offset + BYTES_MAX]);
-            encoder.wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder());
+            final MessageHeaderEncoder header = new MessageHeaderEncoder();
+            encoder.wrapAndApplyHeader(buffer, offset, header);
+            header.blockLength(BLOCK_LENGTH).version(SchemaVersion.BATCHES);
             clear();
         }
 
