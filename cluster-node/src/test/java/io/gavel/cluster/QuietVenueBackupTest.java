@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -10,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A backup shows that it has caught up, although no later command moves the log. */
 @Tag("slow")
@@ -40,6 +43,8 @@ class QuietVenueBackupTest
             {
                 awaitCaughtUp(backup);
             }
+            assertTrue(Files.exists(dir.resolve("backup" + round / 2).resolve("new-venue")),
+                "a venue that is restored from it must go on deleting");
         }
     }
 

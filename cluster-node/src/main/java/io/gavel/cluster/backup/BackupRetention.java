@@ -3,7 +3,6 @@ package io.gavel.cluster.backup;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
-import io.gavel.cluster.config.RetentionLimits;
 import io.gavel.cluster.retention.ArchivePurge;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
@@ -108,12 +107,11 @@ final class BackupRetention implements Agent
         }
     }
 
-    // A named one learns it with each report.
+    // A named one learns it with each report. One that deletes nothing must know too: a restore passes it on.
     private boolean askForOrigin()
     {
         final BackupStatus now = status.get();
-        if (RetentionLimits.Mode.AUTO != context.retention().mode() || now.eventsNode() < 0 ||
-            System.nanoTime() - askNs < 0)
+        if (now.eventsNode() < 0 || System.nanoTime() - askNs < 0)
         {
             return false;
         }
@@ -152,5 +150,18 @@ final class BackupRetention implements Agent
     public void onClose()
     {
         CloseHelper.close(consumer);
+        try
+        {
+            // A short backup may end before its first turn to ask.
+            askNs = System.nanoTime();
+            if (format.isOriginOpen())
+            {
+                learnOrigin();
+            }
+        }
+        catch (final AeronException e)
+        {
+            context.out().println("the backup has not learnt whether its venue deletes by itself: " + e.getMessage());
+        }
     }
 }
