@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +37,8 @@ final class Unattended
     private static final long DAY_BYTES = 2 << 20;
     private static final long SEGMENT_BYTES = 16 << 20;
     private static final String FIRST_FILE = "-0.rec";
+    // Log and events are a node's first two recordings.
+    private static final Pattern LATER_FILE_OF_LOG_OR_EVENTS = Pattern.compile("[01]-[1-9][0-9]*\\.rec");
     private static final int SNAPSHOT_FILES_MAX = 12;
     private static final int COMMANDS_PER_SECOND = 50;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -93,6 +96,8 @@ final class Unattended
             clients.trade(4);
             RestoreWithGateways.loseAndRestore(stage, clients, 1, false);
             stage.checkVenue("after a restore");
+            stage.check(leader().path("retention").path("on").asBoolean(),
+                "expected the restored venue to go on deleting, found: " + leader().path("retention"));
             // The records begin anew with this snapshot, and the clients resume from behind it.
             Snapshots.ask(stage).awaitOnEveryNode(stage);
             clients.trade(4);
@@ -208,12 +213,13 @@ final class Unattended
 
     /**
      * What the fullest node has beside its snapshots, which are counted instead: they grow until the venue's window of
-     * trades is full. Each has two files that begin at position 0, as only the first of log and events do.
+     * trades is full, and then take several files each.
      */
     private long fullestNodeBytes()
     {
         return IntStream.range(0, stage.nodes()).mapToLong(node -> recordings(node)
-            .filter(file -> !file.getName().endsWith(FIRST_FILE)).mapToLong(File::length).sum()).max().orElseThrow();
+            .filter(file -> LATER_FILE_OF_LOG_OR_EVENTS.matcher(file.getName()).matches())
+            .mapToLong(File::length).sum()).max().orElseThrow();
     }
 
     private Stream<File> recordings(final int node)
