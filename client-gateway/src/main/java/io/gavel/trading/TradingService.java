@@ -498,8 +498,14 @@ public final class TradingService implements AutoCloseable
         final int participantId, final OrderId id, final ExecutionReport answer)
     {
         return (accepted(answer).isReconstructed() ? order(participantId, id).thenApply(OrderRecord::last) :
-            completedFuture(answer)).thenCompose(report -> records.askBehind(report.eventSeq(), patienceNs,
-                reader -> reader.executions(participantId, report.orderId(), report.eventSeq() - 1, 1).get(0)));
+            completedFuture(answer)).thenCompose(report -> execution(participantId, report));
+    }
+
+    private CompletableFuture<Execution> execution(final int participantId, final ExecutionReport report)
+    {
+        return updates.executionOf(report).thenCompose(live -> live.map(CompletableFuture::completedFuture)
+            .orElseGet(() -> records.askBehind(report.eventSeq(), patienceNs,
+                reader -> reader.executions(participantId, report.orderId(), report.eventSeq() - 1, 1).get(0))));
     }
 
     /**

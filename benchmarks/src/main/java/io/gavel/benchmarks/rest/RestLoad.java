@@ -43,7 +43,7 @@ final class RestLoad
     /**
      * What a round measured.
      *
-     * @param seconds  until the last order was answered, and on its stream.
+     * @param seconds  until the last order was answered, on its stream and in the records.
      * @param behindNs from an order's answer to its message on the stream.
      */
     record Round(double seconds, Histogram latencyNs, Histogram behindNs)
@@ -78,21 +78,7 @@ final class RestLoad
     /** Logs each trader on to his private stream, as soon as the gateway has learnt of the newest key. */
     void openStreams(final boolean wantsBalances) throws IOException, InterruptedException
     {
-        final Supplier<String> probe = () -> traders.get(traders.size() - 1).request("GET", "/v1/orders", "");
-        final AtomicBoolean isKnown = new AtomicBoolean();
-        wires.open(server, (wire, answer) ->
-        {
-            if (answer.startsWith(OK))
-            {
-                isKnown.set(true);
-                wire.close();
-            }
-            else
-            {
-                wire.send(probe.get());
-            }
-        }).send(probe.get());
-        wires.await("the gateway to know the keys", isKnown::get);
+        awaitRead("the gateway to know the keys");
         for (int i = 0; i < traders.size(); i++)
         {
             final int trader = i;
@@ -100,6 +86,26 @@ final class RestLoad
             wires.await("logons", () -> trader - streams < LOGONS_AT_ONCE);
         }
         wires.await("logons", () -> streams == traders.size());
+    }
+
+    /** Lists the newest trader's orders until that is answered. */
+    private void awaitRead(final String what) throws IOException, InterruptedException
+    {
+        final Supplier<String> probe = () -> traders.get(traders.size() - 1).request("GET", "/v1/orders", "");
+        final AtomicBoolean isAnswered = new AtomicBoolean();
+        wires.open(server, (wire, answer) ->
+        {
+            if (answer.startsWith(OK))
+            {
+                isAnswered.set(true);
+                wire.close();
+            }
+            else
+            {
+                wire.send(probe.get());
+            }
+        }).send(probe.get());
+        wires.await(what, isAnswered::get);
     }
 
     /** Sends orders for a time, and waits for all that has to come of them. */
@@ -118,6 +124,11 @@ final class RestLoad
         // All orders are of one share at one price, so the smaller side trades in full.
         wires.await("each order and trade to be on its stream once",
             () -> 0 == streams || unstreamed.isEmpty() && streamedFills == 2 * Math.min(sales, orders - sales));
+        if (streams > 0)
+        {
+            // The records are written behind the streams, and a read waits for them.
+            awaitRead("the records to have each order");
+        }
         return new Round((System.nanoTime() - startNs) / 1e9, latencyNs, behindNs);
     }
 

@@ -13,11 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
  * Whose the accounts are, and their balances and positions, as the events add up. Changes stay in memory until
- * {@link #flush()}. For the writer's thread.
+ * they are flushed or taken. For the writer's thread.
  */
 final class Holdings
 {
@@ -27,7 +28,7 @@ final class Holdings
     private static final int NOBODY = -1;
     private static final int CACHED_MAX = 200_000;
 
-    private final Statements sql;
+    private final WriterTables tables;
     private final Map<Long, Owner> owners = new HashMap<>();
     private final Map<Key, Long> balances = new HashMap<>();
     private final Map<Key, Bought> positions = new HashMap<>();
@@ -77,10 +78,10 @@ final class Holdings
     {
     }
 
-    Holdings(final Statements sql)
+    Holdings(final WriterTables tables)
     {
-        this.sql = sql;
-        feeAccountId = sql.number("SELECT fee_account_id FROM updates_state");
+        this.tables = tables;
+        feeAccountId = tables.now().number("SELECT fee_account_id FROM updates_state");
     }
 
     /** An event names an account's owner; it is complete where this event made it, perhaps again after a restore. */
@@ -89,9 +90,9 @@ final class Holdings
         if (isComplete || NOBODY == participantId(accountId))
         {
             owners.put(accountId, new Owner(participantId, isComplete));
-            sql.update("INSERT INTO accounts (id, participant_id, is_complete) VALUES (?, ?, ?) ON CONFLICT (id) " +
-                "DO UPDATE SET participant_id = excluded.participant_id, is_complete = excluded.is_complete",
-                accountId, participantId, isComplete ? 1 : 0);
+            tables.now().update("INSERT INTO accounts (id, participant_id, is_complete) VALUES (?, ?, ?) " +
+                "ON CONFLICT (id) DO UPDATE SET participant_id = excluded.participant_id, " +
+                "is_complete = excluded.is_complete", accountId, participantId, isComplete ? 1 : 0);
         }
     }
 
@@ -103,14 +104,15 @@ final class Holdings
 
     private Owner owner(final long accountId)
     {
-        return owners.computeIfAbsent(accountId, id -> sql.first(row -> new Owner(row.getInt(1), 1 == row.getInt(2)),
+        return owners.computeIfAbsent(accountId, id -> tables.unchanged().first(
+            row -> new Owner(row.getInt(1), 1 == row.getInt(2)),
             "SELECT participant_id, is_complete FROM accounts WHERE id = ?", id).orElse(new Owner(NOBODY, false)));
     }
 
     void onFeeAccount(final long accountId)
     {
         feeAccountId = accountId;
-        sql.update("UPDATE updates_state SET fee_account_id = ?", accountId);
+        tables.now().update("UPDATE updates_state SET fee_account_id = ?", accountId);
     }
 
     /** An event tells a balance. It cannot be followed from there where the account may get fees unnoticed. */
@@ -126,9 +128,9 @@ final class Holdings
 
     long balanceMinor(final long accountId, final Asset asset)
     {
-        return balances.computeIfAbsent(new Key(accountId, asset.assetId()), key -> sql.first(row -> row.getLong(1),
-            "SELECT minor FROM balances WHERE account_id = ? AND asset_id = ?", accountId, key.id())
-            .orElse(owner(accountId).isComplete() ? 0L : UNKNOWN));
+        return balances.computeIfAbsent(new Key(accountId, asset.assetId()), key -> tables.unchanged().first(
+            row -> row.getLong(1), "SELECT minor FROM balances WHERE account_id = ? AND asset_id = ?",
+            accountId, key.id()).orElse(owner(accountId).isComplete() ? 0L : UNKNOWN));
     }
 
     /** A snapshot tells what an account holds, and not what that has cost. */
@@ -176,7 +178,8 @@ final class Holdings
     private List<Map.Entry<Long, Bought>> openPositions(final int instrumentId)
     {
         flush();
-        return sql.list(row -> Map.entry(row.getLong(1), new Bought(row.getLong(2), new BigDecimal(row.getString(3)))),
+        return tables.now().list(
+            row -> Map.entry(row.getLong(1), new Bought(row.getLong(2), new BigDecimal(row.getString(3)))),
             "SELECT account_id, lots, average_ticks FROM positions WHERE instrument_id = ? AND lots > 0", instrumentId);
     }
 
@@ -234,7 +237,7 @@ final class Holdings
     private void change(final long accountId, final Listing instrument, final UnaryOperator<Bought> change)
     {
         final Key key = new Key(accountId, instrument.instrumentId());
-        positions.compute(key, (same, held) -> change.apply(null != held ? held : sql.first(
+        positions.compute(key, (same, held) -> change.apply(null != held ? held : tables.unchanged().first(
             row -> new Bought(row.getLong(1), new BigDecimal(row.getString(2))), "SELECT lots, average_ticks " +
             "FROM positions WHERE participant_id = ? AND account_id = ? AND instrument_id = ?",
             participantId(accountId), accountId, key.id()).orElse(new Bought(0, BigDecimal.ZERO))));
@@ -246,6 +249,7 @@ final class Holdings
     {
         flush();
         evict();
+        final Statements sql = tables.now();
         sql.update("DELETE FROM balances");
         sql.update("DELETE FROM positions");
         sql.update("UPDATE accounts SET is_complete = 0");
@@ -254,24 +258,37 @@ final class Holdings
 
     void flush()
     {
-        sql.updateEach("INSERT INTO balances (account_id, asset_id, minor) VALUES (?, ?, ?) " +
-            "ON CONFLICT (account_id, asset_id) DO UPDATE SET minor = excluded.minor",
-            changedBalances, key -> new Object[]{key.accountId(), key.id(), balances.get(key)});
-        sql.updateEach("INSERT INTO positions (participant_id, account_id, instrument_id, lots, average_ticks) " +
-            "VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, instrument_id) " +
-            "DO UPDATE SET lots = excluded.lots, average_ticks = excluded.average_ticks",
-            changedPositions, key -> new Object[]{participantId(key.accountId()), key.accountId(), key.id(),
-                positions.get(key).lots(), positions.get(key).averageTicks().toString()});
+        final Statements sql = tables.now();
+        takeChanges().accept(sql);
+    }
+
+    /** Gives what writes the changes so far, on any thread. No commit is under way. */
+    Consumer<Statements> takeChanges()
+    {
+        final List<Object[]> balanceRows =
+            changedBalances.stream().map(key -> new Object[]{key.accountId(), key.id(), balances.get(key)}).toList();
+        final List<Object[]> positionRows = changedPositions.stream().map(key -> new Object[]{
+            participantId(key.accountId()), key.accountId(), key.id(), positions.get(key).lots(),
+            positions.get(key).averageTicks().toString()}).toList();
         changedBalances.clear();
         changedPositions.clear();
         if (owners.size() + balances.size() + positions.size() > CACHED_MAX)
         {
             evict();
         }
+        return sql ->
+        {
+            sql.updateEach("INSERT INTO balances (account_id, asset_id, minor) VALUES (?, ?, ?) " +
+                "ON CONFLICT (account_id, asset_id) DO UPDATE SET minor = excluded.minor", balanceRows, row -> row);
+            sql.updateEach("INSERT INTO positions (participant_id, account_id, instrument_id, lots, average_ticks) " +
+                "VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, instrument_id) " +
+                "DO UPDATE SET lots = excluded.lots, average_ticks = excluded.average_ticks", positionRows, row -> row);
+        };
     }
 
     private void evict()
     {
+        tables.onUncachedChanges();
         owners.clear();
         balances.clear();
         positions.clear();

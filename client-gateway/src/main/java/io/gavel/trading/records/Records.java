@@ -36,7 +36,9 @@ public final class Records extends Projection<RecordsReader>
     public static final String FILE_NAME = "records.db";
 
     private static final String REPORTS_FILE_NAME = "drop-copy.db";
-    private static final long COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    // A file's commit costs by the page, so large ones are cheap. Other gateways see only what is committed.
+    private static final long FILE_COMMIT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SHARED_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int QUESTIONS_OF_ONE_MAX = 256;
 
     private final Database database;
@@ -44,13 +46,15 @@ public final class Records extends Projection<RecordsReader>
     private final Retention retention;
     private final Catalog catalog;
     private final boolean keepsReportsOnly;
+    private final LiveRows live = new LiveRows();
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
 
     private Records(final Database database, final Retention retention, final Catalog catalog,
         final boolean keepsReportsOnly, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        super("records", database, Tables.REACHED, COMMIT_INTERVAL_NS, streams);
+        super("records", database, Tables.REACHED,
+            database.isShared() ? SHARED_COMMIT_INTERVAL_NS : FILE_COMMIT_INTERVAL_NS, streams);
         this.database = database;
         schema = Tables.schema(database);
         this.retention = retention;
@@ -240,7 +244,7 @@ public final class Records extends Projection<RecordsReader>
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        final RecordsWriter writer = new RecordsWriter(database, connection, catalog, retention);
+        final RecordsWriter writer = new RecordsWriter(database, connection, catalog, retention).publishingTo(live);
         return keepsReportsOnly ? writer.reportsOnly() : writer;
     }
 
@@ -248,6 +252,11 @@ public final class Records extends Projection<RecordsReader>
     protected RecordsReader reader(final Connection connection)
     {
         return new RecordsReader(connection, catalog);
+    }
+
+    LiveRows live()
+    {
+        return live;
     }
 
     Connection connect() throws SQLException

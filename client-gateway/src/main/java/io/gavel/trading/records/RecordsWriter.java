@@ -33,53 +33,49 @@ import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
+import io.gavel.trading.records.Changes.Row;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Turns events into the rows of {@link Tables}, and writes those of a commit as one batch. For one thread. */
+/**
+ * Turns events into the rows of {@link Tables}. They go to the {@link LiveRows} at once, and to the database as one
+ * batch for each commit, which another thread writes. For one thread.
+ */
 final class RecordsWriter implements ProjectionWriter
 {
-    private static final String INSERT_UPDATE = "INSERT INTO updates (id, participant_id, account_id, time_ns, " +
-        "order_id, instrument_id, side, match_id, parent_id, is_open, cl_ord_id, body) " +
-        "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final Retention NEW_RECORDS = new Retention(30, 16L << 30);
-    // Requests are sent again for minutes, and get their first answer from here. So these rows stay, whatever the size.
-    private static final long KEPT_NS_MIN = TimeUnit.MINUTES.toNanos(5);
-    // About what a row takes in PostgreSQL, with its indexes.
-    private static final int ROW_BYTES = 600;
-    private static final int MEASURED_ROWS = 250;
-    private static final int FORGOTTEN_MIN = 1_000;
     private static final int CACHED_ORDERS_MAX = 50_000;
+    // Of one transaction. With the one that is being committed, twice as many are held.
+    private static final int ROWS_MAX = 20_000;
+    private static final Changes NO_CHANGES = new Changes();
 
     private final Database database;
     private final Connection connection;
-    private final Statements sql;
+    private final WriterTables tables;
     private final Catalog catalog;
-    private final Retention limits;
+    private final Trimmer trimmer;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
-    // Invariant: has the newest update of each order that this transaction changes. Other open orders are a cache.
-    private final Map<Long, ExecutionBody> orders = new HashMap<>();
-    // Of this transaction: its rows, the orders that it ends, and the first rows of those.
-    private final List<Row> rows = new ArrayList<>();
-    private final List<Long> endedOrderIds = new ArrayList<>();
-    private final Set<Long> endedFirstIds = new HashSet<>();
+    // The newest committed update of some open orders.
+    private final Map<Long, ExecutionBody> cachedOrders = new HashMap<>();
     private final TypedEvents otherEvents = otherEvents();
+    private LiveRows live = new LiveRows();
+    // Of the present transaction, and of the one before it, which may not be committed yet.
+    private Changes changes = new Changes();
+    private Changes written = NO_CHANGES;
     private boolean keepsReportsOnly;
-    private boolean wasRewritten;
+    private long rewrites;
     private Holdings holdings;
     private Holdings.Reversal reversal;
     // The terms of the report that comes next. A batch may end between the two, so a commit keeps them.
@@ -89,29 +85,7 @@ final class RecordsWriter implements ProjectionWriter
     // As the newest AdminReport says. One comes before each movement.
     private int epoch;
     private long newestNs;
-    // Rows up to this one were looked at, whether they are too old. The next one is of that time.
-    private long lookedAtId;
-    private long nextNs;
-    private long unmeasuredRows = MEASURED_ROWS;
-    private boolean isTooLarge;
     private boolean isBehindGap;
-
-    /** A row of updates. */
-    private static final class Row
-    {
-        private long id;
-        private int participantId;
-        private long accountId;
-        private long timeNs;
-        private long orderId;
-        private int instrumentId;
-        private int side;
-        private long matchId;
-        private long parentId;
-        private boolean isFirst;
-        private byte[] clOrdId;
-        private byte[] body;
-    }
 
     /**
      * Goes on with what is there.
@@ -125,9 +99,17 @@ final class RecordsWriter implements ProjectionWriter
         this.database = database;
         this.connection = connection;
         this.catalog = catalog;
-        sql = new Statements(connection);
-        limits = retention.orElse(NEW_RECORDS, 1 == sql.number("SELECT is_new FROM updates_kept"));
+        tables = new WriterTables(database, connection);
+        trimmer = new Trimmer(database, connection,
+            retention.orElse(NEW_RECORDS, 1 == tables.now().number("SELECT is_new FROM updates_kept")));
         load();
+    }
+
+    /** Names where it publishes its rows. */
+    RecordsWriter publishingTo(final LiveRows rows)
+    {
+        live = rows;
+        return this;
     }
 
     /** Writes each report as it is, rejected cancels and status reports too, and follows no orders or holdings. */
@@ -139,17 +121,17 @@ final class RecordsWriter implements ProjectionWriter
 
     private void load() throws SQLException
     {
-        holdings = new Holdings(sql);
+        final Statements sql = tables.now();
+        holdings = new Holdings(tables);
         final Checkpoint reached = Tables.REACHED.read(connection);
         eventSeq = reached.eventSeq();
         epoch = reached.epoch();
-        wasRewritten = 0 != sql.number("SELECT rewrites FROM updates_state");
+        rewrites = sql.number("SELECT rewrites FROM updates_state");
         newestNs = sql.number("SELECT time_ns FROM updates ORDER BY id DESC LIMIT 1");
         nextTerms = sql.first(row -> row.getBytes(1),
             "SELECT next_terms FROM updates_state WHERE LENGTH(next_terms) > 0").orElse(ExecutionBody.EMPTY);
         committedTerms = nextTerms;
-        lookedAtId = 0;
-        nextNs = 0;
+        trimmer.reset();
         connection.commit();
     }
 
@@ -194,7 +176,7 @@ final class RecordsWriter implements ProjectionWriter
     @Override
     public boolean takesSnapshot()
     {
-        return 0 == eventSeq && !wasRewritten && !keepsReportsOnly;
+        return 0 == eventSeq && 0 == rewrites && !keepsReportsOnly;
     }
 
     @Override
@@ -213,15 +195,15 @@ final class RecordsWriter implements ProjectionWriter
         }
         final long lastId = Tables.lastId(eventSeq);
         final long lastNs = newestNs;
-        writeRows();
-        endTransaction();
-        orders.clear();
+        final Statements sql = tables.now();
+        live.close();
+        takeChanges().accept(sql);
+        forgetOrders();
         final List<Long> open = sql.list(row -> row.getLong(1), "SELECT order_id FROM updates WHERE " + Tables.IS_OPEN);
         sql.updateEach("UPDATE updates SET order_id = ?, is_open = NULL, cl_ord_id = NULL, parent_id = 0 " +
             "WHERE order_id = ? AND +match_id > 0", open, id -> new Object[]{Tables.detached(id), id});
         sql.updateEach("DELETE FROM updates WHERE order_id = ?", open, id -> new Object[]{id});
-        lookedAtId = 0;
-        nextNs = 0;
+        trimmer.reset();
         skipTo(snapshot.place().eventSeq());
         epoch = snapshot.place().epoch();
         newestNs = 0;
@@ -246,6 +228,7 @@ final class RecordsWriter implements ProjectionWriter
         new TypedEvents()
             .on(new SnapshotEpochDecoder(), restore -> epochs[0] = epochs[0].then(restore.epoch(), restore.afterSeq()))
             .onSnapshot(snapshot);
+        final Statements sql = tables.now();
         final long venueId = sql.number("SELECT venue_id FROM " + Tables.REACHED.tables());
         final int ownEpoch = (int)sql.number("SELECT epoch FROM " + Tables.REACHED.tables());
         return (0 == venueId || venueId == snapshot.place().venueId()) && eventSeq <= epochs[0].keptSeq(ownEpoch, 0);
@@ -321,7 +304,7 @@ final class RecordsWriter implements ProjectionWriter
 
     private void settle()
     {
-        sql.update("UPDATE updates_settled SET settled_seq = ?", eventSeq);
+        tables.now().update("UPDATE updates_settled SET settled_seq = ?", eventSeq);
     }
 
     private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
@@ -340,7 +323,8 @@ final class RecordsWriter implements ProjectionWriter
             nextTerms = ExecutionBody.EMPTY;
             holdings.onGap();
             isBehindGap = true;
-            onForgotten(reachedSeq);
+            live.close();
+            Tables.forgetUpTo(tables.now(), reachedSeq);
         }
     }
 
@@ -373,7 +357,7 @@ final class RecordsWriter implements ProjectionWriter
     {
         final ExecType execType = report.execType();
         final long orderId = ExecutionBody.orderId(report);
-        orders.put(orderId, body);
+        changes.orders.put(orderId, body);
 
         final Row row = addRow(id, report.participantId(), report.accountId(), body.bytes());
         row.orderId = orderId;
@@ -394,8 +378,8 @@ final class RecordsWriter implements ProjectionWriter
             }
             if (!OrderRecord.isOpen(report))
             {
-                endedOrderIds.add(orderId);
-                endedFirstIds.add(body.firstId());
+                changes.endedOrderIds.add(orderId);
+                changes.endedFirstIds.add(body.firstId());
             }
         }
     }
@@ -408,14 +392,27 @@ final class RecordsWriter implements ProjectionWriter
     /** An order's newest update; a blank one where this report is the first that is seen of it. */
     private ExecutionBody before(final long orderId, final ExecutionReport report, final byte[] event)
     {
-        ExecutionBody known = orders.get(orderId);
+        ExecutionBody known = remembered(orderId);
         if (null == known && ExecType.NEW != report.execType() && ExecType.REJECTED != report.execType())
         {
-            known = sql.first(row -> ExecutionBody.of(row.getBytes(1)), Tables.NEWEST_BODY, orderId).orElse(null);
+            known = tables.unchanged().first(row -> ExecutionBody.of(row.getBytes(1)), Tables.NEWEST_BODY, orderId)
+                .orElse(null);
         }
         final long tradedLots = report.cumQtyLots() - (ExecType.TRADE == report.execType() ? report.lastQtyLots() : 0);
         return null != known ? known : new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
             ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0);
+    }
+
+    /** An order's newest update; null only where that is committed, or there is none. */
+    private ExecutionBody remembered(final Long orderId)
+    {
+        if (NO_CHANGES != written && !tables.isCommitting())
+        {
+            cacheWritten();
+        }
+        ExecutionBody known = changes.orders.get(orderId);
+        known = null != known ? known : written.orders.get(orderId);
+        return null != known ? known : cachedOrders.get(orderId);
     }
 
     private ExecutionBody next(
@@ -440,9 +437,10 @@ final class RecordsWriter implements ProjectionWriter
     {
         final Reversed before = order.reversed();
         final long lots = ExecType.TRADE_CANCEL == report.execType() ? 0 : report.lastQtyLots();
-        return rows.stream().filter(row -> row.orderId == report.orderId() && row.matchId == report.matchId())
+        return changes.rows.stream().filter(row -> row.orderId == report.orderId() && row.matchId == report.matchId())
             .map(row -> row.body).reduce((older, newer) -> newer)
-            .or(() -> sql.first(row -> row.getBytes(1), Tables.NEWEST_OF_TRADE, report.orderId(), report.matchId()))
+            .or(() -> tables.now()
+                .first(row -> row.getBytes(1), Tables.NEWEST_OF_TRADE, report.orderId(), report.matchId()))
             .map(body -> ExecutionBody.of(body).execution(catalog).report())
             .map(stood -> new Reversed(before.lots() + stood.lastQtyLots() - lots,
                 before.value() + stood.lastPxTicks() * stood.lastQtyLots() - report.lastPxTicks() * lots,
@@ -499,106 +497,105 @@ final class RecordsWriter implements ProjectionWriter
         row.accountId = accountId;
         row.timeNs = newestNs;
         row.body = body;
-        rows.add(row);
+        changes.rows.add(row);
         return row;
+    }
+
+    @Override
+    public boolean publish(final Checkpoint reached)
+    {
+        skipTo(reached.eventSeq());
+        return live.add(changes.takeNewRows(), reached);
+    }
+
+    @Override
+    public boolean isBatchFull()
+    {
+        return changes.rows.size() >= ROWS_MAX;
+    }
+
+    @Override
+    public CompletableFuture<Void> commitBehind(final Checkpoint reached)
+    {
+        if (!publish(reached))
+        {
+            live.open(rewrites, reached);
+        }
+        return tables.commitBehind(endTransaction(reached));
     }
 
     @Override
     public void commit(final Checkpoint reached)
     {
+        live.close();
         skipTo(reached.eventSeq());
-        writeRows();
-        try
-        {
-            trim();
-            Tables.REACHED.commit(connection, reached);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot commit", e);
-        }
-        endTransaction();
+        final Statements sql = tables.now();
+        endTransaction(reached).accept(sql);
     }
 
-    private void writeRows()
+    /** Gives what writes the transaction and commits it, on any thread. */
+    private Consumer<Statements> endTransaction(final Checkpoint reached)
     {
-        // An order that begins and ends in one transaction is never written as open.
-        sql.updateEach(INSERT_UPDATE, rows, row -> new Object[]{
-            row.id, row.participantId, row.accountId, row.timeNs, row.orderId, row.instrumentId, row.side, row.matchId,
-            row.parentId, !row.isFirst ? null : endedFirstIds.remove(row.id) ? 0 : 1, row.clOrdId, row.body});
-        sql.updateEach("UPDATE updates SET is_open = 0 WHERE id = ?", endedFirstIds, id -> new Object[]{id});
-        holdings.flush();
-        if (nextTerms != committedTerms)
+        final int addedRows = changes.rows.size();
+        final long reachedNs = newestNs;
+        return takeChanges().andThen(sql ->
         {
-            sql.update("UPDATE updates_state SET next_terms = ?", (Object)nextTerms);
-            committedTerms = nextTerms;
-        }
+            try
+            {
+                trimmer.trim(sql, addedRows, reachedNs);
+                Tables.REACHED.commit(connection, reached);
+            }
+            catch (final SQLException e)
+            {
+                throw new DatabaseException("cannot commit", e);
+            }
+            live.onCommitted(reached.eventSeq());
+        });
     }
 
-    private void trim() throws SQLException
+    /** Gives what writes all that is only in memory so far. No commit is under way. */
+    private Consumer<Statements> takeChanges()
     {
-        unmeasuredRows += rows.size();
-        if (0 != limits.bytes() && (isTooLarge || unmeasuredRows >= MEASURED_ROWS))
-        {
-            unmeasuredRows = 0;
-            isTooLarge = database.usedBytes(connection, "updates", ROW_BYTES) > limits.bytes();
-        }
-        final long keptNs = isTooLarge ? KEPT_NS_MIN : TimeUnit.DAYS.toNanos(limits.days());
-        if (0 != keptNs && newestNs - keptNs > nextNs)
-        {
-            // About twice as much as came, so that no commit takes long.
-            forget(newestNs - keptNs, FORGOTTEN_MIN + 2L * rows.size());
-        }
+        cacheWritten();
+        written = changes;
+        changes = new Changes();
+        final Consumer<Statements> rows = holdings.takeChanges().andThen(written::write);
+        final byte[] terms = nextTerms;
+        final boolean hasNewTerms = terms != committedTerms;
+        committedTerms = terms;
+        return hasNewTerms ?
+            rows.andThen(sql -> sql.update("UPDATE updates_state SET next_terms = ?", (Object)terms)) : rows;
     }
 
-    private void endTransaction()
+    /** The database has the last transaction's changes by now. */
+    private void cacheWritten()
     {
-        endedOrderIds.forEach(orders::remove);
-        if (orders.size() > CACHED_ORDERS_MAX)
+        if (cachedOrders.size() + written.orders.size() > CACHED_ORDERS_MAX)
         {
-            orders.clear();
+            cachedOrders.clear();
         }
-        rows.clear();
-        endedOrderIds.clear();
-        endedFirstIds.clear();
+        cachedOrders.putAll(written.orders);
+        written.endedOrderIds.forEach(cachedOrders::remove);
+        written = NO_CHANGES;
     }
 
-    /** Looks at the next rows of before a time. An order goes as a whole, with the last of its own. */
-    private void forget(final long oldestNs, final long count)
+    private void forgetOrders()
     {
-        final long endId = sql.number("SELECT MAX(id) FROM (SELECT id, time_ns FROM updates " +
-            "WHERE id > ? ORDER BY id LIMIT ?) AS next WHERE time_ns < ?", lookedAtId, count, oldestNs);
-        if (0 != endId)
-        {
-            completeFrom(sql.number("SELECT time_ns FROM updates WHERE id = ?", endId) + 1);
-            final List<Long> ended = sql.list(row -> row.getLong(1), "SELECT order_id FROM updates AS seen " +
-                "WHERE id > ? AND id <= ? AND order_id <> 0 AND " +
-                "id = (SELECT MAX(id) FROM updates WHERE order_id = seen.order_id) AND " +
-                "0 = (SELECT COALESCE(is_open, 0) FROM updates WHERE order_id = seen.order_id ORDER BY id LIMIT 1)",
-                lookedAtId, endId);
-            sql.updateEach("DELETE FROM updates WHERE order_id = ?", ended, orderId -> new Object[]{orderId});
-            sql.update("DELETE FROM updates WHERE order_id = 0 AND id <= ?", endId);
-            onForgotten(Tables.eventSeq(endId));
-            lookedAtId = endId;
-        }
-        nextNs = sql.number("SELECT time_ns FROM updates WHERE id > ? ORDER BY id LIMIT 1", lookedAtId);
+        changes = new Changes();
+        written = NO_CHANGES;
+        cachedOrders.clear();
     }
 
     private void completeFrom(final long timeNs)
     {
-        sql.update("UPDATE updates_kept SET complete_ns = ? WHERE complete_ns < ?", timeNs, timeNs);
-        isBehindGap &= timeNs < newestNs;
-    }
-
-    private void onForgotten(final long lastSeq)
-    {
-        sql.update("UPDATE updates_state SET forgotten_seq = ? WHERE forgotten_seq < ?", lastSeq, lastSeq);
+        Tables.completeFrom(tables.now(), timeNs);
+        isBehindGap = false;
     }
 
     @Override
     public boolean goBack(final Checkpoint kept)
     {
-        if (!Rewind.to(kept.eventSeq(), sql, catalog, holdings))
+        if (!Rewind.to(kept.eventSeq(), tables.now(), catalog, holdings))
         {
             return false;
         }
@@ -610,8 +607,9 @@ final class RecordsWriter implements ProjectionWriter
     @Override
     public void clear()
     {
-        endTransaction();
-        orders.clear();
+        tables.awaitCommit();
+        live.close();
+        forgetOrders();
         try
         {
             connection.rollback();
@@ -622,5 +620,12 @@ final class RecordsWriter implements ProjectionWriter
         {
             throw new DatabaseException("cannot delete what the records had", e);
         }
+    }
+
+    @Override
+    public void onRelease()
+    {
+        live.close();
+        tables.close();
     }
 }

@@ -103,6 +103,18 @@ final class Tables
                 "PRIMARY KEY (participant_id, account_id, instrument_id))");
     }
 
+    /** Notes that rows from before a log time may be missing. */
+    static void completeFrom(final Statements sql, final long timeNs)
+    {
+        sql.update("UPDATE updates_kept SET complete_ns = ? WHERE complete_ns < ?", timeNs, timeNs);
+    }
+
+    /** Notes that rows of the events up to one may be missing. */
+    static void forgetUpTo(final Statements sql, final long lastSeq)
+    {
+        sql.update("UPDATE updates_state SET forgotten_seq = ? WHERE forgotten_seq < ?", lastSeq, lastSeq);
+    }
+
     /** Deletes everything, and counts that it did. */
     static void clear(final Database database, final Connection connection) throws SQLException
     {

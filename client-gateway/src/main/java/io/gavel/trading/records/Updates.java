@@ -1,5 +1,7 @@
 package io.gavel.trading.records;
 
+import io.gavel.client.ExecutionReport;
+import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
 import io.gavel.trading.records.RecordsReader.Row;
 import io.gavel.venue.Sleeper;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,10 +33,10 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * The source of all private streams and drop copies. One thread reads each committed row of the records once, and hands
- * it to its participant's subscriptions, so a subscription without news costs nothing. Nothing is queued for one that
- * resumes or is slow: it gets its rows from the database, a page at a time and in turn with others, until it has caught
- * up.
+ * The source of all private streams and drop copies. One thread reads each row of the records once, and hands it to its
+ * participant's subscriptions, so a subscription without news costs nothing. It takes the {@link LiveRows} where they
+ * have the row, and else waits for its commit. Nothing is queued for a subscription that resumes or is slow: it gets
+ * its rows a page at a time and in turn with others, until it has caught up.
  */
 public final class Updates implements AutoCloseable
 {
@@ -47,10 +50,12 @@ public final class Updates implements AutoCloseable
     private static final long HOLD_MS_MAX = 100;
 
     private final Records records;
+    private final LiveRows live;
     private final IntConsumer onKeysChanged;
     private final AgentRunner runner;
     private final Sleeper sleeper = new Sleeper();
-    private final Queue<Held> held = new ConcurrentLinkedQueue<>();
+    private final Queue<Held> heldNear = new ConcurrentLinkedQueue<>();
+    private final Queue<Held> heldForRows = new ConcurrentLinkedQueue<>();
     // Subscriptions that were opened or closed. The fields below it are the thread's own.
     private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
     private final Int2ObjectHashMap<Set<Subscriber>> subscribers = new Int2ObjectHashMap<>();
@@ -106,6 +111,7 @@ public final class Updates implements AutoCloseable
     public Updates(final Records records, final IntConsumer onKeysChanged)
     {
         this.records = records;
+        live = records.live();
         this.onKeysChanged = onKeysChanged;
         tailSeq = records.eventSeq();
         records.tailedBy(sleeper);
@@ -143,16 +149,43 @@ public final class Updates implements AutoCloseable
      */
     public CompletableFuture<Void> near(final long eventSeq)
     {
-        if (eventSeq - tailSeq <= BEHIND_EVENTS_MAX)
+        return hold(heldNear, eventSeq - BEHIND_EVENTS_MAX);
+    }
+
+    /**
+     * Any thread: the execution that an answer of the venue reports, without waiting for a commit.
+     *
+     * @return empty where it is not in memory within 100 ms. Then the records have to be asked.
+     */
+    public CompletableFuture<Optional<Execution>> executionOf(final ExecutionReport answer)
+    {
+        // The records' own catalog may wait for the venue, whose thread this may be.
+        final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
+        return hold(heldForRows, live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
+            Optional.ofNullable(live.find(answer.eventSeq()))
+                .filter(row -> row.orderId() == answer.orderId() && null != answer.instrument())
+                .map(row -> ExecutionBody.of(row.body()).execution(catalog))
+                // The row may be of another epoch.
+                .filter(execution -> execution.eventId() == answer.execId()));
+    }
+
+    private CompletableFuture<Void> hold(final Queue<Held> held, final long untilSeq)
+    {
+        if (untilSeq <= tailSeq)
         {
             return CompletableFuture.completedFuture(null);
         }
-        final Held answer = new Held(eventSeq - BEHIND_EVENTS_MAX, new CompletableFuture<>());
+        final Held answer = new Held(untilSeq, new CompletableFuture<>());
         held.add(answer);
+        if (untilSeq <= tailSeq)
+        {
+            // The thread may have looked just before.
+            sleeper.wake();
+        }
         return answer.released.completeOnTimeout(null, HOLD_MS_MAX, TimeUnit.MILLISECONDS);
     }
 
-    private void release()
+    private void release(final Queue<Held> held)
     {
         while (!held.isEmpty() && (held.element().untilSeq <= tailSeq || held.element().released.isDone()))
         {
@@ -198,12 +231,14 @@ public final class Updates implements AutoCloseable
         }
         final Extent now = reader.extent();
         final boolean isRewritten = null != extent && now.rewrites() != extent.rewrites();
-        if (isRewritten || null == extent || now.epoch() != extent.epoch())
+        // A restore may have lost live rows that were never committed.
+        final boolean isOtherHistory = isRewritten || null == extent || now.epoch() != extent.epoch();
+        if (isOtherHistory)
         {
             // One that began in the newest epoch has had nothing that is lost.
             forAll(each -> each.failUnless(each.epoch == now.epoch() && (0 != each.epoch || !isRewritten)));
         }
-        if (isRewritten || null == extent || tailSeq < now.forgottenSeq())
+        if (isOtherHistory || tailSeq < now.forgottenSeq())
         {
             reader.keyChanges(Math.min(tailSeq, now.reachedSeq())).forEach(onKeysChanged::accept);
             forAll(Subscriber::fallBehind);
@@ -214,13 +249,13 @@ public final class Updates implements AutoCloseable
 
     private int tail() throws SQLException
     {
-        if (records.eventSeq() == tailSeq && (null == extent || records.epoch() == extent.epoch()))
+        final Page page = nextRows();
+        if (null == page)
         {
             return 0;
         }
-        look();
-        final List<Row> rows = reader.rows(tailSeq, TAIL_ROWS);
-        final long endSeq = cutToWholeEvents(rows, TAIL_ROWS);
+        final List<Row> rows = page.rows();
+        final long endSeq = cutToWholeEvents(page, TAIL_ROWS);
         final Map<Integer, List<Update>> news = new LinkedHashMap<>();
         for (final Row row : rows)
         {
@@ -233,18 +268,34 @@ public final class Updates implements AutoCloseable
                 news.computeIfAbsent(row.participantId(), id -> new ArrayList<>(2)).add(reader.update(row));
             }
         }
-        connection.rollback();
         news.forEach((participantId, updates) -> subscribers.get(participantId).forEach(each -> each.onNews(updates)));
-        tailSeq = endSeq;
+        // The live rows may have been ahead of the database.
+        tailSeq = Math.max(tailSeq, endSeq);
         return rows.size();
     }
 
-    /** Drops the last event of a full page, which may lack a row. Returns the event up to which nothing is missing. */
-    private long cutToWholeEvents(final List<Row> rows, final int limit)
+    /** Everybody's rows behind the tail; null where nothing has changed. */
+    private Page nextRows() throws SQLException
     {
+        final boolean isSameEpoch = null == extent || records.epoch() == extent.epoch();
+        final Page newest = isSameEpoch ? live.page(extent, tailSeq, row -> true, TAIL_ROWS) : null;
+        if (null != newest || isSameEpoch && records.eventSeq() == tailSeq && !live.isOpen())
+        {
+            return newest;
+        }
+        look();
+        final Page page = new Page(reader.rows(tailSeq, TAIL_ROWS), extent.reachedSeq());
+        connection.rollback();
+        return page;
+    }
+
+    /** Drops the last event of a full page, which may lack a row. Returns the event up to which nothing is missing. */
+    private static long cutToWholeEvents(final Page page, final int limit)
+    {
+        final List<Row> rows = page.rows();
         if (rows.size() < limit)
         {
-            return extent.reachedSeq();
+            return page.reachedSeq();
         }
         final long lastSeq = rows.get(limit - 1).eventSeq();
         rows.removeIf(row -> lastSeq == row.eventSeq());
@@ -254,15 +305,15 @@ public final class Updates implements AutoCloseable
     private int catchUp() throws SQLException
     {
         int pages = 0;
+        int work = 0;
         for (int turns = behind.size(); turns > 0 && pages < PAGES_PER_CYCLE; turns--)
         {
             // It stays in the queue while the database may fail.
             final Subscriber next = behind.element();
             if (next.isReady())
             {
-                look();
-                next.readPage();
-                connection.rollback();
+                // One that waits for a commit is no reason to stay awake.
+                work += next.readPage() ? 1 : 0;
                 pages++;
             }
             behind.remove().isBehind = false;
@@ -272,7 +323,7 @@ public final class Updates implements AutoCloseable
                 next.fallBehind();
             }
         }
-        return pages;
+        return work;
     }
 
     private final class Subscriber implements Subscription
@@ -326,18 +377,27 @@ public final class Updates implements AutoCloseable
             }
         }
 
-        private void readPage()
+        /** False where it has to wait for its next rows. */
+        private boolean readPage() throws SQLException
         {
+            Page page = live.page(extent, afterSeq, row -> row.participantId() == participantId, PAGE_ROWS);
+            if (null == page)
+            {
+                look();
+                page = new Page(reader.rows(participantId, afterSeq, PAGE_ROWS), extent.reachedSeq());
+                connection.rollback();
+            }
             if (afterSeq < extent.forgottenSeq())
             {
                 fail(new NotKeptException(afterSeq, extent.forgottenSeq()));
-                return;
+                return true;
             }
-            final List<Row> rows = reader.rows(participantId, afterSeq, PAGE_ROWS);
             // It stops at the tail, so that the revocation of a key is known before anything that came after it.
-            final long endSeq = Math.min(tailSeq, cutToWholeEvents(rows, PAGE_ROWS));
-            deliver(rows.stream().filter(row -> !row.isKeyChange() && row.eventSeq() <= endSeq).map(reader::update)
-                .toList(), endSeq);
+            final long endSeq = Math.min(tailSeq, cutToWholeEvents(page, PAGE_ROWS));
+            final boolean isWaiting = endSeq <= afterSeq && afterSeq < tailSeq;
+            deliver(page.rows().stream().filter(row -> !row.isKeyChange() && row.eventSeq() <= endSeq)
+                .map(reader::update).toList(), endSeq);
+            return !isWaiting;
         }
 
         private boolean isReady()
@@ -403,7 +463,8 @@ public final class Updates implements AutoCloseable
         public int doWork()
         {
             admit();
-            release();
+            release(heldNear);
+            release(heldForRows);
             if (System.nanoTime() - retryNs < 0)
             {
                 return 0;

@@ -139,12 +139,9 @@ public final class TradingRoutes implements Dialect
                 Map.of("timeUs", ChronoUnit.MICROS.between(Instant.EPOCH, service.clock().instant()))));
         add(GET, "/v1/sealing-key", null, "",
             call -> completedFuture(Map.of("sealingKey", service.keys().sealingKey())));
-        add(GET, "/v1/health", null, "", call -> service.eventSeq().thenCompose(eventSeq ->
-        {
-            final Object health = Documents.of("eventSeq", eventSeq, "recordsEventSeq", service.recordsEventSeq(),
-                "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened());
-            return service.read(reader -> health);
-        }));
+        add(GET, "/v1/health", null, "", call -> service.eventSeq().thenCompose(eventSeq -> service.read(
+            reader -> Documents.of("eventSeq", eventSeq, "recordsEventSeq", service.recordsEventSeq(),
+                "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened()))));
         final JsonNode openApi = openApi();
         add(GET, "/v1/trading-openapi.json", null, "", call -> completedFuture(openApi));
     }

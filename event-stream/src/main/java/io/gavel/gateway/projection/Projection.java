@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -148,6 +149,11 @@ public abstract class Projection<R> implements AutoCloseable
     {
     }
 
+    /** A commit that is under way. */
+    private record Commit(Checkpoint reached, long begunNs, CompletableFuture<Void> done)
+    {
+    }
+
     /** A connection that is kept between questions, with its reader. */
     private record Reading<R>(Connection connection, R reader)
     {
@@ -210,7 +216,7 @@ public abstract class Projection<R> implements AutoCloseable
         return sleeper;
     }
 
-    /** Commits early from now on while that is cheap, and wakes a thread that reads each commit. */
+    /** Wakes a thread that reads all news. Where that has to wait for commits, they come early while that is cheap. */
     public void tailedBy(final Sleeper reader)
     {
         tail = reader;
@@ -400,6 +406,11 @@ public abstract class Projection<R> implements AutoCloseable
     /** Tells of a failure once, however often it comes again before the next commit. */
     private void tell(final Exception failure)
     {
+        if (failure instanceof CompletionException && failure.getCause() instanceof DatabaseException ofCommit)
+        {
+            tell(ofCommit);
+            return;
+        }
         if (failure instanceof UnknownFormatException unknown)
         {
             refusal.complete(unknown);
@@ -424,6 +435,8 @@ public abstract class Projection<R> implements AutoCloseable
         private volatile Connection connection;
         private ProjectionWriter writer;
         private Stream stream;
+        // Null while there is none. Invariant: only it uses the connection.
+        private Commit commit;
         private long deliveredSeq;
         private long committedNs;
         // Before this time a commit is early.
@@ -436,22 +449,20 @@ public abstract class Projection<R> implements AutoCloseable
         @Override
         public int doWork()
         {
-            if (!isForgotten)
-            {
-                answer();
-            }
+            answer();
             try
             {
                 if (isForgotten)
                 {
                     beginAnew();
                 }
+                endCommitWhereDone();
                 tendLease();
                 if (null == stream)
                 {
                     return open();
                 }
-                final int work = poll();
+                final int work = null != commit && writer.isBatchFull() ? 0 : poll();
                 return null == stream ? 1 : work + commitWhereDue(0 == work);
             }
             catch (final SQLException | RuntimeException e)
@@ -472,6 +483,8 @@ public abstract class Projection<R> implements AutoCloseable
             catch (final LostEventsException e)
             {
                 final Checkpoint kept = e.lost().kept();
+                awaitCommit();
+                writer.onRelease();
                 connection.rollback();
                 writer = writer(connection);
                 if (eventSeq > kept.eventSeq() && (0 == kept.eventSeq() || !writer.goBack(kept)))
@@ -488,7 +501,7 @@ public abstract class Projection<R> implements AutoCloseable
         /** The writer shows that it runs, however quiet the venue is. The others see to it that it does. */
         private void tendLease() throws SQLException
         {
-            if (null == connection || System.nanoTime() - leaseTendedNs < LEASE_INTERVAL_NS)
+            if (null == connection || null != commit || System.nanoTime() - leaseTendedNs < LEASE_INTERVAL_NS)
             {
                 return;
             }
@@ -528,6 +541,7 @@ public abstract class Projection<R> implements AutoCloseable
 
         private void clear()
         {
+            awaitCommit();
             writer.clear();
             deliveredSeq = 0;
             epoch = 0;
@@ -567,24 +581,60 @@ public abstract class Projection<R> implements AutoCloseable
             return 1;
         }
 
-        /** Where somebody waits, it first takes the events that are there already: a commit costs more than they. */
+        /** Publishes what has come, and begins a commit where one is due. */
         private int commitWhereDue(final boolean isDrained)
         {
-            final long nowNs = System.nanoTime();
-            final long reachedSeq = stream.reached().eventSeq();
+            final Checkpoint reached = stream.reached();
             // A batch that broke off is not committed: the stream's position is that of whole ones.
-            if (reachedSeq == deliveredSeq && reachedSeq > eventSeq && (nowNs - committedNs > commitIntervalNs ||
-                isDrained && null != tail && nowNs - restedNs > 0 ||
-                (isDrained || nowNs - committedNs > AWAITED_INTERVAL_NS) && isAwaited(reachedSeq)))
+            if (reached.eventSeq() != deliveredSeq || deliveredSeq <= eventSeq)
             {
-                writer.commit(stream.reached());
-                onCommitted(stream.reached());
-                committedNs = System.nanoTime();
-                restedNs = committedNs + REST_PER_COMMIT * (committedNs - nowNs);
-                toldFailures.clear();
-                return 1;
+                return 0;
             }
-            return 0;
+            final boolean isPublished = writer.publish(reached);
+            if (isPublished && !isDrained && null != tail)
+            {
+                tail.wake();
+            }
+            final long nowNs = System.nanoTime();
+            if (null != commit || !isCommitDue(nowNs, isDrained, isPublished))
+            {
+                return 0;
+            }
+            commit = new Commit(reached, nowNs, writer.commitBehind(reached));
+            commit.done().whenComplete((done, failure) -> sleeper.wake());
+            endCommitWhereDone();
+            return 1;
+        }
+
+        /** Where somebody waits, it first takes the events that are there already: a commit costs more than they. */
+        private boolean isCommitDue(final long nowNs, final boolean isDrained, final boolean isPublished)
+        {
+            final boolean isTailed = null != tail && (!isPublished || database.isShared());
+            return nowNs - committedNs > commitIntervalNs || writer.isBatchFull() ||
+                isDrained && isTailed && nowNs - restedNs > 0 ||
+                (isDrained || nowNs - committedNs > AWAITED_INTERVAL_NS) && isAwaited(deliveredSeq);
+        }
+
+        private void endCommitWhereDone()
+        {
+            if (null != commit && commit.done().isDone())
+            {
+                awaitCommit();
+            }
+        }
+
+        private void awaitCommit()
+        {
+            if (null != commit)
+            {
+                commit.done().join();
+                onCommitted(commit.reached());
+                committedNs = System.nanoTime();
+                restedNs = committedNs + REST_PER_COMMIT * (committedNs - commit.begunNs());
+                commit = null;
+                toldFailures.clear();
+                answer();
+            }
         }
 
         private void onCommitted(final Checkpoint reached)
@@ -600,6 +650,10 @@ public abstract class Projection<R> implements AutoCloseable
 
         private void answer()
         {
+            if (isForgotten)
+            {
+                return;
+            }
             final long nowNs = System.nanoTime();
             for (final Iterator<Question<?, R>> waiting = questions.iterator(); waiting.hasNext(); )
             {
@@ -649,6 +703,7 @@ public abstract class Projection<R> implements AutoCloseable
         {
             if (!snapshot.records().isEmpty() && (writer.takesSnapshot() || writer.bridgesPurge()))
             {
+                awaitCommit();
                 try
                 {
                     database.extendLease(connection);
@@ -693,7 +748,9 @@ public abstract class Projection<R> implements AutoCloseable
         /** Lets go of stream and database: what was not committed comes again. */
         private void release()
         {
-            CloseHelper.quietCloseAll(stream, connection);
+            CloseHelper.quietCloseAll(stream, null == writer ? null : writer::onRelease, connection);
+            writer = null;
+            commit = null;
             stream = null;
             connection = null;
         }
@@ -703,6 +760,7 @@ public abstract class Projection<R> implements AutoCloseable
         {
             try
             {
+                awaitCommit();
                 if (null != stream && deliveredSeq > eventSeq &&
                     stream.reached().eventSeq() == deliveredSeq)
                 {
@@ -710,7 +768,7 @@ public abstract class Projection<R> implements AutoCloseable
                     eventSeq = deliveredSeq;
                 }
             }
-            catch (final DatabaseException e)
+            catch (final DatabaseException | CompletionException e)
             {
                 tell(e);
             }

@@ -4,6 +4,8 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.VenueSnapshot;
 import org.agrona.DirectBuffer;
 
+import java.util.concurrent.CompletableFuture;
+
 /** Writes what events say into a database, over one connection. For one thread. */
 public interface ProjectionWriter
 {
@@ -31,6 +33,32 @@ public interface ProjectionWriter
     void commit(Checkpoint reached);
 
     /**
+     * Commits as {@link #commit} does, perhaps on another thread. Events go on meanwhile, and nobody else uses the
+     * connection. There is one such commit at a time.
+     */
+    default CompletableFuture<Void> commitBehind(final Checkpoint reached)
+    {
+        commit(reached);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Whether it holds as much as one commit should. It then gets no events until that commit has begun. */
+    default boolean isBatchFull()
+    {
+        return false;
+    }
+
+    /**
+     * Hands what the events up to a place have written to the readers in this process, ahead of the commit.
+     *
+     * @return false where they have to wait for the commit.
+     */
+    default boolean publish(final Checkpoint reached)
+    {
+        return false;
+    }
+
+    /**
      * Takes back what the events behind a place have written, and commits. It may go back to an earlier place.
      * Nothing is uncommitted at the call.
      *
@@ -43,4 +71,9 @@ public interface ProjectionWriter
 
     /** Deletes everything: the events begin anew. */
     void clear();
+
+    /** It is used no more. It returns once a commit that is under way has ended. */
+    default void onRelease()
+    {
+    }
 }
