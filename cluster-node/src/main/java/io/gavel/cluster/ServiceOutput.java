@@ -7,11 +7,8 @@ import io.gavel.cluster.events.EventPublisher;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.ParticipantCredential;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
-import io.gavel.schema.StateHashedDecoder;
-import io.gavel.venue.EventStream;
 import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -23,9 +20,6 @@ import java.util.function.IntFunction;
 /** Carries out what the exchange decided. Events must get through; messages to sessions may not. */
 final class ServiceOutput implements EngineOutput
 {
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final StateHashedDecoder stateHashed = new StateHashedDecoder();
-    private final EventStream.EventConsumer hashConsumer = this::onEvent;
     private final PackedEvents packed = new PackedEvents();
     // What a snapshot says while it is loaded, until it is sure that the node starts from it.
     private final List<ParticipantCredential> early = new ArrayList<>();
@@ -62,18 +56,12 @@ final class ServiceOutput implements EngineOutput
         final int length)
     {
         events.publish(firstEventSeq, lastEventSeq, packed.buffer(), 0, packed.pack(buffer, offset, length));
-        EventStream.forEachEvent(header, buffer, offset, length, hashConsumer);
     }
 
-    private void onEvent(
-        final int templateId, final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
+    @Override
+    public void onStateHashed(final long stateHash, final long businessHash, final long eventSeq)
     {
-        if (StateHashedDecoder.TEMPLATE_ID == templateId)
-        {
-            stateHashed.wrapAndApplyHeader(buffer, offset, header);
-            figures.stateHash(new NodeStats.StateHash(
-                stateHashed.stateHash(), stateHashed.businessHash(), cluster.logPosition(), eventSeq));
-        }
+        figures.stateHash(new NodeStats.StateHash(stateHash, businessHash, cluster.logPosition(), eventSeq));
     }
 
     @Override

@@ -39,6 +39,11 @@ public interface EngineOutput
     {
     }
 
+    /** The state was hashed, as the event of this number says. */
+    default void onStateHashed(final long stateHash, final long businessHash, final long eventSeq)
+    {
+    }
+
     /** A timer that was asked for is not wanted any more. It may come all the same. */
     default void onTimerUnwanted(long timerId)
     {

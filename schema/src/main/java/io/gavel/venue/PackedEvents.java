@@ -24,6 +24,7 @@ public final class PackedEvents
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int IS_REPORT = 0x8000;
+    private static final int PAIR_BYTES = 2 * Long.BYTES;
     private static final int PREDICTED_WORDS = 24;
     // Of ExecutionReport and OrderAdded in version 1. They stay when the schema changes.
     private static final long REPORT_HEADER = 0x0001_0002_0032_0091L;
@@ -84,23 +85,41 @@ public final class PackedEvents
         final boolean isReport = ExecutionReportDecoder.TEMPLATE_ID ==
             event.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
         final long[] predicted = isReport ? report : other;
-        final byte[] from = padded(event, offset, eventLength);
+        // The engine's events are read where they are.
+        final boolean isInPlace = null != event.byteArray() &&
+            event.wrapAdjustment() + offset + eventLength + PAIR_BYTES <= event.byteArray().length;
+        final byte[] from = isInPlace ? event.byteArray() : padded(event, offset, eventLength);
+        final int start = isInPlace ? event.wrapAdjustment() + offset : 0;
         final byte[] to = room(length + 2 * eventLength + Long.BYTES);
         LONGS.set(to, length, (long)(eventLength | (isReport ? IS_REPORT : 0)));
         int at = length + Short.BYTES;
-        for (int i = 0; i * Long.BYTES < eventLength; i += 2)
+        int word = 0;
+        for (; word < eventLength / PAIR_BYTES * 2; word += 2)
         {
-            final long first = difference(predicted, i, (long)LONGS.get(from, i * Long.BYTES));
-            final long second = difference(predicted, i + 1, (long)LONGS.get(from, (i + 1) * Long.BYTES));
-            final int firstBytes = bytesOf(first);
-            final int secondBytes = bytesOf(second);
-            to[at] = (byte)(firstBytes | secondBytes << 4);
-            LONGS.set(to, at + 1, first);
-            LONGS.set(to, at + 1 + firstBytes, second);
-            at += 1 + firstBytes + secondBytes;
+            at = putPair(to, at, difference(predicted, word, (long)LONGS.get(from, start + word * Long.BYTES)),
+                difference(predicted, word + 1, (long)LONGS.get(from, start + (word + 1) * Long.BYTES)));
+        }
+        final int rest = eventLength % PAIR_BYTES;
+        if (rest > 0)
+        {
+            final long first = lowBytes((long)LONGS.get(from, start + word * Long.BYTES), Math.min(rest, Long.BYTES));
+            final long second =
+                lowBytes((long)LONGS.get(from, start + (word + 1) * Long.BYTES), Math.max(0, rest - Long.BYTES));
+            at = putPair(to, at, difference(predicted, word, first), difference(predicted, word + 1, second));
         }
         length = at;
         predictBehind(predicted);
+    }
+
+    // Gives the offset behind it.
+    private static int putPair(final byte[] to, final int at, final long first, final long second)
+    {
+        final int firstBytes = bytesOf(first);
+        final int secondBytes = bytesOf(second);
+        to[at] = (byte)(firstBytes | secondBytes << 4);
+        LONGS.set(to, at + 1, first);
+        LONGS.set(to, at + 1 + firstBytes, second);
+        return at + 1 + firstBytes + secondBytes;
     }
 
     /** Ends the batch, and returns the length. */

@@ -13,8 +13,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -52,12 +54,21 @@ class PackedEventsTest
     @Test
     void shouldGiveAnyEventsBackAndNeverGrow()
     {
+        final ByteBuffer outside = ByteBuffer.allocateDirect(EventStream.BATCH_BYTES_MAX);
         for (int i = 0; i < 2_000; i++)
         {
             fill();
             final byte[] packed = packed();
             assertTrue(packed.length <= length + 1, "seed " + SEED);
             assertArrayEquals(events(), unpacked(packed), "seed " + SEED);
+            // From an array that ends with the batch, and from outside of the heap.
+            for (final UnsafeBuffer copy : List.of(new UnsafeBuffer(new byte[length + 4], 3, length + 1),
+                new UnsafeBuffer(outside, 0, length + 1)))
+            {
+                copy.putBytes(0, batch, 0, length + 1);
+                final int packedLength = packer.pack(copy, 0, length + 1);
+                assertArrayEquals(packed, Arrays.copyOf(packer.buffer().byteArray(), packedLength), "seed " + SEED);
+            }
         }
     }
 

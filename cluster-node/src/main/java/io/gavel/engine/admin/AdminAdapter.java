@@ -233,6 +233,7 @@ public final class AdminAdapter
                 final long hash = snapshotWriter.write(business, venue.previousTimeNs());
                 answer(hash, NONE);
                 events.begin(new StateHashedEncoder()).stateHash(hash).businessHash(business.value());
+                output.onStateHashed(hash, business.value(), venue.eventSeq());
             }
             case CloseDayDecoder.TEMPLATE_ID ->
             {
