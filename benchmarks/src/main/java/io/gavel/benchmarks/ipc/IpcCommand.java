@@ -47,7 +47,8 @@ public final class IpcCommand extends Benchmark
         description = "Trading on each side before the first round (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
-    private final boolean isPinned = Runtime.getRuntime().availableProcessors() >= CORES_TO_SPIN;
+    private final boolean spins = Runtime.getRuntime().availableProcessors() >= CORES_TO_SPIN;
+    private final boolean sharesTwoCores = !spins && TwoCores.isPossible();
 
     @Override
     protected void check()
@@ -65,8 +66,8 @@ public final class IpcCommand extends Benchmark
             TraderVenue venue = new TraderVenue(new VenueContext().nodes(1).withGateway(false)
                 .nodeProperty(NodeSetting.IPC.key(), "true")
                 .nodeProperty(NodeSetting.AERON_DIR.key(), memory.path())
-                .nodeProperty(NodeSetting.IDLE.key(), isPinned ? "spin" : "yield")
-                .nodeProperty(NodeSetting.CPU_PIN.key(), isPinned ? "auto" : "none"), IPC))
+                .nodeProperty(NodeSetting.IDLE.key(), spins ? "spin" : "yield")
+                .nodeProperty(NodeSetting.CPU_PIN.key(), spins ? "auto" : "none"), IPC))
         {
             final Path directory = Path.of(memory.path());
             if (warmUp > 0)
@@ -74,8 +75,12 @@ public final class IpcCommand extends Benchmark
                 round(venue, null, warmUp, "udp, warm-up", progress);
                 round(venue, directory, warmUp, "ipc, warm-up", progress);
             }
-            return report(Rounds.inTurns(List.of(UDP, IPC), side -> side, rounds,
-                (side, step) -> round(venue, IPC.equals(side) ? directory : null, seconds, step, progress)));
+            final TwoCores pinning = sharesTwoCores ? new TwoCores(venue.processes().nodePid(0)) : null;
+            try (pinning)
+            {
+                return report(Rounds.inTurns(List.of(UDP, IPC), side -> side, rounds,
+                    (side, step) -> round(venue, IPC.equals(side) ? directory : null, seconds, step, progress)));
+            }
         }
     }
 
@@ -87,7 +92,7 @@ public final class IpcCommand extends Benchmark
         final boolean isIpc = directory != null;
         final OrderLoop loop = new OrderLoop(venue.accountId(), 1, false);
         final GavelClient.Context context = new GavelClient.Context().executionListener(loop::onExecution)
-            .idleMode(isPinned ? IdleMode.SPIN : IdleMode.YIELD);
+            .idleMode(spins ? IdleMode.SPIN : IdleMode.YIELD);
         try (GavelClient client = venue.connect(isIpc ? context.ipcDirectories(directory) : context))
         {
             new Patience(MOVE_BOUND, 1).await(() -> client.isOverIpc() == isIpc,
@@ -105,7 +110,7 @@ public final class IpcCommand extends Benchmark
 
     private Report report(final Map<String, Rounds<Histogram>> figures)
     {
-        final ObjectNode document = Output.object().put("seconds", seconds).put("pinned", isPinned);
+        final ObjectNode document = Output.object().put("seconds", seconds).put("pinned", spins || sharesTwoCores);
         final Table table = new Table("WAY", ">P50", ">P99", ">MAX", ">ANSWERS");
         figures.forEach((side, all) ->
         {
@@ -121,8 +126,8 @@ public final class IpcCommand extends Benchmark
         document.put("medianToUdp", Math.round(ipcNs / udpNs * 1e4) / 1e4).put("answersRight", true);
         return new Report(document, String.format(Locale.ROOT, "one node, one order under way, %s\n\n%s\n\n" +
             "ipc: median %s, %.2f of UDP's %s",
-            isPinned ? "threads spin, matching and consensus are pinned" :
-            "threads yield and are not pinned, for want of " + CORES_TO_SPIN + " cores",
+            spins ? "threads spin, matching and consensus are pinned" :
+            "threads yield, and are " + (sharesTwoCores ? "pinned to two cores" : "not pinned"),
             table, text(ipcNs), ipcNs / udpNs, text(udpNs)), null);
     }
 
