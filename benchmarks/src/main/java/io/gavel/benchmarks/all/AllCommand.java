@@ -37,7 +37,7 @@ public final class AllCommand extends Benchmark
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Benchmarks to run: engine, cluster, " +
         "curve (more rates for the plot), rest, fix, fanout, recovery, ipc, idle (default: all).")
-    private List<String> only = Step.ALL.stream().map(Step::benchmark).distinct().collect(Collectors.toList());
+    private List<String> only = Step.ALL.stream().map(Step::benchmark).collect(Collectors.toList());
 
     @Option(names = "--runs", defaultValue = "3", paramLabel = "COUNT",
         description = "Runs of each benchmark (default: ${DEFAULT-VALUE}).")
@@ -78,7 +78,7 @@ public final class AllCommand extends Benchmark
     protected void check()
     {
         output.checkRange("--runs", runs, 1, RUNS_MAX);
-        checkNames("--only", only, Step.ALL.stream().map(Step::benchmark).distinct().toList());
+        checkNames("--only", only, Step.ALL.stream().map(Step::benchmark).toList());
         checkNames("--with", options.keySet(), only);
         if (null != against && !(Files.isRegularFile(otherLauncher()) && Files.isExecutable(otherLauncher())))
         {
@@ -144,7 +144,7 @@ public final class AllCommand extends Benchmark
         for (int i = 0; i < builds.size(); i++)
         {
             final Build build = builds.get((i + run - 1) % builds.size());
-            output.progress(step.name() + ", " + build.name() + ", run " + run + " of " + runs);
+            output.progress(step.benchmark() + ", " + build.name() + ", run " + run + " of " + runs);
             build.run(step, run, mayResume);
         }
     }

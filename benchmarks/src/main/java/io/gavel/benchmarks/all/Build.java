@@ -67,7 +67,7 @@ final class Build
     /** Runs a step, unless its document is kept from before. A failure is told and noted, and not thrown. */
     void run(final Step step, final int run, final boolean mayResume) throws InterruptedException
     {
-        final String stem = step.name() + (isOwn ? "-" : "-other-") + run;
+        final String stem = step.benchmark() + (isOwn ? "-" : "-other-") + run;
         final Path file = directory.resolve(stem + ".json");
         final Path log = directory.resolve(stem + ".log");
         try
@@ -85,7 +85,7 @@ final class Build
         catch (final CommandFailure | IOException e)
         {
             failed.add(step.benchmark());
-            note("FAILED: run " + run + " of `" + step.name() + "`, " + name() + ": `" +
+            note("FAILED: run " + run + " of `" + step.benchmark() + "`, " + name() + ": `" +
                 (Errors.describe(e) + " (see " + log + ")").replace('`', '\'') + "`");
         }
     }
@@ -101,7 +101,7 @@ final class Build
             status = execute(step.arguments(), printed, log);
             if (!isLacking(status, log))
             {
-                note("The other build ran `" + step.name() + "` without `" + String.join(" ", step.optional()) +
+                note("The other build ran `" + step.benchmark() + "` without `" + String.join(" ", step.optional()) +
                     "`, which it lacks.");
             }
         }

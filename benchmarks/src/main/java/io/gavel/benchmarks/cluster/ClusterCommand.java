@@ -24,15 +24,15 @@ public final class ClusterCommand extends Benchmark
     private static final int ROUNDS_MAX = 1_000;
     private static final int CONNECTIONS_MAX = 64;
 
-    @Option(names = "--rate", paramLabel = "COUNT",
+    @Option(names = {"--rate", "--rates"}, paramLabel = "COUNT", split = ",",
         description = "Messages a second of the open loop (default: 1000, 43000 and 215000, one after the other).")
-    private Integer rate;
+    private List<Integer> rates;
 
     @Option(names = "--seconds", defaultValue = "3", paramLabel = "COUNT",
         description = "Seconds of a step that is measured (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--warm-up", defaultValue = "24", paramLabel = "SECONDS",
+    @Option(names = "--warm-up", defaultValue = "90", paramLabel = "SECONDS",
         description = "Seconds of closed loop at most before the first step; they end where the throughput has not " +
         "risen for ten seconds (default: ${DEFAULT-VALUE}).")
     private int warmUp;
@@ -65,7 +65,7 @@ public final class ClusterCommand extends Benchmark
     private Path recordings;
 
     @Option(names = "--explain", description = "Show where the exchange's slowest answers waited, at 43000 a second " +
-        "or at --rate. Only the exchange pays for the recording.")
+        "or at the middle --rate. Only the exchange pays for the recording.")
     private boolean isExplained;
 
     @Option(names = "--window", defaultValue = "4096", paramLabel = "COUNT",
@@ -79,7 +79,8 @@ public final class ClusterCommand extends Benchmark
     @Override
     protected void check()
     {
-        output.checkRange("--rate", null == rate ? RATE_MAX : rate, 1, RATE_MAX);
+        rates = null == rates ? RATES : rates.stream().distinct().sorted().toList();
+        rates.forEach(rate -> output.checkRange("--rate", rate, 1, RATE_MAX));
         output.checkRange("--seconds", seconds, 1, SECONDS_MAX);
         output.checkRange("--warm-up", warmUp, 0, SECONDS_MAX);
         output.checkRange("--rounds", rounds, 1, ROUNDS_MAX);
@@ -88,7 +89,7 @@ public final class ClusterCommand extends Benchmark
         if (isExplained)
         {
             output.checkRange("--rate times --seconds, with --explain",
-                (long)(null == rate ? RATES.get(1) : rate) * seconds, 1, AnswerTimes.COUNT_MAX);
+                (long)rates.get(rates.size() / 2) * seconds, 1, AnswerTimes.COUNT_MAX);
         }
         directory = writable("--dir", directory);
         recordings = null == recordings ? null : writable("--recordings", recordings);
@@ -98,7 +99,7 @@ public final class ClusterCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
-        final LoadShape shape = new LoadShape(null == rate ? RATES : List.of(rate), seconds, warmUp, rounds,
+        final LoadShape shape = new LoadShape(rates, seconds, warmUp, rounds,
             connections, isDriven, window, nodeProperties, recordings, isExplained, directory,
             Files.getFileStore(directory).type());
         final List<Side> sides = Stream.of(Side.values()).filter(side -> isTls || side != Side.GAVEL_TLS)
