@@ -5,6 +5,7 @@ import io.gavel.gateway.republish.Topic;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,16 +58,17 @@ final class Audience
         return 1 == told.size();
     }
 
-    void flush()
+    /** Writes what it was told; returns to how many clients. */
+    int flush()
     {
         final ByteBuf frames = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         told.forEach(each -> frames.writeBytes(each.frame()));
+        final ByteBuffer view = frames.nioBuffer();
         for (final StreamHandler client : clients)
         {
             if (client.isUpToDate())
             {
-                // A pooled duplicate would come out of cold memory for each of thousands of clients.
-                client.write(frames.duplicate().retain(), told.size());
+                client.writeShared(frames, view.rewind(), told.size());
             }
             else
             {
@@ -76,5 +78,6 @@ final class Audience
         frames.release();
         told.clear();
         bytes = 0;
+        return clients.size();
     }
 }

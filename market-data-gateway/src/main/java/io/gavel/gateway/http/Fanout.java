@@ -5,21 +5,28 @@ import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.gateway.republish.StreamLoop;
 import io.gavel.gateway.republish.Topic;
 import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * The clients of one event loop, and who of them is subscribed to what. What the feed's thread hands over at once is
- * given to all of them first, and then each client is written to once.
+ * given to all of them first, and then they are written to in turn. What comes before a client's turn joins its write,
+ * so a loop that is behind needs fewer writes.
  */
 final class Fanout implements StreamLoop
 {
+    static final int WRITES_AT_ONCE = 256;
+
     private final EventLoop loop;
     private final AtomicInteger batchesWaiting = new AtomicInteger();
     // Of the feed's thread.
@@ -28,8 +35,10 @@ final class Fanout implements StreamLoop
     private final Set<Audience> audiences = new LinkedHashSet<>();
     private final Map<Topic, Set<Audience>> byTopic = new HashMap<>();
     private final Map<Map.Entry<StreamFormat, Set<Topic>>, Audience> shared = new HashMap<>();
-    private final List<Audience> told = new ArrayList<>();
+    // The audiences that have frames, and the tasks that wait for them. Each says how many clients it wrote to.
+    private final Queue<IntSupplier> turns = new ArrayDeque<>();
     private final List<StreamHandler> written = new ArrayList<>();
+    private boolean isWriteScheduled;
 
     /** A frame of a topic, or for all clients of a format; or a task. */
     private record Item(Topic topic, StreamFormat format, byte[] frame, Runnable task)
@@ -56,7 +65,26 @@ final class Fanout implements StreamLoop
     @Override
     public void execute(final Runnable task)
     {
-        batch.add(new Item(null, null, null, task));
+        batch.add(new Item(null, null, null, () ->
+        {
+            flushAudiences();
+            task.run();
+        }));
+    }
+
+    @Override
+    public void whenWritten(final Runnable task)
+    {
+        batch.add(new Item(null, null, null, () -> addTurn(task)));
+    }
+
+    private void addTurn(final Runnable task)
+    {
+        turns.add(() ->
+        {
+            task.run();
+            return 0;
+        });
     }
 
     @Override
@@ -109,7 +137,6 @@ final class Fanout implements StreamLoop
             {
                 if (null != item.task())
                 {
-                    flushAudiences();
                     item.task().run();
                 }
                 else if (null == item.topic())
@@ -122,12 +149,30 @@ final class Fanout implements StreamLoop
                         .forEach(audience -> tell(audience, item.topic(), item.frame()));
                 }
             }
-            flushAudiences();
-            flushClients();
         }
         finally
         {
-            batchesWaiting.decrementAndGet();
+            addTurn(batchesWaiting::decrementAndGet);
+            if (!isWriteScheduled)
+            {
+                writeSome();
+            }
+        }
+    }
+
+    private void writeSome()
+    {
+        isWriteScheduled = false;
+        for (int writes = 0; writes < WRITES_AT_ONCE && !turns.isEmpty(); )
+        {
+            writes += turns.remove().getAsInt();
+        }
+        flushClients();
+        if (!turns.isEmpty())
+        {
+            // Unlike execute(), this lets the loop serve its sockets first.
+            loop.schedule(this::writeSome, 0, TimeUnit.NANOSECONDS);
+            isWriteScheduled = true;
         }
     }
 
@@ -135,7 +180,7 @@ final class Fanout implements StreamLoop
     {
         if (audience.tell(topic, frame))
         {
-            told.add(audience);
+            turns.add(audience::flush);
         }
     }
 
@@ -153,8 +198,10 @@ final class Fanout implements StreamLoop
 
     private void flushAudiences()
     {
-        told.forEach(Audience::flush);
-        told.clear();
+        while (!turns.isEmpty())
+        {
+            turns.remove().getAsInt();
+        }
     }
 
     private void flushClients()
@@ -176,6 +223,8 @@ final class Fanout implements StreamLoop
     /** Closes the connections of all clients, as they expect it of a WebSocket. */
     void close()
     {
+        flushAudiences();
+        flushClients();
         List.copyOf(audiences).forEach(audience -> audience.clients.forEach(StreamHandler::onShutdown));
     }
 

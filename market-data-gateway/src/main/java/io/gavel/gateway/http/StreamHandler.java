@@ -23,6 +23,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelOutboundInvoker;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -32,11 +33,14 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -76,6 +80,8 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     private final List<byte[]> frames = new ArrayList<>();
     // From where finished frames are written.
     private ChannelOutboundInvoker out;
+    // Null where frames are compressed or encrypted on their way to it.
+    private WritableByteChannel socket;
     private int frameBytes;
     private int messages;
     private boolean isRenewing;
@@ -113,6 +119,10 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         final ChannelPipeline pipeline = channel.pipeline();
         final ChannelHandlerContext first = pipeline.context(SilenceHandler.class);
         out = null == first || null != pipeline.get(StreamCompression.FrameSplitter.class) ? channel : first;
+        if (out == first && null == pipeline.get(SslHandler.class) && channel instanceof NioSocketChannel plain)
+        {
+            socket = (WritableByteChannel)plain.unsafe().ch();
+        }
         ask(desk -> desk.join(this),
             refusal -> close(WebSocketCloseStatus.TRY_AGAIN_LATER, "the gateway is overloaded"));
         channel.closeFuture().addListener(closed -> leave());
@@ -325,10 +335,40 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
     }
 
-    /** Writes finished frames, behind those that were added. */
-    void write(final ByteBuf finished, final int count)
+    /**
+     * Writes frames that other clients get too, behind those that were added. Where nothing waits, they go straight to
+     * the socket: Netty's queue is cold memory for each of thousands of clients. It gets what the socket does not take.
+     *
+     * @param view of the same bytes; its position moves.
+     */
+    void writeShared(final ByteBuf shared, final ByteBuffer view, final int count)
     {
         flushFrames();
+        try
+        {
+            if (null != socket && !isClosing && 0 == bytesWaiting())
+            {
+                socket.write(view);
+            }
+        }
+        catch (final IOException e)
+        {
+            channel.pipeline().fireExceptionCaught(e);
+            return;
+        }
+        if (view.hasRemaining())
+        {
+            // A pooled duplicate would come out of cold memory too.
+            write(shared.duplicate().skipBytes(view.position()).retain(), count);
+        }
+        else
+        {
+            limits.onWritten(count);
+        }
+    }
+
+    private void write(final ByteBuf finished, final int count)
+    {
         if (channel.isActive() && !isClosing)
         {
             limits.onWritten(count);

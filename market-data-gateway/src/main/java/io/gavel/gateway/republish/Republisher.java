@@ -165,7 +165,7 @@ public final class Republisher implements EventListener, MarketListener
         work += candles.doWork(instrumentId -> topics.onChange(markets.market(instrumentId)));
         if (nowNs - nextSecondNs >= 0)
         {
-            nextSecondNs = nowNs + SECOND_NS;
+            nextSecondNs = StreamInterval.nextTickNs(nowNs, SECOND_NS);
             topics.forget(nowNs);
             topics.onTime();
             topics.tellAll(StreamFormat.JSON, TextFrame.of(Json.heartbeat(state, eventSeq)));

@@ -23,4 +23,10 @@ public final class StreamInterval
     {
         return ALL_MS.stream().filter(intervalMs -> intervalMs >= wantedMs).findFirst().orElseThrow();
     }
+
+    /** The next tick of an interval. The ticks of all intervals and the heartbeat coincide, and so share a write. */
+    static long nextTickNs(final long nowNs, final long intervalNs)
+    {
+        return 0 == intervalNs ? nowNs : nowNs + intervalNs - Math.floorMod(nowNs, intervalNs);
+    }
 }

@@ -15,6 +15,12 @@ public interface StreamLoop
     /** Does something between two frames. */
     void execute(Runnable task);
 
+    /** Does something once all that came before it has been written. */
+    default void whenWritten(final Runnable task)
+    {
+        execute(task);
+    }
+
     /** Hands over what has come since the last time. */
     void flush();
 

@@ -2,9 +2,6 @@ package io.gavel.gateway.republish;
 
 import io.gavel.gateway.book.Market;
 import io.gavel.schema.MarketDataType;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -15,9 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public abstract class Topic
 {
-    private static final int RECENT_FRAMES_MAX = 128;
-    private static final int RECENT_BYTES_MAX = 32 * 1024;
-
     /**
      * What a client asks for.
      *
@@ -34,9 +28,8 @@ public abstract class Topic
     private final Key key;
     private long epoch;
     final StreamMessages messages;
-    private final Deque<byte[]> recent = new ArrayDeque<>();
+    private final RecentFrames recent = new RecentFrames();
     private final AtomicInteger subscriptions = new AtomicInteger();
-    private int recentBytes;
     private byte[] snapshot;
     private long seq;
     private long eventSeq;
@@ -92,12 +85,7 @@ public abstract class Topic
         seq++;
         snapshot = null;
         final byte[] written = writeChange(head(type));
-        recent.addLast(written);
-        recentBytes += written.length;
-        while (recent.size() > RECENT_FRAMES_MAX || recentBytes > RECENT_BYTES_MAX)
-        {
-            recentBytes -= recent.removeFirst().length;
-        }
+        recent.add(written);
         return written;
     }
 
@@ -118,7 +106,7 @@ public abstract class Topic
         askedNs = nowNs;
         if (epoch == fromEpoch && fromSeq <= seq && fromSeq >= seq - recent.size())
         {
-            return new ArrayList<>(recent).subList(recent.size() - (int)(seq - fromSeq), recent.size());
+            return recent.newest((int)(seq - fromSeq));
         }
         return List.of(snapshot());
     }
@@ -145,7 +133,6 @@ public abstract class Topic
         epoch = newEpoch;
         seq = 0;
         recent.clear();
-        recentBytes = 0;
         snapshot = null;
         return snapshot();
     }

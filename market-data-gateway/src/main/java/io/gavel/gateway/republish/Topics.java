@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -44,20 +45,26 @@ final class Topics
         private long dueNs = toldNs;
         private boolean isHeld;
         private long heldNs;
+        // How many loops have yet to write the last tick, and the one before it.
+        private AtomicInteger writingLast = new AtomicInteger();
+        private AtomicInteger writingBefore = new AtomicInteger();
 
         private Pace(final int intervalMs)
         {
             intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
         }
 
-        /** Whether it is time, or was some time ago where the loops cannot keep up: all wait equally long then. */
-        private boolean isDue(final long nowNs, final boolean isBusy)
+        /**
+         * Whether it is time, or was some time ago where the loops cannot keep up: all wait equally long then. The last
+         * tick may still be under way, or the loops would stand idle while this one is encoded.
+         */
+        private boolean isDue(final long nowNs)
         {
             if (nowNs - dueNs < 0)
             {
                 return false;
             }
-            if (!isBusy || nowNs - toldNs >= StreamInterval.WIDENED_MAX * intervalNs)
+            if (0 == writingBefore.get() || nowNs - toldNs >= StreamInterval.WIDENED_MAX * intervalNs)
             {
                 return true;
             }
@@ -79,8 +86,16 @@ final class Topics
             isHeld = false;
             toldNs = nowNs;
             // Ticks stay where they were, however late this one is.
-            dueNs = 0 == intervalNs ? nowNs : nowNs + intervalNs - (nowNs - dueNs) % intervalNs;
+            dueNs = StreamInterval.nextTickNs(nowNs, intervalNs);
             return taken;
+        }
+
+        private void onTold(final List<StreamLoop> loops)
+        {
+            final AtomicInteger writing = new AtomicInteger(loops.size());
+            loops.forEach(loop -> loop.whenWritten(writing::decrementAndGet));
+            writingBefore = writingLast;
+            writingLast = writing;
         }
     }
 
@@ -128,7 +143,7 @@ final class Topics
         int work = 0;
         for (final Pace pace : paces)
         {
-            if (!pace.changed.isEmpty() && pace.isDue(nowNs, isBusy()))
+            if (!pace.changed.isEmpty() && pace.isDue(nowNs))
             {
                 widenedIntervals += pace.isWidened(nowNs) ? 1 : 0;
                 for (final Topic topic : pace.take(nowNs))
@@ -137,6 +152,7 @@ final class Topics
                     publish(topic, topic.change(MarketDataType.UPDATE));
                     work++;
                 }
+                pace.onTold(loops);
             }
         }
         return work;
@@ -146,16 +162,6 @@ final class Topics
     long widenedIntervals()
     {
         return widenedIntervals;
-    }
-
-    private boolean isBusy()
-    {
-        boolean isBusy = false;
-        for (final StreamLoop loop : loops)
-        {
-            isBusy |= loop.isBusy();
-        }
-        return isBusy;
     }
 
     /** Tells at once of something that happened, where somebody has asked for it. */

@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,7 +146,36 @@ class StreamHandlerTest
         }
         assertEquals(1, republisher.status().widenedIntervals());
         tick(client);
-        assertEquals(List.of("feed", "snapshot", "update", "update", "update"), types(client));
+        assertEquals(List.of("feed", "snapshot", "update", "update", "update", "update"), types(client));
+    }
+
+    @Test
+    void shouldJoinWhatComesBeforeAClientsTurn()
+    {
+        final EmbeddedStream[] crowd = Stream.generate(() -> connect().ask(StreamClient.subscribe("book.l1", "AAPL")))
+            .limit(Fanout.WRITES_AT_ONCE).toArray(EmbeddedStream[]::new);
+        final EmbeddedStream last = connect().ask(StreamClient.subscribe("book.l2", "AAPL"));
+        // The gateway answers only so many questions at once.
+        for (int i = 0; i < 20; i++)
+        {
+            tick(crowd);
+            tick(last);
+        }
+        last.messages();
+        crowd[0].messages();
+        for (int i = 1; i <= 2; i++)
+        {
+            events.reduced(7, 1, 1, 1_000_000 - i);
+            publish();
+            nowNs += TimeUnit.MILLISECONDS.toNanos(100);
+            republisher.doWork(nowNs);
+        }
+        loop.runPendingTasks();
+
+        assertEquals(List.of(2, 1), List.of(crowd[0].outboundMessages().size(), last.outboundMessages().size()));
+        assertEquals(List.of("update", "update"), types(last));
+        assertEquals(0, republisher.status().widenedIntervals());
+        Stream.of(crowd).forEach(EmbeddedStream::finishAndReleaseAll);
     }
 
     @Test

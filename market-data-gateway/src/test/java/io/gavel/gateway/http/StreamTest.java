@@ -207,6 +207,28 @@ class StreamTest
     }
 
     @Test
+    void shouldSendTheRestOfWhatASocketDoesNotTakeAtOnce()
+    {
+        final int rows = 200_000;
+        final StreamClient client = new StreamClient(rig).send(subscribe("book.l3", "AAPL"));
+        client.next();
+        long lots = 1L << 50;
+        rig.events().added(7, 3, Side.BUY, 32_014, lots);
+        for (int i = 1; i < rows; i++)
+        {
+            rig.events().reduced(7, 3, 1, --lots);
+        }
+        rig.publish();
+
+        final JsonNode bids = client.next().get("bids");
+        assertEquals(rows, bids.size());
+        assertEquals(lots, bids.get(rows - 1).get(1).asLong());
+        rig.events().deleted(7, 3, lots);
+        rig.publish();
+        assertEquals(2, client.next().get("seq").asInt());
+    }
+
+    @Test
     void shouldTellTheNewestTradesAndThenEachTrade()
     {
         rig.events().executed(7, 2, Side.BUY, 32_030, 1, 99);
