@@ -65,6 +65,7 @@ public final class FixAcceptor implements AutoCloseable
         new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("fix-sockets", true), NioIoHandler.newFactory());
     private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("fix", true));
     private final FixCounts counts = new FixCounts();
+    private final Journals journals = new Journals();
     private final Channel server;
 
     /** How an acceptor listens. */
@@ -160,7 +161,7 @@ public final class FixAcceptor implements AutoCloseable
 
     private void accept(final Channel channel)
     {
-        final Link link = new Link(settings, counts, channel);
+        final Link link = new Link(settings, counts, journals, channel);
         final InetAddress address = link.transport().address();
         if (links.size() >= CONNECTIONS_MAX ||
             links.stream().filter(each -> each.transport().address().equals(address)).count() >= settings.connections)
@@ -222,5 +223,7 @@ public final class FixAcceptor implements AutoCloseable
         threads.shutdownNow();
         CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+        CloseHelper.close(error -> SessionLog.LOGGER.log(System.Logger.Level.WARNING, "cannot list the stores", error),
+            () -> SessionStore.saveAbandoned(settings));
     }
 }

@@ -76,6 +76,7 @@ final class Link extends ApplicationAdapter
 
     private final FixAcceptor.Settings settings;
     private final FixCounts counts;
+    private final Journals journals;
     private final SessionRegistry registry;
     private final Transport transport;
     private final Semaphore news = new Semaphore(0);
@@ -134,8 +135,9 @@ final class Link extends ApplicationAdapter
         }
     }
 
-    Link(final FixAcceptor.Settings settings, final FixCounts counts, final Channel channel)
+    Link(final FixAcceptor.Settings settings, final FixCounts counts, final Journals journals, final Channel channel)
     {
+        this.journals = journals;
         this.counts = counts;
         this.settings = settings;
         registry = new SessionRegistry(settings.directory);
@@ -208,7 +210,7 @@ final class Link extends ApplicationAdapter
     private void open(final Message logon) throws IOException, SQLException, ConfigError, FieldNotFound
     {
         final SessionID id = new SessionID(version.beginString(), definition.venueCompId, definition.compId);
-        store = new SessionStore(settings.directory, definition, settings.clock, settings.retention);
+        store = new SessionStore(settings, definition, journals);
         application = desk.open();
         if (isResetDue() || definition.isResetOnDisconnect ||
             store.get(Mark.SESSION_ID_HASH) != id.toString().hashCode())

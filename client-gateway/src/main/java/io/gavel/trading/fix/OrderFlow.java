@@ -165,7 +165,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             final long commonSeq = epochs.keptSeq((int)store.get(Mark.EPOCH), store.get(Mark.EPOCH_AFTER_SEQ));
             Stream.of(Mark.REPORTED_SEQ, Mark.REPLAYED_SEQ).filter(store::has)
                 .forEach(mark -> store.set(mark, Math.min(store.get(mark), commonSeq)));
-            store.trimmer().onRestore(commonSeq);
+            store.onRestore(commonSeq);
             notice = Reports.news("The venue was restored", "Reports with an ExecID from " + (epochs.id(keptSeq) + 1) +
                 " to " + (epochs.id(keptSeq + 1) - 1) + " are void: ask for the status of your orders");
         }
@@ -423,7 +423,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         }
         if (!order.isOpen())
         {
-            store.trimmer().onOrderEnded(execution.eventSeq(), order.orderId(), service.clock().millis());
+            store.endOrder(execution.eventSeq(), order.orderId(), service.clock().millis());
         }
         else if (order.terms().parentOrderId() != 0)
         {

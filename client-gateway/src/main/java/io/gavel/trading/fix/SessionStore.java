@@ -10,9 +10,11 @@ import quickfix.MessageUtils;
 import quickfix.field.MsgType;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -23,23 +25,32 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * All that a session remembers, in one SQLite file that its owner keeps locked. Nothing counts before {@link #commit},
  * so sequence numbers, messages, unanswered requests and the place in the venue's events always agree. For one thread.
+ *
+ * <p>Most commits go to a journal, whose syncs sessions share. The file is saved about once a second. Each save draws a
+ * new key for the records that follow it, so the records with the file's key are exactly those that it lacks.
  */
 final class SessionStore implements MessageStore, AutoCloseable
 {
     private static final int SQLITE_BUSY = 5;
     private static final String DIRECTORY = "stores";
+    private static final String SUFFIX = ".db";
+    private static final String JOURNAL_SUFFIX = ".journal";
+    // A broker may be back before its last connection has let go.
+    private static final int LOCK_WAIT_MS = 1_000;
+    private static final long UNSAVED_NS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final int UNSAVED_BYTES_MAX = 256 * 1024;
+    private static final Random KEYS = new SecureRandom();
     private static final List<String> SET_UP = List.of(
-        // A broker may be back before its last connection has let go.
-        "PRAGMA busy_timeout = 1000",
         "PRAGMA locking_mode = EXCLUSIVE",
         "PRAGMA journal_mode = WAL",
         "PRAGMA synchronous = FULL",
@@ -56,14 +67,20 @@ final class SessionStore implements MessageStore, AutoCloseable
     private final Connection connection;
     private final Statements sql;
     private final Clock clock;
-    private final StoreTrimmer trimmer;
+    private final Retention kept;
+    private final Journals journals;
+    private final Path journalPath;
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
     private final Set<Mark> changed = EnumSet.noneOf(Mark.class);
-    // What the next commit writes.
-    private final List<Object[]> newRequests = new ArrayList<>();
-    private final Set<Long> newOrderIds = new HashSet<>();
-    private long answeredFromId = 1;
-    private long answeredToId;
+    private StoreTrimmer trimmer;
+    private Unsaved unsaved;
+    // Null until the first commit.
+    private JournalFile journal;
+    // Of the records since the last save, and when the first of them was written.
+    private int journaledBytes;
+    private long journaledNs;
+    // Whether the transaction has a change that no record can tell, or the file has no key.
+    private boolean mustSave;
 
     /** The numbers that are kept; each is 0 at first. */
     enum Mark
@@ -73,6 +90,8 @@ final class SessionStore implements MessageStore, AutoCloseable
         SESSION_ID_HASH,
         /** SendingTime of the last signed Logon. */
         SIGNED_MS,
+        /** Missing while no journal counts. A build that would overlook the journal fails on this name. */
+        JOURNAL_KEY,
         /** The id of the last request. */
         REQUEST_ID,
         /** The reports up to this event were sent. */
@@ -100,28 +119,42 @@ final class SessionStore implements MessageStore, AutoCloseable
     SessionStore(final Path fixDirectory, final SessionDefinition session, final Clock clock, final Retention kept)
         throws IOException, SQLException
     {
+        this(file(fixDirectory, session), new Journals(), clock, kept, LOCK_WAIT_MS);
+    }
+
+    /** The same with a journal that is shared. */
+    SessionStore(final FixAcceptor.Settings settings, final SessionDefinition session, final Journals journals)
+        throws IOException, SQLException
+    {
+        this(file(settings.directory, session), journals, settings.clock, settings.retention, LOCK_WAIT_MS);
+    }
+
+    private SessionStore(final Path file, final Journals journals, final Clock clock, final Retention kept,
+        final int lockWaitMs) throws IOException, SQLException
+    {
+        this.journals = journals;
         this.clock = clock;
-        // A CompID that is given to another participant must not bring the messages of the first along.
-        final Path file = Files.createDirectories(fixDirectory.resolve(DIRECTORY).resolve(session.compId))
-            .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId + ".db");
+        this.kept = kept;
+        journalPath = withSuffix(file, JOURNAL_SUFFIX);
         final Schema schema = schema(file);
         schema.inspect();
+        JournalFile.inspect(journalPath);
         final Properties properties = new Properties();
         properties.setProperty("jdbc.get_generated_keys", "false");
         connection = DriverManager.getConnection("jdbc:sqlite:" + file, properties);
         sql = new Statements(connection);
         try (Statement statement = connection.createStatement())
         {
+            statement.execute("PRAGMA busy_timeout = " + lockWaitMs);
             for (final String step : SET_UP)
             {
                 statement.execute(step);
             }
             connection.setAutoCommit(false);
             schema.migrate(connection);
-            refresh();
-            trimmer = new StoreTrimmer(sql, kept);
+            recover(true);
         }
-        catch (final SQLException | RuntimeException e)
+        catch (final IOException | SQLException | RuntimeException e)
         {
             connection.close();
             if (e instanceof SQLException failure && failure.getErrorCode() == SQLITE_BUSY)
@@ -132,6 +165,18 @@ final class SessionStore implements MessageStore, AutoCloseable
         }
     }
 
+    // A CompID that is given to another participant must not bring the messages of the first along.
+    private static Path file(final Path fixDirectory, final SessionDefinition session) throws IOException
+    {
+        return Files.createDirectories(fixDirectory.resolve(DIRECTORY).resolve(session.compId))
+            .resolve((session.isDropCopy ? "drop-copy-" : "orders-") + session.participantId + SUFFIX);
+    }
+
+    private static Path withSuffix(final Path file, final String suffix)
+    {
+        return file.resolveSibling(file.getFileName().toString().replaceFirst("\\.\\w+$", suffix));
+    }
+
     private static Schema schema(final Path file)
     {
         return new Schema(new SqliteDatabase(file), "FIX store", "marks", "marks", STEPS);
@@ -140,6 +185,35 @@ final class SessionStore implements MessageStore, AutoCloseable
     /** Refuses a store of an unknown format version. One that another gateway holds is checked at its next logon. */
     static void inspect(final Path fixDirectory) throws IOException
     {
+        for (final Path file : files(fixDirectory))
+        {
+            schema(file).inspect();
+            JournalFile.inspect(withSuffix(file, JOURNAL_SUFFIX));
+        }
+    }
+
+    /** Saves the stores that a killed gateway has left with a journal, so that an older build can open them. */
+    static void saveAbandoned(final FixAcceptor.Settings settings) throws IOException
+    {
+        for (final Path file : files(settings.directory))
+        {
+            try
+            {
+                if (Files.exists(withSuffix(file, JOURNAL_SUFFIX)))
+                {
+                    new SessionStore(file, new Journals(), settings.clock, settings.retention, 0).close();
+                }
+            }
+            catch (final IOException | SQLException | RuntimeException e)
+            {
+                SessionLog.LOGGER.log(Level.INFO, file + " keeps its journal: " + e.getMessage());
+            }
+        }
+    }
+
+    private static List<Path> files(final Path fixDirectory) throws IOException
+    {
+        final List<Path> all = new ArrayList<>();
         final Path stores = fixDirectory.resolve(DIRECTORY);
         if (Files.isDirectory(stores))
         {
@@ -147,13 +221,36 @@ final class SessionStore implements MessageStore, AutoCloseable
             {
                 for (final Path session : sessions)
                 {
-                    try (DirectoryStream<Path> files = Files.newDirectoryStream(session, "*.db"))
+                    try (DirectoryStream<Path> files = Files.newDirectoryStream(session, "*" + SUFFIX))
                     {
-                        files.forEach(file -> schema(file).inspect());
+                        files.forEach(all::add);
                     }
                 }
             }
         }
+        return all;
+    }
+
+    /** Goes back to the last commit, and leaves the file whole without a journal. */
+    private void recover(final boolean mayHaveRecords) throws IOException, SQLException
+    {
+        connection.rollback();
+        marks.clear();
+        refresh();
+        unsaved = new Unsaved();
+        trimmer = new StoreTrimmer(sql, kept);
+        final Long key = marks.remove(Mark.JOURNAL_KEY);
+        if (key != null)
+        {
+            if (mayHaveRecords)
+            {
+                JournalFile.read(journalPath, key, record -> unsaved.replay(record, marks));
+            }
+            sql.update("DELETE FROM marks WHERE name = ?", Mark.JOURNAL_KEY.name());
+            save();
+        }
+        Files.deleteIfExists(journalPath);
+        mustSave = true;
     }
 
     boolean has(final Mark mark)
@@ -176,45 +273,45 @@ final class SessionStore implements MessageStore, AutoCloseable
     {
         final long id = get(Mark.REQUEST_ID) + 1;
         set(Mark.REQUEST_ID, id);
-        newRequests.add(new Object[] {id, text});
+        unsaved.addRequest(id, text);
         return id;
     }
 
     void removeRequest(final long id)
     {
-        // Most are answered in order, and go together.
-        if (id != answeredToId + 1)
-        {
-            deleteAnswered();
-            answeredFromId = id;
-        }
-        answeredToId = id;
-    }
-
-    private void deleteAnswered()
-    {
-        if (answeredFromId <= answeredToId)
-        {
-            sql.update("DELETE FROM requests WHERE id BETWEEN ? AND ?", answeredFromId, answeredToId);
-            answeredFromId = answeredToId + 1;
-        }
+        unsaved.removeRequest(id);
     }
 
     /** Those without an answer, oldest first. */
     List<Map.Entry<Long, String>> requests()
     {
+        unsaved.moveTo(sql);
         return sql.list(row -> Map.entry(row.getLong(1), row.getString(2)),
             "SELECT id, text FROM requests ORDER BY id");
     }
 
     void addOrder(final long orderId)
     {
-        newOrderIds.add(orderId);
+        unsaved.addOrder(orderId);
+    }
+
+    /** Its id may be deleted once this time is long ago. */
+    void endOrder(final long eventSeq, final long orderId, final long nowMs)
+    {
+        unsaved.endOrder(eventSeq, orderId, nowMs);
+    }
+
+    /** The orders that ended behind this event are open again. */
+    void onRestore(final long keptSeq)
+    {
+        unsaved.moveTo(sql);
+        trimmer.onRestore(keptSeq);
+        mustSave = true;
     }
 
     boolean hasOrder(final long orderId)
     {
-        return newOrderIds.contains(orderId) ||
+        return unsaved.hasOrder(orderId) ||
             sql.number("SELECT COUNT(*) FROM orders WHERE order_id = ?", orderId) != 0;
     }
 
@@ -223,25 +320,63 @@ final class SessionStore implements MessageStore, AutoCloseable
         return trimmer;
     }
 
-    void commit() throws SQLException
+    /** Returns once all changes are on disk. Without any, it still saves the file when that is due. */
+    void commit() throws IOException, SQLException
     {
         // Whatever changes a table also moves a mark.
-        if (!changed.isEmpty())
+        final boolean hasChanged = !changed.isEmpty();
+        if (hasChanged && (mustSave || journal.isFull()) || isSaveDue())
         {
-            sql.updateEach("INSERT INTO requests (id, text) VALUES (?, ?)", newRequests, row -> row);
-            newRequests.clear();
-            deleteAnswered();
-            if (!newOrderIds.isEmpty())
+            marks.put(Mark.JOURNAL_KEY, KEYS.nextLong());
+            save();
+            if (journal == null || journal.isFull())
             {
-                sql.update("INSERT OR IGNORE INTO orders (order_id) SELECT value FROM json_each(?)",
-                    newOrderIds.toString());
-                newOrderIds.clear();
+                leaveJournal();
+                journal = journals.join(journalPath);
             }
-            changed.forEach(mark ->
-                sql.update("REPLACE INTO " + mark.table() + " (name, value) VALUES (?, ?)", mark.name(), get(mark)));
-            changed.clear();
-            trimmer.beforeCommit(clock.millis());
-            connection.commit();
+        }
+        else if (hasChanged)
+        {
+            append();
+        }
+    }
+
+    private boolean isSaveDue()
+    {
+        return journaledBytes + unsaved.record().readableBytes() > UNSAVED_BYTES_MAX ||
+            journaledBytes > 0 && System.nanoTime() - journaledNs > UNSAVED_NS_MAX;
+    }
+
+    private void append() throws IOException
+    {
+        changed.forEach(mark -> unsaved.onMark(mark, get(mark)));
+        journal.append(get(Mark.JOURNAL_KEY), unsaved.record());
+        journaledNs = journaledBytes == 0 ? System.nanoTime() : journaledNs;
+        journaledBytes += unsaved.record().readableBytes();
+        unsaved.record().clear();
+        changed.clear();
+    }
+
+    private void save() throws SQLException
+    {
+        unsaved.moveTo(sql);
+        marks.forEach((mark, value) ->
+            sql.update("REPLACE INTO " + mark.table() + " (name, value) VALUES (?, ?)", mark.name(), value));
+        trimmer.beforeCommit(clock.millis());
+        connection.commit();
+        unsaved = new Unsaved();
+        changed.clear();
+        journaledBytes = 0;
+        mustSave = false;
+    }
+
+    private void leaveJournal() throws IOException
+    {
+        final JournalFile left = journal;
+        journal = null;
+        if (left != null)
+        {
+            journals.leave(left, journalPath);
         }
     }
 
@@ -253,7 +388,7 @@ final class SessionStore implements MessageStore, AutoCloseable
         if (!MessageUtils.isAdminMessage(type) && !MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH.equals(type) &&
             !MsgType.MARKET_DATA_INCREMENTAL_REFRESH.equals(type))
         {
-            sql.update("REPLACE INTO messages (seq_num, text) VALUES (?, ?)", seqNum, message);
+            unsaved.addMessage(seqNum, message);
             trimmer.onMessage();
         }
         return true;
@@ -262,6 +397,7 @@ final class SessionStore implements MessageStore, AutoCloseable
     @Override
     public void get(final int first, final int last, final Collection<String> messages)
     {
+        unsaved.moveTo(sql);
         messages.addAll(sql.list(row -> row.getString(1),
             "SELECT text FROM messages WHERE seq_num BETWEEN ? AND ? ORDER BY seq_num", first, last));
     }
@@ -312,8 +448,10 @@ final class SessionStore implements MessageStore, AutoCloseable
     @Override
     public void reset()
     {
+        unsaved.moveTo(sql);
         sql.update("DELETE FROM messages");
         trimmer.onReset();
+        mustSave = true;
         set(Mark.SENT_SEQ_NUM, 0);
         set(Mark.RECEIVED_SEQ_NUM, 0);
         set(Mark.RESET_MS, clock.millis());
@@ -329,8 +467,12 @@ final class SessionStore implements MessageStore, AutoCloseable
 
     /** Drops what is not committed, as a kill does. */
     @Override
-    public void close() throws SQLException
+    public void close() throws IOException, SQLException
     {
-        connection.close();
+        try (connection)
+        {
+            leaveJournal();
+            recover(journaledBytes > 0);
+        }
     }
 }

@@ -13,7 +13,6 @@ import java.text.ParsePosition;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -38,7 +37,6 @@ final class StoreTrimmer
 
     private final Statements sql;
     private final Retention limits;
-    private final List<Object[]> ended = new ArrayList<>();
     private long goneSeqNum;
     private long goneEventSeq;
     // Rows that were written since the last look.
@@ -70,11 +68,6 @@ final class StoreTrimmer
         rows++;
     }
 
-    void onOrderEnded(final long eventSeq, final long orderId, final long nowMs)
-    {
-        ended.add(new Object[] {eventSeq, orderId, nowMs});
-    }
-
     /** The orders that ended in lost events are open again. */
     void onRestore(final long keptSeq)
     {
@@ -96,8 +89,6 @@ final class StoreTrimmer
 
     void beforeCommit(final long nowMs)
     {
-        sql.updateEach("REPLACE INTO ended_orders (event_seq, order_id, time_ms) VALUES (?, ?, ?)", ended, row -> row);
-        ended.clear();
         if (rows >= SLICE_ROWS || nowMs >= lookMs)
         {
             // Twice as much as came, so that it catches up and no commit takes long.

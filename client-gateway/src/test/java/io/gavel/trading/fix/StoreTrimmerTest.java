@@ -59,11 +59,11 @@ class StoreTrimmerTest
         {
             List.of(1L, 2L, 3L).forEach(store::addOrder);
             store.addRequest("unanswered");
-            store.trimmer().onOrderEnded(10, 1, now.toEpochMilli());
-            store.trimmer().onOrderEnded(20, 2, now.toEpochMilli());
+            store.endOrder(10, 1, now.toEpochMilli());
+            store.endOrder(20, 2, now.toEpochMilli());
             send(store, now);
             store.commit();
-            store.trimmer().onRestore(15);
+            store.onRestore(15);
             send(store, now.plus(Duration.ofDays(2)));
             store.commit();
         }

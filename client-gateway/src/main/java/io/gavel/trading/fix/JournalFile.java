@@ -1,0 +1,229 @@
+package io.gavel.trading.fix;
+
+import io.gavel.format.UnknownFormatException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
+
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+
+/**
+ * A file to which sessions append their commits. Those that come during a sync share the next one. For any thread.
+ *
+ * <p>It begins with {@code GAVELFIX} and its version. A record has its store's key, a length, a CRC-32C and its bytes.
+ * Zeros follow the last record.
+ */
+final class JournalFile implements AutoCloseable
+{
+    /** From here on it is full. Each session may still append one record. */
+    static final int FULL_BYTES = 16 << 20;
+
+    private static final long MAGIC = 0x474156454C464958L;
+    private static final int VERSION = 1;
+    private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
+    // They are written ahead, as a sync that leaves the size alone need not wait for the file system's own journal.
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 * 1024);
+
+    private final FileChannel channel;
+    // Guarded by this: the group that takes records, if any, and the end of the newest one.
+    private ByteBuf group;
+    private CompletableFuture<Void> synced = CompletableFuture.completedFuture(null);
+    // Of the thread that writes a group.
+    private long position;
+    private long size;
+    private volatile boolean isFull;
+
+    /** Makes a new file. */
+    JournalFile(final Path path) throws IOException
+    {
+        channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    }
+
+    /** Also after a failure: nothing may follow a record that is perhaps torn. */
+    boolean isFull()
+    {
+        return isFull;
+    }
+
+    /** Returns once the record is on disk. The first of a group writes for all. */
+    void append(final long key, final ByteBuf record) throws IOException
+    {
+        final int checksum = checksum(record);
+        final CompletableFuture<Void> before;
+        final CompletableFuture<Void> own;
+        synchronized (this)
+        {
+            before = synced;
+            if (group == null)
+            {
+                group = PooledByteBufAllocator.DEFAULT.directBuffer();
+                synced = new CompletableFuture<>();
+            }
+            own = synced;
+            group.writeLong(key).writeInt(record.readableBytes()).writeInt(checksum).writeBytes(record.duplicate());
+        }
+        if (own != before)
+        {
+            lead(before, own);
+        }
+        try
+        {
+            own.join();
+        }
+        catch (final CompletionException e)
+        {
+            throw new IOException("cannot write the journal: " + e.getCause(), e);
+        }
+    }
+
+    private void lead(final CompletableFuture<Void> before, final CompletableFuture<Void> own)
+    {
+        before.exceptionally(failure -> null).join();
+        final ByteBuf records = takeGroup();
+        try
+        {
+            // One failure fails all later groups.
+            before.join();
+            write(records.nioBuffer());
+            own.complete(null);
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            isFull = true;
+            own.completeExceptionally(e);
+        }
+        finally
+        {
+            records.release();
+        }
+    }
+
+    private synchronized ByteBuf takeGroup()
+    {
+        final ByteBuf taken = group;
+        group = null;
+        return taken;
+    }
+
+    private void write(final ByteBuffer records) throws IOException
+    {
+        if (position == 0)
+        {
+            writeAll(ByteBuffer.allocate(HEADER_BYTES).putLong(MAGIC).putInt(VERSION).flip());
+        }
+        writeAll(records);
+        if (position > size)
+        {
+            size = position + channel.write(ZEROS.duplicate(), position);
+        }
+        channel.force(false);
+        isFull = position >= FULL_BYTES;
+    }
+
+    private void writeAll(final ByteBuffer bytes) throws IOException
+    {
+        while (bytes.hasRemaining())
+        {
+            position += channel.write(bytes, position);
+        }
+    }
+
+    private static int checksum(final ByteBuf record)
+    {
+        final CRC32C crc = new CRC32C();
+        crc.update(record.nioBuffer());
+        return (int)crc.getValue();
+    }
+
+    /** Refuses a file of an unknown version. */
+    static void inspect(final Path path) throws IOException
+    {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(path)))
+        {
+            readHeader(in, path);
+        }
+        catch (final NoSuchFileException e)
+        {
+            SessionLog.LOGGER.log(Level.TRACE, "there is no " + path);
+        }
+    }
+
+    /** False where the header has not reached the disk, and so no record was ever synced. */
+    private static boolean readHeader(final DataInputStream in, final Path path) throws IOException
+    {
+        final ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES));
+        if (header.remaining() < HEADER_BYTES || header.getLong(0) == 0)
+        {
+            return false;
+        }
+        final Object version = header.getLong() == MAGIC ? header.getInt() : "none";
+        if (!version.equals(VERSION))
+        {
+            throw new UnknownFormatException("FIX journal", path, version, VERSION);
+        }
+        return true;
+    }
+
+    /** Gives a store's records in their order. Its last one is dropped if it is torn: nothing of it was sent. */
+    static void read(final Path path, final long key, final Consumer<ByteBuf> records) throws IOException
+    {
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path))))
+        {
+            boolean isTorn = false;
+            boolean hasMore = readHeader(in, path);
+            while (hasMore)
+            {
+                final boolean isOwn = in.readLong() == key;
+                final int length = in.readInt();
+                final int checksum = in.readInt();
+                hasMore = length > 0;
+                if (hasMore && isOwn)
+                {
+                    final ByteBuf record = Unpooled.wrappedBuffer(in.readNBytes(length));
+                    if (isTorn)
+                    {
+                        throw new IOException(path + " is damaged: the operator has to move the store away");
+                    }
+                    isTorn = checksum(record) != checksum || record.readableBytes() < length;
+                    if (!isTorn)
+                    {
+                        records.accept(record);
+                    }
+                }
+                else if (hasMore)
+                {
+                    in.skipNBytes(length);
+                }
+            }
+        }
+        catch (final EOFException e)
+        {
+            SessionLog.LOGGER.log(Level.DEBUG, path + " ends in a record that was never synced");
+        }
+        catch (final NoSuchFileException e)
+        {
+            // A gateway may die between a save and the next link.
+            SessionLog.LOGGER.log(Level.WARNING, path + " is missing: if it was deleted, the last second is forgotten");
+        }
+    }
+
+    @Override
+    public void close() throws IOException
+    {
+        channel.close();
+    }
+}
