@@ -46,6 +46,8 @@ public final class Updates implements AutoCloseable
     private static final int TAIL_ROWS = 2_000;
     private static final int PAGE_ROWS = 100;
     private static final int PAGES_PER_CYCLE = 32;
+    // That an answer may be ahead of the streams: where they get the live rows, and where they wait for commits.
+    private static final long LIVE_BEHIND_EVENTS_MAX = 200;
     private static final long BEHIND_EVENTS_MAX = 1_000;
     private static final long HOLD_MS_MAX = 100;
 
@@ -145,11 +147,11 @@ public final class Updates implements AutoCloseable
 
     /**
      * Any thread: completes once the streams are near an event, and after 100 ms at the latest. Answers that wait for
-     * this slow their senders to the pace of the database, which would else fall behind without bound.
+     * this slow their senders to the pace of streams and database, which would else fall behind without bound.
      */
     public CompletableFuture<Void> near(final long eventSeq)
     {
-        return hold(heldNear, eventSeq - BEHIND_EVENTS_MAX);
+        return hold(heldNear, eventSeq - (live.isOpen() ? LIVE_BEHIND_EVENTS_MAX : BEHIND_EVENTS_MAX));
     }
 
     /**
