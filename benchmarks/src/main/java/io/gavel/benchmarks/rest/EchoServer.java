@@ -3,6 +3,7 @@ package io.gavel.benchmarks.rest;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Dialect;
+import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.Key;
@@ -16,14 +17,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The client gateway's HTTP server with nothing behind it: it checks an order's signature, and answers with the order.
- * It reads and writes JSON, and hands its answer over, in the way that each route of the gateway does.
+ * It reads and writes JSON, and hands its answer over, in the way that most routes of the gateway do.
+ *
+ * @param isDirect whether it takes the shorter way of the gateway's new orders.
  */
-public record EchoServer(Requests requests) implements Dialect
+public record EchoServer(Requests requests, boolean isDirect) implements Dialect
 {
-    /** Makes as many keys as the argument says, prints them and its address, and serves until its input ends. */
+    /** One that takes the ordinary way. */
+    public EchoServer(final Requests requests)
+    {
+        this(requests, false);
+    }
+
+    /**
+     * Makes as many keys as the first argument says, prints them and its address, and serves until its input ends. The
+     * second one says whether it is direct.
+     */
     public static void main(final String[] args) throws IOException
     {
         final MasterKey masterKey = new MasterKey(UUID.randomUUID().toString());
@@ -37,7 +50,9 @@ public record EchoServer(Requests requests) implements Dialect
         final WebServer.Settings settings = new WebServer.Settings();
         settings.requestsPerSecond = 0;
         settings.connections = 0;
-        try (WebServer server = new WebServer(settings, keys::get, requests -> List.of(new EchoServer(requests))))
+        final boolean isDirect = Boolean.parseBoolean(args[1]);
+        try (WebServer server =
+            new WebServer(settings, keys::get, requests -> List.of(new EchoServer(requests, isDirect))))
         {
             System.out.println(server.url());
             System.in.readAllBytes();
@@ -59,6 +74,17 @@ public record EchoServer(Requests requests) implements Dialect
             final byte[] body = requests.body(context);
             signed.check(context, body, KeyRights.TRADE);
             requests.answer(context, CompletableFuture.completedFuture(TradingJson.read(body, Map.class)));
+        });
+    }
+
+    @Override
+    public Map<String, Function<Post, CompletableFuture<?>>> directPosts()
+    {
+        final SignedRequests signed = new SignedRequests(requests);
+        return !isDirect ? Map.of() : Map.of("/v1/order", post ->
+        {
+            signed.check(post, KeyRights.TRADE);
+            return CompletableFuture.completedFuture(TradingJson.read(post.body(), Map.class));
         });
     }
 }

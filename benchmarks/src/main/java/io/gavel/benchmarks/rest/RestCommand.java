@@ -54,6 +54,9 @@ public final class RestCommand extends Benchmark
     @Option(names = "--balances", description = "The streams carry balances too.")
     private boolean wantsBalances;
 
+    @Option(names = "--direct-echo", description = "The echo passes Javalin by, as the gateway's new orders do.")
+    private boolean isEchoDirect;
+
     @Option(names = "--warm-up", defaultValue = "60", paramLabel = "SECONDS",
         description = "Load on each side before it is measured (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
@@ -94,7 +97,7 @@ public final class RestCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         progress.onProgress("starting the venue", 0, 1);
-        try (ServerJvm echo = new ServerJvm(EchoServer.class, HEAP, true, List.of(traders));
+        try (ServerJvm echo = new ServerJvm(EchoServer.class, HEAP, true, List.of(traders, isEchoDirect));
             LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false).nodeHeap(HEAP)
                 .withClientGateway("--requests=0", "--connections=0").clientGatewayHeap(HEAP)
                 .startTimeout(Duration.ofMinutes(3)));
@@ -182,7 +185,8 @@ public final class RestCommand extends Benchmark
     private Report report(final Map<Side, Rounds<Stats>> figures)
     {
         final ObjectNode document = Output.object().put("traders", traders).put("connections", connections)
-            .put("balances", wantsBalances).put("seconds", seconds).put("rounds", rounds);
+            .put("balances", wantsBalances).put("seconds", seconds).put("rounds", rounds)
+            .put("directEcho", isEchoDirect);
         final Table table = new Table("SERVER", ">ORDERS/S", ">SLOWEST", ">FASTEST", ">P50", ">P99", ">CPU US/ORDER");
         figures.forEach((side, all) ->
         {

@@ -4,6 +4,10 @@ import io.gavel.gateway.republish.ApiException;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
 /** One API on the server. It translates names, numbers and errors, and decides nothing. */
 public interface Dialect extends AutoCloseable
 {
@@ -11,6 +15,15 @@ public interface Dialect extends AutoCloseable
     boolean serves(String path);
 
     void addTo(RoutesConfig routes);
+
+    /**
+     * A shorter way, by path, for busy POST routes that {@link #addTo} also has. Each gives the same value as that
+     * route, which is never null and is answered as JSON.
+     */
+    default Map<String, Function<Post, CompletableFuture<?>>> directPosts()
+    {
+        return Map.of();
+    }
 
     /** Answers a request that failed; the error's headers are set already. By default it is as RFC 9457 says. */
     default void refuse(final Context context, final ApiException error)

@@ -199,7 +199,7 @@ public final class Peer
         {
             close(StatusCode.POLICY_VIOLATION, "expected a logon");
         }
-        else if (keys.stream().anyMatch(key -> key.isExpired() || current.apply(key.keyId()) != key))
+        else if (hasLostKey(current))
         {
             close(StatusCode.POLICY_VIOLATION, "the key was revoked, or has expired");
         }
@@ -209,6 +209,18 @@ public final class Peer
             isPinged.set(true);
             send(1, sent -> context.session.sendPing(ByteBuffer.allocate(0), sent));
         }
+    }
+
+    private boolean hasLostKey(final Function<String, Key> current)
+    {
+        for (final Key key : keys)
+        {
+            if (key.isExpired() || current.apply(key.keyId()) != key)
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void drop()

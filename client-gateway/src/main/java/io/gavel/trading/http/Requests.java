@@ -20,10 +20,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -45,7 +46,12 @@ public final class Requests
     private final Replays replays = new Replays();
     private final Map<WsContext, Peer> peers = new ConcurrentHashMap<>();
     private final AtomicLong unsentBytes = new AtomicLong();
+    private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private final long startedMs;
+
+    private record Awaited(CompletableFuture<?> answer, long untilNs)
+    {
+    }
 
     Requests(final WebServer.Settings settings, final Function<String, Key> keys, final ClientLimits limits,
         final Executor executor)
@@ -116,8 +122,13 @@ public final class Requests
         }
         catch (final IOException e)
         {
-            throw new ApiException(400, "MALFORMED_REQUEST", "the body broke off");
+            throw brokenBody();
         }
+    }
+
+    static ApiException brokenBody()
+    {
+        return new ApiException(400, "MALFORMED_REQUEST", "the body broke off");
     }
 
     /** Whether a body says nothing. Some clients send an empty object with every request. */
@@ -185,7 +196,20 @@ public final class Requests
     /** Fails with a {@link TimeoutException} where the venue takes too long. */
     public <T> CompletableFuture<T> patiently(final CompletableFuture<T> answer)
     {
-        return answer.copy().orTimeout(settings.patience.toMillis(), TimeUnit.MILLISECONDS);
+        final CompletableFuture<T> limited = answer.copy();
+        if (!limited.isDone())
+        {
+            awaited.add(new Awaited(limited, System.nanoTime() + settings.patience.toNanos()));
+        }
+        return limited;
+    }
+
+    /** Fails the answers whose time is up. A timer for each would wake a thread twice for every request. */
+    void expireAnswers()
+    {
+        final long nowNs = System.nanoTime();
+        awaited.removeIf(each -> each.answer.isDone() ||
+            nowNs - each.untilNs > 0 && each.answer.completeExceptionally(new TimeoutException()));
     }
 
     /** Answers with a value as JSON once it is there, with no body for null. The dialect refuses a failure. */

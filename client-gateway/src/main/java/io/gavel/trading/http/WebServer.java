@@ -43,7 +43,9 @@ import java.util.stream.IntStream;
 /** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
 public final class WebServer implements AutoCloseable
 {
-    private static final int THREADS = 32;
+    // One accepts and one selects. Many more than there are cores would starve the streams and the compiler.
+    private static final int THREADS = Math.min(32, Runtime.getRuntime().availableProcessors() + 3);
+    private static final long EXPIRY_INTERVAL_MS = 100;
     // Javalin's status for a request that is under way when its connection, or the gateway, ends.
     private static final int CUT_OFF = 499;
     private static final int HEADERS_BYTES_MAX = 16 * 1024;
@@ -60,7 +62,7 @@ public final class WebServer implements AutoCloseable
     // By the first digit of the status.
     private final AtomicLongArray responses = new AtomicLongArray(10);
     private final Settings settings;
-    private final QueuedThreadPool threads = new QueuedThreadPool(THREADS);
+    private final QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
     private final ScheduledExecutorService clock =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("http-clock", true));
     private final ClientLimits limits;
@@ -108,6 +110,7 @@ public final class WebServer implements AutoCloseable
     {
         this.settings = settings;
         threads.setName("http");
+        threads.setReservedThreads(0);
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
         requests = new Requests(settings, keys, limits, threads);
@@ -124,6 +127,7 @@ public final class WebServer implements AutoCloseable
                 ": choose another port or address, or end the process that has it", e);
         }
         clock.scheduleWithFixedDelay(requests::onSecond, 1, 1, TimeUnit.SECONDS);
+        clock.scheduleWithFixedDelay(requests::expireAnswers, 0, EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     private void configure(final JavalinConfig config)
@@ -145,7 +149,8 @@ public final class WebServer implements AutoCloseable
         config.jetty.modifyServer(jetty ->
         {
             // A request is looked at once its body is there, or more than a body may have.
-            jetty.setHandler(new EagerContentHandler(withMarketData(new BufferedAnswers()),
+            jetty.setHandler(new EagerContentHandler(
+                new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
                 new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
             jetty.setRequestLog((request, response) -> responses.incrementAndGet(response.getStatus() / 100));
             jetty.setErrorHandler(this::refuseEarly);
@@ -156,7 +161,11 @@ public final class WebServer implements AutoCloseable
             sockets.setMaxBinaryMessageSize(Requests.BODY_BYTES_MAX);
             sockets.setIdleTimeout(Peer.SILENCE_MAX);
         });
-        config.routes.before(context -> limits.request(ClientLimits.client(requests.address(context))));
+        config.routes.before(context ->
+        {
+            DirectPosts.rethrowFailure(context);
+            limits.request(ClientLimits.client(requests.address(context)));
+        });
         dialects.forEach(dialect -> dialect.addTo(config.routes));
         // Javalin handles its own unless there is a handler for them.
         config.routes.exception(HttpResponseException.class, this::refuse);

@@ -96,7 +96,15 @@ final class Documents
         for (int i = 0; i < fields.length; i += 2)
         {
             final Object value = fields[i + 1];
-            if (value != null && !(value instanceof Enum<?> constant && "NULL_VAL".equals(constant.name())))
+            if (value instanceof Enum<?> constant)
+            {
+                // As text, since Jackson remembers the serializers of only eight classes of a map's values.
+                if (!"NULL_VAL".equals(constant.name()))
+                {
+                    document.put((String)fields[i], constant.name());
+                }
+            }
+            else if (value != null)
             {
                 document.put((String)fields[i], value);
             }

@@ -2,6 +2,7 @@ package io.gavel.trading.v1;
 
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
+import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
 import io.javalin.http.Context;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds out whom a request is from. What is signed is method, path, query and time, each ended by a line feed, and the
@@ -26,15 +28,24 @@ public record SignedRequests(Requests requests)
      */
     record Proof(String keyId, String time, String signature)
     {
+        static Proof of(final UnaryOperator<String> headers)
+        {
+            return new Proof(headers.apply("Gavel-Key"), headers.apply("Gavel-Time"), headers.apply("Gavel-Signature"));
+        }
     }
 
     /** The key of a request; an {@link ApiException} says why there is none. */
     public Key check(final Context context, final byte[] body, final KeyRights needed)
     {
-        return check(
-            new Proof(context.header("Gavel-Key"), context.header("Gavel-Time"), context.header("Gavel-Signature")),
+        return check(Proof.of(context::header),
             context.req().getMethod() + '\n' + context.req().getRequestURI() + '\n' +
             Objects.toString(context.req().getQueryString(), ""), body, requests.address(context), needed);
+    }
+
+    /** The same for a POST without a query. */
+    public Key check(final Post post, final KeyRights needed)
+    {
+        return check(Proof.of(post.headers()), "POST\n" + post.path() + '\n', post.body(), post.from(), needed);
     }
 
     Key check(final Proof proof, final String target, final byte[] body, final InetAddress from, final KeyRights needed)

@@ -10,6 +10,7 @@ import io.gavel.trading.TradingJson;
 import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Download;
+import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.NewKey;
@@ -99,7 +100,7 @@ public final class TradingRoutes implements Dialect
         this.requests = requests;
         signed = new SignedRequests(requests);
 
-        add(POST, "/v1/order", TRADE, "", this::place);
+        add(POST, "/v1/order", TRADE, "", call -> place(call.participantId(), call.body()));
         Map.of("/v1/order", "clOrdId", "/v1/order/{orderId}", "").forEach((path, id) ->
         {
             add(GET, path, READ, id, call -> service.order(call.participantId(), call.orderId())
@@ -201,6 +202,12 @@ public final class TradingRoutes implements Dialect
         requests.webSocket(server, PrivateStream.PATH, peer -> new PrivateStream(service, signed, peer));
     }
 
+    @Override
+    public Map<String, Function<Post, CompletableFuture<?>>> directPosts()
+    {
+        return Map.of("/v1/order", post -> place(signed.check(post, TRADE).participantId(), post.body()));
+    }
+
     // A filter that is misspelt or garbled must not be passed over: a cancel would reach all orders.
     private static void checkQuery(final Route route, final String query)
     {
@@ -231,15 +238,15 @@ public final class TradingRoutes implements Dialect
             error.httpStatus() == 401 ? context.header("WWW-Authenticate", "Gavel-Signature") : context, error);
     }
 
-    private CompletableFuture<?> place(final Call call)
+    private CompletableFuture<?> place(final int participantId, final byte[] body)
     {
-        final OrderRequest request = call.body(OrderRequest.class);
-        return service.placed(call.participantId(), request).thenCompose(placed ->
+        final OrderRequest request = TradingJson.read(body, OrderRequest.class);
+        return service.placed(participantId, request).thenCompose(placed ->
         {
             final OrderRecord accepted = request.acceptedBy(placed.acceptance());
             // Who has cancelled it may mean a new order, and must not take this one for open.
             return !placed.isRepeat() ? CompletableFuture.completedFuture(accepted) :
-                service.order(call.participantId(), OrderId.of(accepted.orderId()))
+                service.order(participantId, OrderId.of(accepted.orderId()))
                 .thenApply(now -> now.isWithdrawn() ? now : accepted);
         }).thenApply(Documents::order);
     }

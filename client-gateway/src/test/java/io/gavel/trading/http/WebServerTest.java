@@ -23,13 +23,16 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -73,11 +76,18 @@ class WebServerTest
             routes.post("/", context -> context.result(requests.body(context)));
             routes.get("/large", context -> context.result(large).header("N", "" + largeAnswers.incrementAndGet()));
             routes.get("/waiting", context -> requests.answer(context, never));
+            routes.post("/direct", context -> requests.answer(context, completedFuture("ordinary")));
             requests.webSocket(routes, "/socket", peer ->
             {
                 peers.add(peer);
                 return peer::send;
             });
+        }
+
+        @Override
+        public Map<String, Function<Post, CompletableFuture<?>>> directPosts()
+        {
+            return Map.of("/direct", post -> post.body()[0] == '?' ? never : completedFuture("direct"));
         }
     }
 
@@ -132,6 +142,7 @@ class WebServerTest
                 "Content-Type: text/plain\r\nExpect: 100-continue\r\n"))
             {
                 send("POST / HTTP/1.1\r\nHost: h\r\n" + type + "Content-Length: 100\r\n\r\n{");
+                send("POST /direct HTTP/1.1\r\nHost: h\r\n" + type + "Content-Length: 100\r\n\r\n{");
                 send("POST / HTTP/1.1\r\nHost: h\r\n" + type + "Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n");
             }
             send("GET /large HTTP/1.1\r\nHost: h\r\n\r\n");
@@ -155,6 +166,22 @@ class WebServerTest
         {
             assertEquals("", new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1));
         }
+    }
+
+    @Test
+    void shouldAnswerAPlainPostDirectlyAndRefuseItAsAnyOther() throws IOException
+    {
+        settings.idleTimeout = Duration.ofMillis(500);
+        settings.patience = Duration.ofMillis(700);
+        start();
+        final String rest = " HTTP/1.0\r\nContent-Length: 1\r\n\r\n";
+
+        final String direct = answer("POST /direct" + rest + "!");
+        List.of("200 OK", "Type: application/json", "no-store", "\"direct\"").forEach(part -> assertHas(part, direct));
+        assertHas("\"ordinary\"", answer("POST /direct?a=b" + rest + "!"));
+        assertHas("METHOD_NOT_ALLOWED", answer("PUT /direct" + rest + "!"));
+        final String late = answer("POST /direct" + rest + "?");
+        List.of(" 504 ", "problem+json", "no-store", "NO_ANSWER_YET").forEach(part -> assertHas(part, late));
     }
 
     @Test
