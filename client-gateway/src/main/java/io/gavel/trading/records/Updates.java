@@ -242,7 +242,9 @@ public final class Updates implements AutoCloseable
         }
         if (isOtherHistory || tailSeq < now.forgottenSeq())
         {
-            reader.keyChanges(Math.min(tailSeq, now.reachedSeq())).forEach(onKeysChanged::accept);
+            // Another epoch uses numbers again that the tail has passed.
+            final boolean isOtherEpoch = null != extent && now.epoch() != extent.epoch();
+            reader.keyChanges(isOtherEpoch ? 0 : Math.min(tailSeq, now.reachedSeq())).forEach(onKeysChanged::accept);
             forAll(Subscriber::fallBehind);
             tailSeq = now.reachedSeq();
         }
@@ -315,7 +317,7 @@ public final class Updates implements AutoCloseable
             if (next.isReady())
             {
                 // One that waits for a commit is no reason to stay awake.
-                work += next.readPage() ? 1 : 0;
+                work += next.readOn() ? 1 : 0;
                 pages++;
             }
             behind.remove().isBehind = false;
@@ -377,6 +379,17 @@ public final class Updates implements AutoCloseable
                 isBehind = true;
                 behind.add(this);
             }
+        }
+
+        /** Memory follows the database in the same turn: by the next one, it may have let go of those rows. */
+        private boolean readOn() throws SQLException
+        {
+            final boolean hasRead = readPage();
+            if (hasRead && afterSeq < tailSeq && afterSeq >= extent.reachedSeq() && isReady())
+            {
+                readPage();
+            }
+            return hasRead;
         }
 
         /** False where it has to wait for its next rows. */
