@@ -5,9 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 
-import java.io.BufferedInputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -35,6 +33,7 @@ final class JournalFile implements AutoCloseable
     private static final long MAGIC = 0x474156454C464958L;
     private static final int VERSION = 1;
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
+    private static final int RECORD_HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
     // They are written ahead, as a sync that leaves the size alone need not wait for the file system's own journal.
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 * 1024);
 
@@ -68,11 +67,14 @@ final class JournalFile implements AutoCloseable
         synchronized (this)
         {
             before = synced;
+            // Memory comes first: a failure must leave no group without a leader, and no record without its end.
+            final int bytes = RECORD_HEAD_BYTES + record.readableBytes();
             if (group == null)
             {
-                group = PooledByteBufAllocator.DEFAULT.directBuffer();
+                group = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
                 synced = new CompletableFuture<>();
             }
+            group.ensureWritable(bytes);
             own = synced;
             group.writeLong(key).writeInt(record.readableBytes()).writeInt(checksum).writeBytes(record.duplicate());
         }
@@ -101,7 +103,7 @@ final class JournalFile implements AutoCloseable
             write(records.nioBuffer());
             own.complete(null);
         }
-        catch (final IOException | RuntimeException e)
+        catch (final IOException | RuntimeException | OutOfMemoryError e)
         {
             isFull = true;
             own.completeExceptionally(e);
@@ -181,43 +183,46 @@ final class JournalFile implements AutoCloseable
     /** Gives a store's records in their order. Its last one is dropped if it is torn: nothing of it was sent. */
     static void read(final Path path, final long key, final Consumer<ByteBuf> records) throws IOException
     {
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path))))
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(path)))
         {
-            boolean isTorn = false;
-            boolean hasMore = readHeader(in, path);
-            while (hasMore)
+            if (readHeader(in, path))
             {
-                final boolean isOwn = in.readLong() == key;
-                final int length = in.readInt();
-                final int checksum = in.readInt();
-                hasMore = length > 0;
-                if (hasMore && isOwn)
-                {
-                    final ByteBuf record = Unpooled.wrappedBuffer(in.readNBytes(length));
-                    if (isTorn)
-                    {
-                        throw new IOException(path + " is damaged: the operator has to move the store away");
-                    }
-                    isTorn = checksum(record) != checksum || record.readableBytes() < length;
-                    if (!isTorn)
-                    {
-                        records.accept(record);
-                    }
-                }
-                else if (hasMore)
-                {
-                    in.skipNBytes(length);
-                }
+                search(Unpooled.wrappedBuffer(in.readAllBytes()), key, records, path);
             }
-        }
-        catch (final EOFException e)
-        {
-            SessionLog.LOGGER.log(Level.DEBUG, path + " ends in a record that was never synced");
         }
         catch (final NoSuchFileException e)
         {
             // A gateway may die between a save and the next link.
             SessionLog.LOGGER.log(Level.WARNING, path + " is missing: if it was deleted, the last second is forgotten");
+        }
+    }
+
+    // Keys are random, and are searched for. So damage to another store's record hides none of this one's.
+    private static void search(final ByteBuf file, final long key, final Consumer<ByteBuf> records, final Path path)
+        throws IOException
+    {
+        boolean isTorn = false;
+        int at = 0;
+        while (at + RECORD_HEAD_BYTES <= file.capacity())
+        {
+            if (file.getLong(at) != key)
+            {
+                at++;
+                continue;
+            }
+            if (isTorn)
+            {
+                throw new IOException(path + " is damaged: the operator has to move the store away");
+            }
+            final int length = file.getInt(at + Long.BYTES);
+            final int checksum = file.getInt(at + Long.BYTES + Integer.BYTES);
+            at += RECORD_HEAD_BYTES;
+            isTorn = length <= 0 || length > file.capacity() - at || checksum(file.slice(at, length)) != checksum;
+            if (!isTorn)
+            {
+                records.accept(file.slice(at, length));
+                at += length;
+            }
         }
     }
 

@@ -188,6 +188,10 @@ class SessionJournalTest
         assertEquals(List.of(), read(new byte[0]));
         assertEquals(List.of(), read(new byte[4_096]));
 
+        // The length of the other store's record.
+        whole[HEADER_BYTES + recordBytes + Long.BYTES]++;
+        assertEquals(List.of("first", "later"), read(whole));
+
         whole[HEADER_BYTES + RECORD_HEAD_BYTES]++;
 
         assertTrue(assertThrows(IOException.class, () -> read(whole)).getMessage().contains("is damaged"));
