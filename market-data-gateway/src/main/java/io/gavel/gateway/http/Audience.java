@@ -4,6 +4,7 @@ import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.gateway.republish.Topic;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.util.ReferenceCountUtil;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -61,7 +62,28 @@ final class Audience
     /** Writes what it was told; returns to how many clients. */
     int flush()
     {
-        final ByteBuf frames = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
+        ByteBuf frames = null;
+        try
+        {
+            frames = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
+            write(frames);
+        }
+        catch (final RuntimeException | OutOfMemoryError e)
+        {
+            // Memory outside of the heap can run out while the process lives on. The other audiences get their turns.
+            clients.forEach(client -> client.onFailure(e));
+        }
+        finally
+        {
+            ReferenceCountUtil.release(frames);
+            told.clear();
+            bytes = 0;
+        }
+        return clients.size();
+    }
+
+    private void write(final ByteBuf frames)
+    {
         told.forEach(each -> frames.writeBytes(each.frame()));
         final ByteBuffer view = frames.nioBuffer();
         for (final StreamHandler client : clients)
@@ -75,9 +97,5 @@ final class Audience
                 told.forEach(each -> client.tell(each.topic(), each.frame()));
             }
         }
-        frames.release();
-        told.clear();
-        bytes = 0;
-        return clients.size();
     }
 }

@@ -384,6 +384,11 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context)
     {
+        if (channel.isWritable())
+        {
+            // A heartbeat may always come right behind a large write.
+            heartbeatsMissed = 0;
+        }
         readOn();
         renew();
     }
@@ -545,6 +550,12 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     {
         error("VENUE_RESTORED", "the venue was restored, and the last trades may be void: connect and subscribe anew");
         close(WebSocketCloseStatus.SERVICE_RESTART, "the venue was restored");
+    }
+
+    /** It may have missed frames, and can't go on. */
+    void onFailure(final Throwable cause)
+    {
+        channel.pipeline().fireExceptionCaught(cause);
     }
 
     /** The gateway ends. */

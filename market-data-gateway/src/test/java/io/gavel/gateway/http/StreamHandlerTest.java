@@ -131,6 +131,30 @@ class StreamHandlerTest
     }
 
     @Test
+    void shouldKeepAClientThatReadsAllBetweenTwoHeartbeats()
+    {
+        final EmbeddedStream client = connect().ask(StreamClient.subscribe("book.l3", "AAPL"));
+        tick(client);
+        tick(client);
+        long lots = 1_000_000;
+        for (int second = 0; second < 2 * StreamLimits.HEARTBEATS_MISSED_MAX; second++)
+        {
+            client.read(0);
+            for (int i = 0; i < 10_000; i++)
+            {
+                events.reduced(7, 1, 1, --lots);
+            }
+            publish();
+            // A newcomer has the update written ahead of the heartbeat.
+            tick(client, connect());
+            client.read(Integer.MAX_VALUE);
+            client.runPendingTasks();
+            client.releaseOutbound();
+        }
+        assertEquals(0, limits.dropped());
+    }
+
+    @Test
     void shouldCountTheIntervalsThatItWidens()
     {
         final EmbeddedStream client = connect().ask(StreamClient.subscribe("book.l1", "AAPL"));
