@@ -20,6 +20,7 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
 import io.gavel.engine.snapshot.BusinessHash;
+import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.SnapshotLoader;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
@@ -248,6 +249,12 @@ public final class Exchange
     public void writeSnapshot(final SnapshotOutput output)
     {
         snapshotWriter.write(output, venue.timeNs());
+    }
+
+    /** Takes the whole state as it is now, for any thread to write later. */
+    public void freezeSnapshot(final FrozenSnapshot frozen)
+    {
+        snapshotWriter.freeze(frozen, venue.timeNs());
     }
 
     /** Loads one record of a snapshot into an empty venue; gives true at the end record, if all was right. */

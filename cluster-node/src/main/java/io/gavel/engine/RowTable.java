@@ -37,6 +37,15 @@ public abstract class RowTable
         Arrays.fill(buckets, NIL);
     }
 
+    /** Copies the rows, for a snapshot to read. */
+    protected final void copyRowsTo(final RowTable copy, final ArrayCopier copier)
+    {
+        copy.cells = copier.copy(cells, rowCount << rowShift, copy.cells);
+        copy.buckets = copier.copy(buckets, copy.buckets);
+        copy.nextInBucket = copier.copy(nextInBucket, rowCount, copy.nextInBucket);
+        copy.rowCount = rowCount;
+    }
+
     /** One key of two ids: the owner in the upper half. */
     public static long key(final int owner, final int item)
     {

@@ -1,7 +1,9 @@
 package io.gavel.engine;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -94,6 +96,26 @@ class ManyOpenOrdersTest implements EngineOutput
                 assertEquals(RejectReason.UNKNOWN_ORDER, rejectReason, () -> "order id " + id);
             });
         assertEquals(RESTING - 1, exchange.venue().orders().openCount());
+    }
+
+    @Test
+    void shouldWriteAFrozenSnapshotAsTheStateWasWhileEveryOrderChanges()
+    {
+        final List<byte[]> direct = RecordedOutput.snapshot(exchange);
+        final FrozenSnapshot frozen = new FrozenSnapshot(exchange.venue());
+        exchange.freezeSnapshot(frozen);
+        for (int i = 1; i <= RESTING; i++)
+        {
+            send(2, encoder.cancel(++traderSeq, orderId(NumberedIds.of(i)), 0));
+            send(2, encoder.newOrder(++traderSeq, order(RESTING + 2 * i)));
+            send(2, encoder.newOrder(++traderSeq, order(RESTING + 2 * i + 1)));
+        }
+
+        assertEquals(2 * RESTING, exchange.venue().orders().openCount());
+        assertArrayEquals(direct.toArray(), RecordedOutput.records(frozen::write).toArray());
+        frozen.reserve(1);
+        exchange.freezeSnapshot(frozen);
+        assertArrayEquals(RecordedOutput.snapshot(exchange).toArray(), RecordedOutput.records(frozen::write).toArray());
     }
 
     private static OrderSpec order(final long number)

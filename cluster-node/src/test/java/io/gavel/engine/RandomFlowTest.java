@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
@@ -232,6 +233,7 @@ class RandomFlowTest
         final int snapshotStep = (int)(seed * 7919 % STEPS);
         int snapshotEntries = 0;
         List<byte[]> snapshot = List.of();
+        final FrozenSnapshot frozen = new FrozenSnapshot(exchange.venue());
         int eventBytes = 0;
         int messageBytes = 0;
         for (int i = 0; i < STEPS; i++)
@@ -245,9 +247,19 @@ class RandomFlowTest
             {
                 checks.checkBooks();
             }
+            if (0 == i % 500 && i < snapshotStep)
+            {
+                // The memory of the copy has served before, and has grown in part.
+                exchange.freezeSnapshot(frozen);
+            }
+            else if (0 == i % 100 && i < snapshotStep)
+            {
+                frozen.reserve(1);
+            }
             if (i == snapshotStep)
             {
                 snapshot = RecordedOutput.snapshot(exchange);
+                exchange.freezeSnapshot(frozen);
                 snapshotEntries = log.entries.size();
                 eventBytes = output.events.size();
                 messageBytes = output.sessionMessages.size();
@@ -267,6 +279,7 @@ class RandomFlowTest
 
         flow.end();
         checks.checkEmpty();
+        assertArrayEquals(snapshot.toArray(), RecordedOutput.records(frozen::write).toArray());
         return checks;
     }
 

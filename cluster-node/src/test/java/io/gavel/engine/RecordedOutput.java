@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -90,8 +91,13 @@ final class RecordedOutput implements EngineOutput
 
     static List<byte[]> snapshot(final Exchange exchange)
     {
+        return records(exchange::writeSnapshot);
+    }
+
+    static List<byte[]> records(final Consumer<SnapshotOutput> snapshot)
+    {
         final List<byte[]> records = new ArrayList<>();
-        exchange.writeSnapshot((buffer, offset, length) ->
+        snapshot.accept((buffer, offset, length) ->
         {
             final byte[] record = new byte[length];
             buffer.getBytes(offset, record);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Role;
@@ -166,6 +167,8 @@ class SnapshotSectionsTest
         setTimerOfTrader();
         beginLongWork();
         final List<byte[]> records = RecordedOutput.snapshot(exchange);
+        final FrozenSnapshot frozen = new FrozenSnapshot(exchange.venue());
+        exchange.freezeSnapshot(frozen);
         assertEquals(2, exchange.venue().instruments().get(exchange.venue().instruments().count() - 1).trading()
             .watched().count());
         final TreeSet<Integer> expected =
@@ -190,6 +193,7 @@ class SnapshotSectionsTest
         assertTrue(exchange.venue().markets().steps().isEmpty());
         assertNull(exchange.venue().markets().resume());
         assertEqual(RecordedOutput.snapshot(exchange), RecordedOutput.snapshot(restored));
+        assertEqual(records, RecordedOutput.records(frozen::write));
     }
 
     private static void assertEqual(final List<byte[]> expected, final List<byte[]> actual)

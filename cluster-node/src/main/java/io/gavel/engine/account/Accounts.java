@@ -1,5 +1,6 @@
 package io.gavel.engine.account;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.schema.AccountStatus;
@@ -31,6 +32,15 @@ public final class Accounts
         participantIds[accountId] = participantId;
         statuses[accountId] = status;
         return accountId;
+    }
+
+    /** Copies owners, statuses and balances, for a snapshot to read. */
+    public void copyTo(final Accounts copy, final ArrayCopier copier)
+    {
+        copy.participantIds = copier.copy(participantIds, copy.participantIds);
+        copy.statuses = copier.isCopying() ? Arrays.copyOf(statuses, count + 1) : copy.statuses;
+        copy.count = count;
+        balances.copyTo(copy.balances, copier);
     }
 
     /** Whether an account is there, its id being any value of a command. */

@@ -1,5 +1,6 @@
 package io.gavel.engine.account;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
@@ -39,6 +40,12 @@ public final class Ledger extends RowTable
     {
         super(2, ROWS_MAX);
         this.accounts = accounts;
+    }
+
+    void copyTo(final Ledger copy, final ArrayCopier copier)
+    {
+        copyRowsTo(copy, copier);
+        copy.firstOfAccount = copier.copy(firstOfAccount, copy.firstOfAccount);
     }
 
     /** Whether the row of an account is there, or there is room for it. */

@@ -26,6 +26,18 @@ public final class OrderBook
         this.instrumentId = instrumentId;
     }
 
+    /** This book in its pool, or in a copy of that which was just made, for a snapshot to walk. */
+    public OrderBook in(final OrderPool poolOrCopy)
+    {
+        if (poolOrCopy == pool)
+        {
+            return this;
+        }
+        final OrderBook copy = new OrderBook(poolOrCopy, instrumentId);
+        System.arraycopy(sides, 0, copy.sides, 0, sides.length);
+        return copy;
+    }
+
     public int instrumentId()
     {
         return instrumentId;

@@ -1,5 +1,6 @@
 package io.gavel.engine.book;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.schema.Side;
 import org.agrona.collections.IntIntConsumer;
@@ -75,6 +76,16 @@ public final class OrderPool extends PriceTree
                 HEIGHT_MAX + ".." + (1 << 24) + ", actual=" + ordersMax + " and " + treeNodesMax);
         }
         return ordersMax;
+    }
+
+    /** Copies slots and levels, for a snapshot to read. */
+    public void copyTo(final OrderPool copy, final ArrayCopier copier)
+    {
+        copy.array = copier.copy(array, atOrder(slotCount), copy.array);
+        copy.base = base;
+        copy.slotCount = slotCount;
+        copy.freeOrder = freeOrder;
+        copyTreesTo(copy, copier);
     }
 
     /** Makes room at once, so that nothing has to grow, and be copied, while the venue trades. Changes no state. */

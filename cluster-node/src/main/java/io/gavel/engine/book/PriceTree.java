@@ -1,5 +1,6 @@
 package io.gavel.engine.book;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.schema.Side;
 import java.util.Arrays;
@@ -77,6 +78,13 @@ class PriceTree extends Nodes
     {
         super(ordersMax);
         this.chargeMax = chargeMax;
+    }
+
+    final void copyTreesTo(final PriceTree copy, final ArrayCopier copier)
+    {
+        copy.bits = copier.copy(bits, used, copy.bits);
+        copy.kids = copier.copy(kids, used << STEP, copy.kids);
+        copy.parents = copier.copy(parents, used, copy.parents);
     }
 
     static long key(final Side side, final long priceTicks)

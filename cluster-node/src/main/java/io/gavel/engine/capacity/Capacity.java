@@ -18,6 +18,7 @@ public final class Capacity
     public static final int TIGHT_PERCENT = 80;
 
     private static final Table[] TABLES = Table.values();
+    private static final int TRADE_BYTES_MAX = 160;
     // Whatever a command on orders adds to the tables comes with an event. No event stands for more than this.
     private static final int EVENT_BYTES_MAX = Table.ORDER_BYTES + OrderPool.LEVEL_BYTES_MAX +
         2 * (Table.EXPOSURE_BYTES + Table.BALANCE_BYTES + IdTable.BUCKET_BYTES);
@@ -205,6 +206,13 @@ public final class Capacity
     public long usedBytes()
     {
         return usedBytes;
+    }
+
+    /** The most that a frozen snapshot takes, from behaviour 5 on: no row's copy is larger than it counts here. */
+    public long copyBytesMax(final Venue venue)
+    {
+        // The ids of an older behaviour take up to four times as much in a snapshot's records.
+        return usedBytes + 3 * olderIdBytes + (long)venue.trades().count() * TRADE_BYTES_MAX;
     }
 
     /** What the rows of a table take that are in use. */

@@ -1,5 +1,6 @@
 package io.gavel.engine.order;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
@@ -138,6 +139,15 @@ public final class Orders implements ExpiryQueue.Terms
         put(slot, INSTRUMENT_AND_OWNER, participantId << Character.SIZE | instrumentId - 1);
         put(slot, FLAGS, flags & ~(LISTED | HAS_RARE_TERMS));
         put(slot, CUM_QTY, 0);
+    }
+
+    /** Copies the records, for a snapshot to read by slot. */
+    public void copyTo(final Orders copy, final ArrayCopier copier)
+    {
+        copy.chunks = copier.copy(chunks, copy.chunks);
+        copy.longIds = copier.copy(longIds, copy.longIds);
+        copy.brackets = copier.copy(brackets, copy.brackets);
+        copy.rareTerms = copier.copy(rareTerms, copy.rareTerms);
     }
 
     private void addChunk(final int chunk)

@@ -1,5 +1,6 @@
 package io.gavel.engine.participant;
 
+import io.gavel.engine.ArrayCopier;
 import java.util.Arrays;
 
 /**
@@ -39,6 +40,12 @@ public final class IdBlocks
     public void restorePeak(final long peak)
     {
         peakBytes = peak;
+    }
+
+    /** Copies the blocks, for a snapshot to read. */
+    public void copyTo(final IdBlocks copy, final ArrayCopier copier)
+    {
+        copy.chunks = copier.copy(chunks, copy.chunks);
     }
 
     void charge(final long deltaBytes)

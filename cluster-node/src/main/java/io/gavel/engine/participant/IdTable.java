@@ -42,6 +42,20 @@ public final class IdTable
         blockCells = IdBlocks.LINK / width * width;
     }
 
+    /** This table in its blocks, or in a copy of those which was just made, for a snapshot to read. */
+    public IdTable in(final IdBlocks blocksOrCopy)
+    {
+        if (blocksOrCopy == blocks)
+        {
+            return this;
+        }
+        final IdTable copy = new IdTable(blocksOrCopy, width);
+        copy.heads = Arrays.copyOf(heads, bucketCount);
+        copy.bucketCount = bucketCount;
+        copy.cellCount = cellCount;
+        return copy;
+    }
+
     /** Cells of an entry. */
     public int width()
     {

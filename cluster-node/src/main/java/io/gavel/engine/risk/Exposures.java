@@ -1,5 +1,6 @@
 package io.gavel.engine.risk;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.RowTable;
 import io.gavel.schema.Side;
@@ -46,6 +47,13 @@ public final class Exposures extends RowTable
     Exposures(final int rowsMax)
     {
         super(ROW_SHIFT, rowsMax);
+    }
+
+    /** Copies the rows, for a snapshot to read. */
+    public void copyTo(final Exposures copy, final ArrayCopier copier)
+    {
+        copyRowsTo(copy, copier);
+        copy.day = day;
     }
 
     /** Whether another row can be made. Those without figures do not count, as no snapshot has them. */

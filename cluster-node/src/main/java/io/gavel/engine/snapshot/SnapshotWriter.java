@@ -1,66 +1,43 @@
 package io.gavel.engine.snapshot;
 
 import io.gavel.engine.Behaviour;
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.engine.Venue;
-import io.gavel.engine.account.Ledger;
 import io.gavel.engine.account.RequestKeys;
-import io.gavel.engine.book.OrderBook;
-import io.gavel.engine.book.PriorityWalk;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.instrument.TradingState;
-import io.gavel.engine.instrument.WatchedOrders;
 import io.gavel.engine.market.Group;
 import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.market.Markets;
 import io.gavel.engine.order.MassCancel;
 import io.gavel.engine.order.MassCancels;
-import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.ApiKeys;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
-import io.gavel.engine.participant.IdSet;
-import io.gavel.engine.participant.IdTable;
 import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.ReportWindow;
-import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Session;
-import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
-import io.gavel.schema.SnapshotCorporateActionEncoder;
-import io.gavel.schema.SnapshotDayRollEncoder;
-import io.gavel.schema.SnapshotCapacityEncoder;
-import io.gavel.schema.SnapshotIdTableEncoder;
 import io.gavel.venue.Epochs;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.ObjIntConsumer;
-import org.agrona.collections.IntArrayList;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
  * Writes the whole state as records, and hashes it by the same way, so that the hash misses nothing. Each section has
- * its method here, in the order of the schema, and its counterpart in {@link SnapshotLoader}.
+ * its method here or in {@link TableWriter}, in the order of the schema, and its counterpart in {@link SnapshotLoader}.
  */
-public final class SnapshotWriter
+public final class SnapshotWriter extends RecordWriter
 {
     static final int SNAPSHOT_VERSION = 1;
-
-    /** Most rows of a record, where its section has no number of its own. */
-    static final int ROWS_MAX = 64;
 
     /** Trailing stops are stops by their flags, and lie by themselves. */
     static final int PLACE_TRAILING = 4;
@@ -68,28 +45,12 @@ public final class SnapshotWriter
     /** In a snapshot: the whole market is not being resumed. */
     static final int NOTHING_RESUMED = -1;
 
-    private static final int RECORD_BYTES_MAX = 32 * 1024;
-    private static final int CL_ORD_IDS_PER_RECORD = 1_000;
     private static final int REPORTS_PER_RECORD = 32;
-    private static final int TRADES_PER_RECORD = 32;
-    private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final Side[] SIDES = {Side.BUY, Side.SELL};
     private static final byte[] NO_CALENDAR = new byte[0];
 
     private final Venue venue;
     private final MassCancels massCancels;
     private final Indicatives indicatives;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[RECORD_BYTES_MAX]);
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final SnapshotOrdersEncoder orders = new SnapshotOrdersEncoder();
-    private final PriorityWalk walk = new PriorityWalk();
-    private final int[] slots = new int[ROWS_MAX];
-    private final ClOrdId clOrdId = new ClOrdId();
-    // Noted while the orders are written, which saves a second walk over all of them.
-    private final IntArrayList bracketSlots = new IntArrayList();
-    private SnapshotOutput output;
-    private long records;
-    private long hash;
 
     /** A writer. */
     public SnapshotWriter(final Venue venue, final MassCancels massCancels, final Indicatives indicatives)
@@ -102,9 +63,26 @@ public final class SnapshotWriter
     /** Writes a snapshot and gives the hash of its records; the target is null where only that is wanted. */
     public long write(final SnapshotOutput target, final long timeNs)
     {
-        output = target;
-        records = 0;
-        hash = 0;
+        final RecordChain chain = new RecordChain(target);
+        final TableWriter tables = new TableWriter(venue, LargeTables.of(venue));
+        tables.output(chain);
+        writeSections(chain, timeNs, tables, Runnable::run);
+        return tables.writeEnd(chain);
+    }
+
+    /** Takes the state as it is now, to be written while the venue goes on. */
+    public void freeze(final FrozenSnapshot frozen, final long timeNs)
+    {
+        writeSections((record, offset, length) -> frozen.addRecord(record, offset, length), timeNs, frozen.begin(),
+            (section) -> frozen.addSection(section));
+    }
+
+    // The large tables' sections are handed on in their turn, to be written at once or later.
+    private void writeSections(
+        final SnapshotOutput target, final long timeNs, final TableWriter tables, final Consumer<Runnable> sections)
+    {
+        schema(venue.behaviour().schema());
+        output(target);
         send(begin(new SnapshotHeaderEncoder()).snapshotVersion(SNAPSHOT_VERSION)
             .behaviourVersion(venue.behaviour().version()).leaderVersionMax(venue.behaviour().leaderVersionMax())
             .strict(flag(venue.behaviour().isStrict())));
@@ -118,15 +96,15 @@ public final class SnapshotWriter
         }
         writeAssets();
         writeParticipants();
-        writeUsedIds();
+        sections.accept(() -> tables.writeUsedIds());
         writeClOrdIds();
         writeConnections();
         writeSessions();
-        writeAccounts();
-        writeBalances();
+        sections.accept(() -> tables.writeAccounts());
+        sections.accept(() -> tables.writeBalances());
         writeInstruments();
-        writeOrders();
-        writeSlots();
+        sections.accept(() -> tables.writeOrders());
+        sections.accept(() -> tables.writeSlots());
         writeMarket();
         writeGroups();
         writeDayRoll();
@@ -140,114 +118,27 @@ public final class SnapshotWriter
         writeKilled(Scope.ACCOUNT, 1, venue.accounts().count() + 1);
         writeKilled(Scope.PARTICIPANT, 0, venue.participants().count());
         writeFees();
-        writeTraded(Scope.ACCOUNT, venue.accountExposures());
-        writeTraded(Scope.PARTICIPANT, venue.participantExposures());
+        sections.accept(() -> tables.writeTraded());
         for (int id = RequestKeys.OF_OPERATORS; id < venue.participants().count(); id++)
         {
             writeRequestKeys(id);
         }
-        writeTrades();
+        sections.accept(() -> tables.writeTrades());
         writeApiKeys();
         writeTraderTimers();
-        writeBrackets();
+        sections.accept(() -> tables.writeBrackets());
         if (0 != venue.corporateAction().actionId)
         {
             send(venue.corporateAction().write(begin(new SnapshotCorporateActionEncoder())));
         }
-        final long hashOfAll = hash;
-        send(begin(new SnapshotEndEncoder()).records(records).hash(hash));
-        return hashOfAll;
+        // A frozen snapshot must not be kept from the collector.
+        output(null);
     }
 
     /** The hash that the end record of a snapshot would carry, taken at this log time. */
     public long hash(final long timeNs)
     {
         return write(null, timeNs);
-    }
-
-    /** Begins a record in the buffer with its header. */
-    private <R extends MessageEncoderFlyweight> R begin(final R record)
-    {
-        header.wrap(buffer, 0).blockLength(record.sbeBlockLength()).templateId(record.sbeTemplateId())
-            .schemaId(record.sbeSchemaId()).version(record.sbeSchemaVersion());
-        record.wrap(buffer, BODY);
-        return record;
-    }
-
-    /** The record in the buffer is whole. */
-    private void send(final MessageEncoderFlyweight record)
-    {
-        final int written = BODY + record.encodedLength();
-        final int length = venue.behaviour().schema().rewrite(buffer, 0, written);
-        hash = StateHash.hash(buffer, 0, length, hash);
-        records++;
-        if (null != output)
-        {
-            output.onRecord(buffer, 0, length);
-        }
-        // A field that the next record does not set is zero on every node.
-        buffer.setMemory(0, written, (byte)0);
-    }
-
-    /** Begins a record of rows, and gives the group that takes them. */
-    private interface Beginning<G>
-    {
-        G begin();
-    }
-
-    /** The rows of a section, in records of so many at most. */
-    private final class Rows<G>
-    {
-        private final MessageEncoderFlyweight record;
-        private final int max;
-        private final Beginning<G> beginning;
-        private G group;
-        private int count;
-
-        private Rows(final MessageEncoderFlyweight record, final int max, final Beginning<G> beginning)
-        {
-            this.record = record;
-            this.max = max;
-            this.beginning = beginning;
-        }
-
-        /** The group that the next row goes into. */
-        private G group()
-        {
-            if (max == count)
-            {
-                end();
-            }
-            if (0 == count++)
-            {
-                group = beginning.begin();
-            }
-            return group;
-        }
-
-        /** There are no more rows for this record. */
-        private void end()
-        {
-            if (count > 0)
-            {
-                // The group was begun for as many as fit: how many there are stands behind the length of a row.
-                buffer.putShort(BODY + record.sbeBlockLength() + Short.BYTES, (short)count, ByteOrder.LITTLE_ENDIAN);
-                send(record);
-                count = 0;
-            }
-        }
-    }
-
-    /** Writes a section of so many rows: the group of the record that has room takes a row by its number, from 0. */
-    private <R extends MessageEncoderFlyweight, G> void writeRows(
-        final R record, final BiFunction<R, Integer, G> beginning, final int count, final ObjIntConsumer<G> row)
-    {
-        final Rows<G> rows = new Rows<>(record, ROWS_MAX, () -> beginning.apply(begin(record), ROWS_MAX));
-        for (int i = 0; i < count; i++)
-        {
-            row.accept(rows.group(), i);
-        }
-        rows.end();
     }
 
     private void writeAssets()
@@ -285,36 +176,6 @@ public final class SnapshotWriter
             final Participant participant = venue.participants().get(id);
             writeClOrdIds(id, (hashes) -> participant.clOrdIds().forEach(hashes));
         }
-    }
-
-    private void writeClOrdIds(final int participantId, final Consumer<LongConsumer> hashes)
-    {
-        final SnapshotClOrdIdsEncoder record = new SnapshotClOrdIdsEncoder();
-        final Rows<SnapshotClOrdIdsEncoder.IdsEncoder> rows = new Rows<>(record, CL_ORD_IDS_PER_RECORD, () ->
-            begin(record).participantId(participantId).idsCount(CL_ORD_IDS_PER_RECORD));
-        hashes.accept((hash) -> rows.group().next().hash(hash));
-        rows.end();
-    }
-
-    private void writeUsedIds()
-    {
-        final List<Runnable> cells = new ArrayList<>();
-        for (int id = 0; id < venue.participants().count(); id++)
-        {
-            for (short number = 0; number < UsedIdsLoader.TABLES; number++)
-            {
-                final IdSet set = venue.participants().get(id).usedIds().generation(number / 2);
-                final IdTable table = set.table(number % 2);
-                if (table.bucketCount() > 0)
-                {
-                    send(begin(new SnapshotIdTableEncoder()).idCount(set.count()).participantId(id)
-                        .cellCount(table.cellCount()).bucketCount(table.bucketCount()).table(number));
-                    final int participantId = id;
-                    cells.add(() -> writeClOrdIds(participantId, (hashes) -> table.forEachCell(hashes)));
-                }
-            }
-        }
-        cells.forEach(Runnable::run);
     }
 
     private void writeConnections()
@@ -395,30 +256,6 @@ public final class SnapshotWriter
         }
     }
 
-    private void writeAccounts()
-    {
-        writeRows(new SnapshotAccountsEncoder(), SnapshotAccountsEncoder::accountsCount, venue.accounts().count(),
-            (rows, i) -> rows.next().accountId(i + 1).participantId(venue.accounts().participantId(i + 1))
-                .status(venue.accounts().status(i + 1)));
-    }
-
-    private void writeBalances()
-    {
-        final SnapshotBalancesEncoder record = new SnapshotBalancesEncoder();
-        final Rows<SnapshotBalancesEncoder.RowsEncoder> rows = new Rows<>(record, ROWS_MAX,
-            () -> begin(record).rowsCount(ROWS_MAX));
-        final Ledger ledger = venue.accounts().balances();
-        for (int id = 1; id <= venue.accounts().count(); id++)
-        {
-            for (int row = ledger.first(id); Ledger.NIL != row; row = ledger.next(row))
-            {
-                rows.group().next().balanceMinor(ledger.balance(row)).heldMinor(ledger.held(row)).accountId(id)
-                    .assetId(ledger.asset(row));
-            }
-        }
-        rows.end();
-    }
-
     private void writeInstruments()
     {
         final SnapshotInstrumentEncoder record = new SnapshotInstrumentEncoder();
@@ -431,98 +268,6 @@ public final class SnapshotWriter
             venue.instruments().symbols().encode(id, buffer, BODY + SnapshotInstrumentEncoder.symbolEncodingOffset());
             send(record);
         }
-    }
-
-    private void writeOrders()
-    {
-        bracketSlots.clear();
-        for (int id = 1; id <= venue.instruments().count(); id++)
-        {
-            final Instrument instrument = venue.instruments().get(id);
-            writeBook(id, Orders.PLACE_BOOK, instrument.book());
-            writeBook(id, Orders.PLACE_STOPS, instrument.trading().stops());
-            writeBook(id, Orders.PLACE_AT_CLOSE, instrument.trading().atClose());
-            writeTrailing(id, instrument.trading().watched());
-        }
-    }
-
-    private void writeBook(final int instrumentId, final int place, final OrderBook book)
-    {
-        for (final Side side : SIDES)
-        {
-            walk.begin(book, side);
-            int count;
-            while ((count = walk.next(slots, ROWS_MAX)) > 0)
-            {
-                writeOrders(instrumentId, place, side, count);
-            }
-        }
-    }
-
-    private void writeTrailing(final int instrumentId, final WatchedOrders watched)
-    {
-        for (final Side side : SIDES)
-        {
-            int count = 0;
-            for (int i = 0; i < watched.count(); i++)
-            {
-                final int slot = watched.slot(i);
-                if (Orders.PLACE_STOPS == venue.orders().place(slot) && side != venue.orders().side(slot))
-                {
-                    slots[count++] = slot;
-                }
-                if (ROWS_MAX == count || count > 0 && watched.count() - 1 == i)
-                {
-                    writeOrders(instrumentId, PLACE_TRAILING, side, count);
-                    count = 0;
-                }
-            }
-        }
-    }
-
-    private void writeOrders(final int instrumentId, final int place, final Side side, final int count)
-    {
-        final SnapshotOrdersEncoder.OrdersEncoder rows = begin(orders).instrumentId(instrumentId).side(side)
-            .place((short)place).ordersCount(count);
-        for (int i = 0; i < count; i++)
-        {
-            writeOrder(slots[i], rows.next());
-        }
-        send(orders);
-    }
-
-    private void writeOrder(final int slot, final SnapshotOrdersEncoder.OrdersEncoder row)
-    {
-        final Orders of = venue.orders();
-        final boolean isWatched = of.isWatched(slot);
-        row.orderId(venue.pool().orderId(slot))
-            .priceTicks(of.priceTicks(slot)).entryTimeNs(of.entryTimeNs(slot)).entrySeq(of.entrySeq(slot))
-            .orderQtyLots(of.orderQty(slot)).cumQtyLots(of.cumQty(slot)).accountId(venue.accountId(slot))
-            .connection(of.connection(slot)).stopPriceTicks(of.stopTicks(slot))
-            .expireTimeNs(of.expireTimeNs(slot)).displayQtyLots(of.displayQty(slot))
-            .hiddenQtyLots(Orders.PLACE_BOOK == of.place(slot) ? of.leavesQty(slot) - venue.pool().leavesLots(slot) : 0)
-            .minQtyLots(of.minQty(slot))
-            .feeRate(of.feeRate(slot)).flags(of.flags(slot)).trail(isWatched ? of.trail(slot) : 0)
-            .stopLimitTicks(isWatched ? of.stopLimitTicks(slot) : 0);
-        orders.limit(of.clOrdId(slot, clOrdId).write(buffer, orders.limit()));
-        if (of.isOfBracket(slot))
-        {
-            bracketSlots.addInt(slot);
-        }
-    }
-
-    private void writeSlots()
-    {
-        final SnapshotFreeSlotsEncoder free = new SnapshotFreeSlotsEncoder();
-        final Rows<SnapshotFreeSlotsEncoder.SlotsEncoder> freeRows = new Rows<>(free, ROWS_MAX,
-            () -> begin(free).slotsCount(ROWS_MAX));
-        venue.pool().forEachFree((slot, generation) -> freeRows.group().next().slot(slot).generation(generation));
-        freeRows.end();
-        final SnapshotRetiredSlotsEncoder retired = new SnapshotRetiredSlotsEncoder();
-        final Rows<SnapshotRetiredSlotsEncoder.SlotsEncoder> retiredRows = new Rows<>(retired, ROWS_MAX,
-            () -> begin(retired).slotsCount(ROWS_MAX));
-        venue.pool().forEachRetired((slot, generation) -> retiredRows.group().next().slot(slot));
-        retiredRows.end();
     }
 
     private void writeMarket()
@@ -677,16 +422,6 @@ public final class SnapshotWriter
         }
     }
 
-    private void writeTraded(final Scope scope, final Exposures exposures)
-    {
-        final SnapshotDayTradedEncoder record = new SnapshotDayTradedEncoder();
-        final Rows<SnapshotDayTradedEncoder.RowsEncoder> rows = new Rows<>(record, ROWS_MAX,
-            () -> begin(record).scope(scope).rowsCount(ROWS_MAX));
-        exposures.forEachTraded((ownerId, instrumentId, lots, notionalMinor) -> rows.group().next().lots(lots)
-            .notionalMinor(notionalMinor).ownerId(ownerId).instrumentId(instrumentId));
-        rows.end();
-    }
-
     private void writeRequestKeys(final int participantId)
     {
         final RequestKeys keys = venue.requestKeys(participantId);
@@ -704,26 +439,6 @@ public final class SnapshotWriter
                 .tradesBefore(venue.lineage().trades().restores().get(i).afterSeq())
                 .block(venue.lineage().block(i)).firstBlockMax(venue.lineage().firstBlockMax()));
         }
-    }
-
-    private void writeTrades()
-    {
-        final SnapshotTradesEncoder record = new SnapshotTradesEncoder();
-        final Rows<SnapshotTradesEncoder.TradesEncoder> rows = new Rows<>(record, TRADES_PER_RECORD,
-            () -> begin(record).tradesCount(TRADES_PER_RECORD));
-        for (long id = venue.trades().oldest(); id <= venue.trades().newest(); id++)
-        {
-            final Trade trade = venue.trades().get(id);
-            rows.group().next().matchId(id).priceTicks(trade.priceTicks()).buyOrderId(trade.orderId(Side.BUY))
-                .sellOrderId(trade.orderId(Side.SELL)).buyFeeMinor(trade.feeMinor(Side.BUY))
-                .sellFeeMinor(trade.feeMinor(Side.SELL)).instrumentId(trade.instrumentId()).lots(trade.lots())
-                .day(trade.day()).buyAccountId(trade.accountId(Side.BUY)).sellAccountId(trade.accountId(Side.SELL))
-                .buyConnection(trade.connection(Side.BUY)).sellConnection(trade.connection(Side.SELL))
-                .buyRate(trade.rate(Side.BUY)).sellRate(trade.rate(Side.SELL)).busted(flag(trade.busted()));
-            record.limit(trade.clOrdId(Side.BUY, clOrdId).write(buffer, record.limit()));
-            record.limit(trade.clOrdId(Side.SELL, clOrdId).write(buffer, record.limit()));
-        }
-        rows.end();
     }
 
     private void writeApiKeys()
@@ -749,22 +464,5 @@ public final class SnapshotWriter
                 send(begin(record).deadManNs(timer.durationNs).deadManEndNs(timer.deadlineNs).participantId(id));
             }
         }
-    }
-
-    private void writeBrackets()
-    {
-        final Orders of = venue.orders();
-        writeRows(new SnapshotBracketsEncoder(), SnapshotBracketsEncoder::ordersCount, bracketSlots.size(), (rows, i) ->
-        {
-            final int slot = bracketSlots.getInt(i);
-            rows.next().orderId(venue.pool().orderId(slot)).parentOrderId(of.parentOrderId(slot))
-                .takeProfitTicks(of.takeProfitTicks(slot)).stopLossTicks(of.stopLossTicks(slot))
-                .stopLossLimitTicks(of.stopLossLimitTicks(slot));
-        });
-    }
-
-    private static short flag(final boolean isSet)
-    {
-        return (short)(isSet ? 1 : 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.gavel.engine.trade;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.ClOrdId;
 import io.gavel.schema.Side;
 
@@ -42,6 +43,19 @@ public final class Trade
         private final long[] trades = new long[TRADES * LENGTH];
         // The other words of the ids: null where none had a second one.
         private long[] longIds;
+
+        /** Copies it into its last copy, or a new one where that is null. */
+        Chunk copy(final Chunk last, final ArrayCopier copier)
+        {
+            if (null == last && !copier.spend((long)trades.length * Long.BYTES))
+            {
+                return null;
+            }
+            final Chunk copy = null == last ? new Chunk() : last;
+            copier.copy(trades, copy.trades);
+            copy.longIds = copier.copy(longIds, copy.longIds);
+            return copy;
+        }
     }
 
     Trade wrap(final Chunk ofHistory, final int indexInChunk, final long id)

@@ -1,5 +1,6 @@
 package io.gavel.engine.trade;
 
+import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import java.util.function.LongUnaryOperator;
 
@@ -29,6 +30,17 @@ public final class TradeHistory
     public TradeHistory(final LongUnaryOperator matchIds)
     {
         this.matchIds = matchIds;
+    }
+
+    /** Copies the trades, for a snapshot to read. */
+    public void copyTo(final TradeHistory copy, final ArrayCopier copier)
+    {
+        for (int i = 0; i < chunks.length; i++)
+        {
+            copy.chunks[i] = null == chunks[i] ? null : chunks[i].copy(copy.chunks[i], copier);
+        }
+        copy.count = count;
+        copy.newest = newest;
     }
 
     /** Adds the next trade, all of it zero, and forgets the oldest where there are {@link #TRADES_MAX}. */

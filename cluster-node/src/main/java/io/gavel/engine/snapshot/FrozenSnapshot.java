@@ -1,0 +1,82 @@
+package io.gavel.engine.snapshot;
+
+import io.gavel.engine.ArrayCopier;
+import io.gavel.engine.SnapshotOutput;
+import io.gavel.engine.Venue;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A venue's state at one moment: copies of the large tables, and the records of the rest. The venue changes nothing of
+ * it, so another thread can write it. Its bytes are those of a snapshot that was written at that moment.
+ *
+ * <p>The copies' memory serves one snapshot after the other. New memory would cost page faults and a full collection,
+ * which take several times as long as the copying.
+ */
+public final class FrozenSnapshot
+{
+    private final Venue venue;
+    private final LargeTables live;
+    private final LargeTables copy = LargeTables.empty();
+    private final ArrayCopier copier = new ArrayCopier();
+    // Each writes a record or a section to the chain.
+    private final List<Runnable> parts = new ArrayList<>();
+    private TableWriter tables;
+    private RecordChain chain;
+
+    /** For the snapshots of one venue. It has no state yet. */
+    public FrozenSnapshot(final Venue venue)
+    {
+        this.venue = venue;
+        live = LargeTables.of(venue);
+    }
+
+    /** Between two snapshots: makes about so many bytes of the memory that the next one lacks, or one larger array. */
+    public void reserve(final long bytes)
+    {
+        copier.beginReserve(bytes);
+        live.copyTo(copy, copier);
+    }
+
+    /** Forgets the last state, copies the large tables, and gives the writer of their sections. */
+    TableWriter begin()
+    {
+        parts.clear();
+        copier.beginCopy();
+        live.copyTo(copy, copier);
+        tables = new TableWriter(venue, copy);
+        return tables;
+    }
+
+    void addRecord(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] record = new byte[length];
+        buffer.getBytes(offset, record);
+        parts.add(() -> chain.onRecord(new UnsafeBuffer(record), 0, length));
+    }
+
+    void addSection(final Runnable section)
+    {
+        parts.add(section);
+    }
+
+    /** Writes the state that was frozen last, once, from the header to the end record. */
+    public void write(final SnapshotOutput target)
+    {
+        chain = new RecordChain(target);
+        tables.output(chain);
+        try
+        {
+            parts.forEach(Runnable::run);
+            tables.writeEnd(chain);
+        }
+        finally
+        {
+            parts.clear();
+            tables = null;
+            chain = null;
+        }
+    }
+}

@@ -1,0 +1,282 @@
+package io.gavel.engine.snapshot;
+
+import io.gavel.engine.ClOrdId;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Accounts;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.book.OrderBook;
+import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.book.PriorityWalk;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.order.Orders;
+import io.gavel.engine.participant.IdBlocks;
+import io.gavel.engine.participant.IdSet;
+import io.gavel.engine.participant.IdTable;
+import io.gavel.engine.risk.Exposures;
+import io.gavel.engine.trade.Trade;
+import io.gavel.engine.trade.TradeHistory;
+import io.gavel.schema.*;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.collections.IntArrayList;
+
+/**
+ * Writes the sections of the tables that grow with trading, for one snapshot. It keeps no way to the venue, so with
+ * copies of the tables it can write while the venue goes on.
+ */
+final class TableWriter extends RecordWriter
+{
+    private static final int TRADES_PER_RECORD = 32;
+    private static final Side[] SIDES = {Side.BUY, Side.SELL};
+
+    private record Books(int instrumentId, OrderBook book, OrderBook stops, OrderBook atClose, int[] watchedSlots)
+    {
+    }
+
+    private record UsedIds(int participantId, short number, long idCount, IdTable table)
+    {
+    }
+
+    private final Accounts accounts;
+    private final OrderPool pool;
+    private final Orders orders;
+    private final TradeHistory trades;
+    private final Exposures accountExposures;
+    private final Exposures participantExposures;
+    private final List<Books> books = new ArrayList<>();
+    private final List<UsedIds> usedIds = new ArrayList<>();
+    private final SnapshotOrdersEncoder ordersRecord = new SnapshotOrdersEncoder();
+    private final PriorityWalk walk = new PriorityWalk();
+    private final int[] slots = new int[ROWS_MAX];
+    private final ClOrdId clOrdId = new ClOrdId();
+    // Noted while the orders are written, which saves a second walk over all of them.
+    private final IntArrayList bracketSlots = new IntArrayList();
+
+    /** For a venue's own tables, or a copy of them that was just made. */
+    TableWriter(final Venue venue, final LargeTables tables)
+    {
+        schema(venue.behaviour().schema());
+        accounts = tables.accounts();
+        pool = tables.pool();
+        orders = tables.orders();
+        trades = tables.trades();
+        accountExposures = tables.accountExposures();
+        participantExposures = tables.participantExposures();
+        takeBooks(venue);
+        takeUsedIds(venue, tables.idBlocks());
+    }
+
+    private void takeBooks(final Venue venue)
+    {
+        for (int id = 1; id <= venue.instruments().count(); id++)
+        {
+            final Instrument instrument = venue.instruments().get(id);
+            final TradingState trading = instrument.trading();
+            final int[] watched = new int[trading.watched().count()];
+            Arrays.setAll(watched, (i) -> trading.watched().slot(i));
+            books.add(new Books(
+                id, instrument.book().in(pool), trading.stops().in(pool), trading.atClose().in(pool), watched));
+        }
+    }
+
+    private void takeUsedIds(final Venue venue, final IdBlocks blocks)
+    {
+        for (int id = 0; id < venue.participants().count(); id++)
+        {
+            for (short number = 0; number < UsedIdsLoader.TABLES; number++)
+            {
+                final IdSet set = venue.participants().get(id).usedIds().generation(number / 2);
+                final IdTable table = set.table(number % 2);
+                if (table.bucketCount() > 0)
+                {
+                    usedIds.add(new UsedIds(id, number, set.count(), table.in(blocks)));
+                }
+            }
+        }
+    }
+
+    void writeUsedIds()
+    {
+        for (final UsedIds ids : usedIds)
+        {
+            send(begin(new SnapshotIdTableEncoder()).idCount(ids.idCount).participantId(ids.participantId)
+                .cellCount(ids.table.cellCount()).bucketCount(ids.table.bucketCount()).table(ids.number));
+        }
+        for (final UsedIds ids : usedIds)
+        {
+            writeClOrdIds(ids.participantId, (hashes) -> ids.table.forEachCell(hashes));
+        }
+    }
+
+    void writeAccounts()
+    {
+        writeRows(new SnapshotAccountsEncoder(), SnapshotAccountsEncoder::accountsCount, accounts.count(),
+            (rows, i) -> rows.next().accountId(i + 1).participantId(accounts.participantId(i + 1))
+                .status(accounts.status(i + 1)));
+    }
+
+    void writeBalances()
+    {
+        final SnapshotBalancesEncoder record = new SnapshotBalancesEncoder();
+        final Rows<SnapshotBalancesEncoder.RowsEncoder> rows = new Rows<>(record, ROWS_MAX,
+            () -> begin(record).rowsCount(ROWS_MAX));
+        final Ledger ledger = accounts.balances();
+        for (int id = 1; id <= accounts.count(); id++)
+        {
+            for (int row = ledger.first(id); Ledger.NIL != row; row = ledger.next(row))
+            {
+                rows.group().next().balanceMinor(ledger.balance(row)).heldMinor(ledger.held(row)).accountId(id)
+                    .assetId(ledger.asset(row));
+            }
+        }
+        rows.end();
+    }
+
+    void writeOrders()
+    {
+        for (final Books each : books)
+        {
+            final int id = each.instrumentId;
+            writeBook(id, Orders.PLACE_BOOK, each.book);
+            writeBook(id, Orders.PLACE_STOPS, each.stops);
+            writeBook(id, Orders.PLACE_AT_CLOSE, each.atClose);
+            writeTrailing(id, each.watchedSlots);
+        }
+    }
+
+    private void writeBook(final int instrumentId, final int place, final OrderBook book)
+    {
+        for (final Side side : SIDES)
+        {
+            walk.begin(book, side);
+            int count;
+            while ((count = walk.next(slots, ROWS_MAX)) > 0)
+            {
+                writeOrders(instrumentId, place, side, count);
+            }
+        }
+    }
+
+    private void writeTrailing(final int instrumentId, final int[] watchedSlots)
+    {
+        for (final Side side : SIDES)
+        {
+            int count = 0;
+            for (int i = 0; i < watchedSlots.length; i++)
+            {
+                final int slot = watchedSlots[i];
+                if (Orders.PLACE_STOPS == orders.place(slot) && side != orders.side(slot))
+                {
+                    slots[count++] = slot;
+                }
+                if (ROWS_MAX == count || count > 0 && watchedSlots.length - 1 == i)
+                {
+                    writeOrders(instrumentId, SnapshotWriter.PLACE_TRAILING, side, count);
+                    count = 0;
+                }
+            }
+        }
+    }
+
+    private void writeOrders(final int instrumentId, final int place, final Side side, final int count)
+    {
+        final SnapshotOrdersEncoder.OrdersEncoder rows = begin(ordersRecord).instrumentId(instrumentId).side(side)
+            .place((short)place).ordersCount(count);
+        for (int i = 0; i < count; i++)
+        {
+            writeOrder(slots[i], rows.next());
+        }
+        send(ordersRecord);
+    }
+
+    private void writeOrder(final int slot, final SnapshotOrdersEncoder.OrdersEncoder row)
+    {
+        final boolean isWatched = orders.isWatched(slot);
+        row.orderId(pool.orderId(slot))
+            .priceTicks(orders.priceTicks(slot)).entryTimeNs(orders.entryTimeNs(slot)).entrySeq(orders.entrySeq(slot))
+            .orderQtyLots(orders.orderQty(slot)).cumQtyLots(orders.cumQty(slot))
+            .accountId(accountExposures.owner(orders.accountExposure(slot)))
+            .connection(orders.connection(slot)).stopPriceTicks(orders.stopTicks(slot))
+            .expireTimeNs(orders.expireTimeNs(slot)).displayQtyLots(orders.displayQty(slot))
+            .hiddenQtyLots(Orders.PLACE_BOOK == orders.place(slot) ? orders.leavesQty(slot) - pool.leavesLots(slot) : 0)
+            .minQtyLots(orders.minQty(slot))
+            .feeRate(orders.feeRate(slot)).flags(orders.flags(slot)).trail(isWatched ? orders.trail(slot) : 0)
+            .stopLimitTicks(isWatched ? orders.stopLimitTicks(slot) : 0);
+        ordersRecord.limit(orders.clOrdId(slot, clOrdId).write(buffer, ordersRecord.limit()));
+        if (orders.isOfBracket(slot))
+        {
+            bracketSlots.addInt(slot);
+        }
+    }
+
+    void writeSlots()
+    {
+        final SnapshotFreeSlotsEncoder free = new SnapshotFreeSlotsEncoder();
+        final Rows<SnapshotFreeSlotsEncoder.SlotsEncoder> freeRows = new Rows<>(free, ROWS_MAX,
+            () -> begin(free).slotsCount(ROWS_MAX));
+        pool.forEachFree((slot, generation) -> freeRows.group().next().slot(slot).generation(generation));
+        freeRows.end();
+        final SnapshotRetiredSlotsEncoder retired = new SnapshotRetiredSlotsEncoder();
+        final Rows<SnapshotRetiredSlotsEncoder.SlotsEncoder> retiredRows = new Rows<>(retired, ROWS_MAX,
+            () -> begin(retired).slotsCount(ROWS_MAX));
+        pool.forEachRetired((slot, generation) -> retiredRows.group().next().slot(slot));
+        retiredRows.end();
+    }
+
+    void writeTraded()
+    {
+        writeTraded(Scope.ACCOUNT, accountExposures);
+        writeTraded(Scope.PARTICIPANT, participantExposures);
+    }
+
+    private void writeTraded(final Scope scope, final Exposures exposures)
+    {
+        final SnapshotDayTradedEncoder record = new SnapshotDayTradedEncoder();
+        final Rows<SnapshotDayTradedEncoder.RowsEncoder> rows = new Rows<>(record, ROWS_MAX,
+            () -> begin(record).scope(scope).rowsCount(ROWS_MAX));
+        exposures.forEachTraded((ownerId, instrumentId, lots, notionalMinor) -> rows.group().next().lots(lots)
+            .notionalMinor(notionalMinor).ownerId(ownerId).instrumentId(instrumentId));
+        rows.end();
+    }
+
+    void writeTrades()
+    {
+        final SnapshotTradesEncoder record = new SnapshotTradesEncoder();
+        final Rows<SnapshotTradesEncoder.TradesEncoder> rows = new Rows<>(record, TRADES_PER_RECORD,
+            () -> begin(record).tradesCount(TRADES_PER_RECORD));
+        for (long id = trades.oldest(); id <= trades.newest(); id++)
+        {
+            final Trade trade = trades.get(id);
+            rows.group().next().matchId(id).priceTicks(trade.priceTicks()).buyOrderId(trade.orderId(Side.BUY))
+                .sellOrderId(trade.orderId(Side.SELL)).buyFeeMinor(trade.feeMinor(Side.BUY))
+                .sellFeeMinor(trade.feeMinor(Side.SELL)).instrumentId(trade.instrumentId()).lots(trade.lots())
+                .day(trade.day()).buyAccountId(trade.accountId(Side.BUY)).sellAccountId(trade.accountId(Side.SELL))
+                .buyConnection(trade.connection(Side.BUY)).sellConnection(trade.connection(Side.SELL))
+                .buyRate(trade.rate(Side.BUY)).sellRate(trade.rate(Side.SELL)).busted(flag(trade.busted()));
+            record.limit(trade.clOrdId(Side.BUY, clOrdId).write(buffer, record.limit()));
+            record.limit(trade.clOrdId(Side.SELL, clOrdId).write(buffer, record.limit()));
+        }
+        rows.end();
+    }
+
+    void writeBrackets()
+    {
+        writeRows(new SnapshotBracketsEncoder(), SnapshotBracketsEncoder::ordersCount, bracketSlots.size(), (rows, i) ->
+        {
+            final int slot = bracketSlots.getInt(i);
+            rows.next().orderId(pool.orderId(slot)).parentOrderId(orders.parentOrderId(slot))
+                .takeProfitTicks(orders.takeProfitTicks(slot)).stopLossTicks(orders.stopLossTicks(slot))
+                .stopLossLimitTicks(orders.stopLossLimitTicks(slot));
+        });
+    }
+
+    /** Ends the snapshot, and gives the hash of the records before its end. */
+    long writeEnd(final RecordChain chain)
+    {
+        final long hash = chain.hash();
+        send(begin(new SnapshotEndEncoder()).records(chain.count()).hash(hash));
+        return hash;
+    }
+}
