@@ -10,6 +10,7 @@ import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeContexts;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
+import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
@@ -57,6 +58,7 @@ public final class GavelNode implements AutoCloseable
     private ClusteredServiceContainer container;
     private NodeStatus status;
     private Retention retention;
+    private SnapshotTaker snapshots;
     private MonitorServer statusServer;
     private boolean closed;
 
@@ -169,9 +171,11 @@ public final class GavelNode implements AutoCloseable
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
         statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors).serve();
         awaitWarmUp(warmUp, out);
+        snapshots = new SnapshotTaker(SnapshotListing.of(driver.consensusModule().context()), figures.snapshotTimes(),
+            errors, room.capacityMaxBytes());
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
-            files.logTo()));
+            snapshots, files.logTo()));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 
@@ -312,7 +316,7 @@ public final class GavelNode implements AutoCloseable
         final MediaDriver mediaDriver = null == driver ? null : driver.mediaDriver();
         // A service that died of an Error has not closed its client, whose thread reads the driver's memory.
         final Aeron serviceClient = null == container ? null : container.context().aeron();
-        CloseHelper.closeAll(figures.hops(), retention, status, statusServer, consensusModule, container, serviceClient,
-            archive, mediaDriver, driverDirectory, directory);
+        CloseHelper.closeAll(figures.hops(), retention, snapshots, status, statusServer, consensusModule, container,
+            serviceClient, archive, mediaDriver, driverDirectory, directory);
     }
 }

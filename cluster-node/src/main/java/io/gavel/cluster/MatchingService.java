@@ -48,6 +48,7 @@ final class MatchingService implements NodeService
     private final long bornNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - 5_000);
     private final Strictness strictness;
     private final NodeRoom room;
+    private final SnapshotTaker snapshots;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
     // Null once the service has begun.
@@ -74,6 +75,7 @@ final class MatchingService implements NodeService
         logEndAtStart = parts.logEnd();
         strictness = parts.strictness();
         room = parts.room();
+        snapshots = parts.snapshots();
         commandTimes = figures.commandTimes();
     }
 
@@ -289,9 +291,7 @@ final class MatchingService implements NodeService
             // A snapshot never refers to events that a restart could not find.
             events.awaitRecorded();
             figures.eventRecordedPosition(events.recordedPosition());
-            new SnapshotStream(cluster.idleStrategy()).write(snapshotPublication, exchange, events.position());
-            figures.snapshotTimes().written(snapshotPublication.position());
-            errors.tell("wrote a snapshot at log position " + cluster.logPosition());
+            snapshots.take(cluster, snapshotPublication, exchange, events.position());
         }
         catch (final RuntimeException | Error e)
         {
@@ -338,6 +338,7 @@ final class MatchingService implements NodeService
             figures.sessions(cluster.clientSessions().size());
             figures.tables().look(exchange.venue());
             figures.capacity().look(exchange.venue());
+            snapshots.poll(exchange.venue());
             room.poll(exchange.venue(), System.nanoTime());
             figures.trades(exchange.venue().matchId() - matchIdAtStart);
             slowCommands.poll();

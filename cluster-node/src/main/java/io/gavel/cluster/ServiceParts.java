@@ -23,6 +23,7 @@ record ServiceParts(
     NodeFormat format,
     Strictness strictness,
     NodeRoom room,
+    SnapshotTaker snapshots,
     long logEnd)
 {
 }

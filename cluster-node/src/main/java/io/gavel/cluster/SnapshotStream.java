@@ -32,20 +32,24 @@ final class SnapshotStream
     }
 
     /**
-     * Writes a snapshot.
+     * Writes the first record of a snapshot.
      *
      * @param eventPosition of the event stream at the exchange's last event.
      */
-    void write(final ExclusivePublication publication, final Exchange exchange, final long eventPosition)
+    void begin(final ExclusivePublication publication, final Exchange exchange, final long eventPosition)
     {
         final UnsafeBuffer first = new UnsafeBuffer(
             new byte[MessageHeaderEncoder.ENCODED_LENGTH + SnapshotEventPositionEncoder.BLOCK_LENGTH]);
         new SnapshotEventPositionEncoder().wrapAndApplyHeader(first, 0, new MessageHeaderEncoder())
             .eventSeq(exchange.eventSeq())
             .eventPosition(eventPosition);
-        final SnapshotOutput output = (buffer, offset, length) -> offer(publication, buffer, offset, length);
-        output.onRecord(first, 0, exchange.venue().behaviour().schema().rewrite(first, 0, first.capacity()));
-        exchange.writeSnapshot(output);
+        offer(publication, first, 0, exchange.venue().behaviour().schema().rewrite(first, 0, first.capacity()));
+    }
+
+    /** Takes the engine's records, which follow the first. */
+    SnapshotOutput to(final ExclusivePublication publication)
+    {
+        return (buffer, offset, length) -> offer(publication, buffer, offset, length);
     }
 
     private void offer(

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * How long the newest snapshot held the service up, and how long the one took to load that the node began with. Written
- * by the service's thread, read by any.
+ * by the threads of the service and of its snapshot, read by any.
  */
 final class SnapshotTimes
 {
@@ -25,7 +25,7 @@ final class SnapshotTimes
         isOver = over;
     }
 
-    /** The state is written; the service goes on when the archive has it, which {@link #onDuty()} sees. */
+    /** The state is written. */
     void written(final long recordedBytes)
     {
         bytes = recordedBytes;

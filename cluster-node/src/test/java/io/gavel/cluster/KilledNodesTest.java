@@ -187,7 +187,7 @@ class KilledNodesTest
         Awaitility.await("the node that replays its whole log").atMost(Duration.ofSeconds(30))
             .until(() -> "FOLLOWER".equals(cluster.status().text(follower, "role")));
         // It came by the snapshot's place in the log, and took it once more.
-        assertEquals(1, cluster.status().number(follower, "snapshotCount"));
+        Awaitility.await("its snapshot").until(() -> 1 == cluster.status().number(follower, "snapshotCount"));
         assertEqualNodes(cluster);
     }
 

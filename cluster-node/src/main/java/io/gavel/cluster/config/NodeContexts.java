@@ -57,8 +57,8 @@ public final class NodeContexts
 
     private static final String UDP = "aeron:udp?endpoint=";
     private static final int SNAPSHOT_MTU = 16 * 1024;
-    // The driver makes and clears three terms for each part of a snapshot, while the service and the log wait: little
-    // enough to stay in the processor's cache, and enough for what is written while the archive's thread sleeps.
+    // Little enough to stay in the processor's cache, and enough for what is written while the archive's thread sleeps.
+    // The terms are sparse, as the driver makes three for each part of a snapshot while the service and the log wait.
     private static final int SNAPSHOT_TERM_MAX = 4 << 20;
     // The driver shows at this interval that it lives. Clients over shared memory have no other sign of its death.
     private static final long IPC_TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -274,7 +274,7 @@ public final class NodeContexts
     private String snapshotChannel()
     {
         return "aeron:ipc?term-length=" + Math.min(SNAPSHOT_TERM_MAX, context.sizes().logTermLength()) + "|mtu=" +
-            SNAPSHOT_MTU + "|alias=snapshot";
+            SNAPSHOT_MTU + "|sparse=true|alias=snapshot";
     }
 
     public EventPeers eventPeers()

@@ -16,9 +16,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Puts {@link MatchedLog}, {@link HeldVote} and a guard of the ingress into Aeron's consensus module, by changing three
- * classes before they are loaded. The module has no setting or port for how it counts a majority, keeps a vote, and
- * knows who sent a frame.
+ * Puts {@link MatchedLog}, {@link HeldVote}, {@link SnapshotListing} and a guard of the ingress into Aeron's consensus
+ * module, by changing three classes before they are loaded. The module has no setting or port for how it counts a
+ * majority, keeps a vote, lists a snapshot, and knows who sent a frame.
  *
  * <p>The classes must be the very ones that the change was written for. Another version of Aeron is refused until
  * somebody has looked whether it still needs the change, and whether the change still fits.
@@ -137,6 +137,8 @@ public final class ConsensusModulePatch
         {
             case "quorumPositionBoundedByLeaderLog" -> new CountMatchedLogs(method);
             case "onAppendPosition" -> new CountFollowersThatCatchUp(method);
+            case "takeSnapshot" -> new SnapshotListing.HoldEntries(method);
+            case "slowTickWork" -> new SnapshotListing.ListEntries(method);
             default -> method;
         };
     }
@@ -230,7 +232,7 @@ public final class ConsensusModulePatch
         }
     }
 
-    private static void visitField(final MethodVisitor method, final String name, final String type)
+    static void visitField(final MethodVisitor method, final String name, final String type)
     {
         method.visitVarInsn(Opcodes.ALOAD, 0);
         method.visitFieldInsn(Opcodes.GETFIELD, AGENT, name, type);

@@ -95,7 +95,7 @@ final class NodeActions
     {
         final Sample before = wholeVenue();
         return new Plan("Every node writes its state to its disk, at one position of the log.",
-            List.of("Answers pause while they write. Open orders: " +
+            List.of("Answers pause while they copy it. Open orders: " +
             Units.count(before.leader().orElseThrow().document().path("openOrders").asLong()) + "."), null, () ->
             {
                 call.done(call.operator().takeSnapshot());
@@ -111,7 +111,7 @@ final class NodeActions
     {
         final Members members = wholeVenue().status().members();
         return new Plan("Every node hashes its state at one position of the log, and the hashes are compared.",
-            List.of("Answers pause about as long as for a snapshot."), null, () ->
+            List.of("Answers pause until the whole state is hashed."), null, () ->
             {
                 call.done(call.operator().hashState());
                 final StateHash hash = StateHash.await(members, call.report(), NODES_TIMEOUT);

@@ -1,0 +1,147 @@
+package io.gavel.cluster;
+
+import io.aeron.ExclusivePublication;
+import io.aeron.cluster.service.Cluster;
+import io.gavel.cluster.consensus.SnapshotListing;
+import io.gavel.engine.Behaviour;
+import io.gavel.engine.Exchange;
+import io.gavel.engine.Venue;
+import io.gavel.engine.snapshot.FrozenSnapshot;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Takes the service's part of each snapshot, one at a time. The service stops only to freeze its state, and another
+ * thread writes that. Where the heap has no room for the copy, the service writes its state itself.
+ */
+final class SnapshotTaker implements AutoCloseable
+{
+    // Made at one look, which holds the service up for a few milliseconds.
+    private static final long RESERVE_BYTES = 2 << 20;
+
+    private final SnapshotListing listing;
+    private final SnapshotTimes times;
+    private final NodeErrors errors;
+    private final long roomBytes;
+    private volatile CompletableFuture<Boolean> written = CompletableFuture.completedFuture(true);
+    private volatile boolean isClosed;
+    // Null while there is no room for it.
+    private FrozenSnapshot frozen;
+
+    /** For a node whose heap holds so much of state and copy together. */
+    SnapshotTaker(
+        final SnapshotListing listing, final SnapshotTimes times, final NodeErrors errors, final long roomBytes)
+    {
+        this.listing = listing;
+        this.times = times;
+        this.errors = errors;
+        this.roomBytes = roomBytes;
+    }
+
+    /**
+     * Takes a snapshot, on the service's thread, after the one before it is written.
+     *
+     * @param eventPosition of the event stream at the exchange's last event.
+     */
+    void take(final Cluster cluster, final ExclusivePublication publication, final Exchange exchange,
+        final long eventPosition)
+    {
+        written.join();
+        final long logPosition = cluster.logPosition();
+        final SnapshotStream stream = new SnapshotStream(cluster.idleStrategy());
+        stream.begin(publication, exchange, eventPosition);
+        final Venue venue = exchange.venue();
+        venue.capacity().measure(venue);
+        if (keepCopyIfItFits(venue))
+        {
+            exchange.freezeSnapshot(frozen);
+            begin(new SnapshotRecording(cluster, publication, () -> isClosed), frozen, logPosition);
+            return;
+        }
+        exchange.writeSnapshot(stream.to(publication));
+        onWritten(logPosition, publication.position(), ", and stopped trading for it: " +
+            (isCounted(venue) ? "its heap has no room for a copy of the state" : "the venue's behaviour is below 5"));
+    }
+
+    private void begin(final SnapshotRecording recording, final FrozenSnapshot snapshot, final long logPosition)
+    {
+        final CompletableFuture<Boolean> isWhole = new CompletableFuture<>();
+        final Thread thread = new Thread(() -> write(recording, snapshot, logPosition, isWhole), "snapshot");
+        thread.setDaemon(true);
+        written = isWhole;
+        listing.defer(recording.recordingId(), isWhole);
+        try
+        {
+            thread.start();
+        }
+        catch (final OutOfMemoryError e)
+        {
+            isWhole.complete(false);
+            throw e;
+        }
+    }
+
+    private void write(final SnapshotRecording recording, final FrozenSnapshot snapshot, final long logPosition,
+        final CompletableFuture<Boolean> isWhole)
+    {
+        try
+        {
+            listing.awaitModule(recording.recordingId());
+            onWritten(logPosition, recording.append(snapshot, errors), "");
+            isWhole.complete(true);
+        }
+        catch (final RuntimeException | Error e)
+        {
+            // The state is untouched, and the log has all that the snapshot would have had.
+            errors.onError(new NodeException("the snapshot at log position " + logPosition + " was not written", e));
+        }
+        finally
+        {
+            isWhole.complete(false);
+        }
+    }
+
+    private void onWritten(final long logPosition, final long bytes, final String how)
+    {
+        times.written(bytes);
+        errors.tell("wrote a snapshot at log position " + logPosition + how);
+    }
+
+    /** On the service's thread, after the capacity was measured: lets the copy's memory grow with the state, or go. */
+    void poll(final Venue venue)
+    {
+        if (!written.isDone() && !hasRoom(venue))
+        {
+            errors.tell("stops trading until its snapshot is written: its heap has no more room beside the copy");
+            written.join();
+        }
+        if (written.isDone() && keepCopyIfItFits(venue))
+        {
+            frozen.reserve(RESERVE_BYTES);
+        }
+    }
+
+    private boolean keepCopyIfItFits(final Venue venue)
+    {
+        frozen = !hasRoom(venue) ? null : null == frozen ? new FrozenSnapshot(venue) : frozen;
+        return null != frozen;
+    }
+
+    private boolean hasRoom(final Venue venue)
+    {
+        return isCounted(venue) && venue.capacity().usedBytes() + venue.capacity().copyBytesMax(venue) <= roomBytes;
+    }
+
+    // Before behaviour 5 nothing counts all that the state takes.
+    private static boolean isCounted(final Venue venue)
+    {
+        return venue.behaviour().version() >= Behaviour.FIFTH;
+    }
+
+    /** Gives up a snapshot that is being written. Must come before the close of the node's archive. */
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        written.join();
+    }
+}

@@ -1,0 +1,162 @@
+package io.gavel.cluster.consensus;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Queue;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Lists a snapshot in the recording log, and counts it, only when the service's part is whole.
+ *
+ * <p>Aeron does both as soon as the service goes on. Here the service may go on while another thread still writes its
+ * part. A node that dies meanwhile leaves two recordings that nothing names, as one does that dies in Aeron's pause.
+ */
+public final class SnapshotListing
+{
+    private static final Map<ConsensusModule.Context, SnapshotListing> BY_MODULE =
+        Collections.synchronizedMap(new WeakHashMap<>());
+    private static final CompletableFuture<Boolean> WHOLE = CompletableFuture.completedFuture(true);
+    private static final String NAME = SnapshotListing.class.getName().replace('.', '/');
+    private static final String CONTEXT = "Lio/aeron/cluster/ConsensusModule$Context;";
+
+    private record Held(long serviceRecordingId, long moduleRecordingId, long termId, long termBasePosition,
+        long logPosition, long timestamp, CompletableFuture<Boolean> isWhole)
+    {
+    }
+
+    // By the recording of the service's part.
+    private final Map<Long, CompletableFuture<Boolean>> deferred = new ConcurrentHashMap<>();
+    // These belong to the consensus module's thread.
+    private final Queue<Held> held = new ArrayDeque<>();
+    private long serviceRecordingId;
+
+    private SnapshotListing()
+    {
+    }
+
+    /** The listing of a consensus module. */
+    public static SnapshotListing of(final ConsensusModule.Context module)
+    {
+        return BY_MODULE.computeIfAbsent(module, (key) -> new SnapshotListing());
+    }
+
+    /**
+     * Says that a recording is not whole yet. The service calls it before it acknowledges the snapshot.
+     *
+     * @param isWhole becomes true when the archive has all of it, and false where it never will.
+     */
+    public void defer(final long recordingId, final CompletableFuture<Boolean> isWhole)
+    {
+        deferred.put(recordingId, isWhole);
+    }
+
+    /** Waits until the module has written its own part, as clients wait for that: for a second at most. */
+    public void awaitModule(final long recordingId)
+    {
+        final long startNs = System.nanoTime();
+        while (deferred.containsKey(recordingId) && System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1))
+        {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+    }
+
+    /** For the changed class alone, in place of {@link RecordingLog#appendSnapshot}: the service's part comes first. */
+    public static void hold(
+        final RecordingLog log,
+        final long recordingId,
+        final long termId,
+        final long termBasePosition,
+        final long logPosition,
+        final long timestamp,
+        final int serviceId,
+        final ConsensusModule.Context module)
+    {
+        final SnapshotListing listing = of(module);
+        if (ConsensusModule.Configuration.SERVICE_ID != serviceId)
+        {
+            listing.serviceRecordingId = recordingId;
+            return;
+        }
+        final CompletableFuture<Boolean> isWhole = listing.deferred.remove(listing.serviceRecordingId);
+        listing.held.add(new Held(listing.serviceRecordingId, recordingId, termId, termBasePosition, logPosition,
+            timestamp, null == isWhole ? WHOLE : isWhole));
+    }
+
+    /**
+     * For the changed class alone, on each of its slow ticks: lists the snapshots that are whole, oldest first, up to
+     * one that is still written.
+     */
+    public static void list(final ConsensusModule.Context module)
+    {
+        final Queue<Held> held = of(module).held;
+        while (!held.isEmpty() && held.peek().isWhole.isDone())
+        {
+            final Held snapshot = held.remove();
+            if (snapshot.isWhole.join())
+            {
+                final RecordingLog log = module.recordingLog();
+                append(log, snapshot, snapshot.serviceRecordingId, 0);
+                append(log, snapshot, snapshot.moduleRecordingId, ConsensusModule.Configuration.SERVICE_ID);
+                log.force(module.fileSyncLevel());
+                module.snapshotCounter().increment();
+            }
+        }
+    }
+
+    private static void append(final RecordingLog log, final Held snapshot, final long recordingId, final int serviceId)
+    {
+        log.appendSnapshot(recordingId, snapshot.termId, snapshot.termBasePosition, snapshot.logPosition,
+            snapshot.timestamp, serviceId);
+    }
+
+    /** Has {@code takeSnapshot} call {@link #hold}, and read the counter of snapshots in place of raising it. */
+    static final class HoldEntries extends MethodVisitor
+    {
+        HoldEntries(final MethodVisitor method)
+        {
+            super(Opcodes.ASM9, method);
+        }
+
+        @Override
+        public void visitMethodInsn(
+            final int opcode, final String owner, final String name, final String type, final boolean isInterface)
+        {
+            if ("appendSnapshot".equals(name))
+            {
+                ConsensusModulePatch.visitField(this, "ctx", CONTEXT);
+                super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, NAME, "hold", "(L" + owner + ";JJJJJI" + CONTEXT + ")V", false);
+            }
+            else
+            {
+                super.visitMethodInsn(opcode, owner, "incrementRelease".equals(name) ? "get" : name, type, isInterface);
+            }
+        }
+    }
+
+    /** Calls {@link #list} first in {@code slowTickWork}. */
+    static final class ListEntries extends MethodVisitor
+    {
+        ListEntries(final MethodVisitor method)
+        {
+            super(Opcodes.ASM9, method);
+        }
+
+        @Override
+        public void visitCode()
+        {
+            super.visitCode();
+            ConsensusModulePatch.visitField(this, "ctx", CONTEXT);
+            visitMethodInsn(Opcodes.INVOKESTATIC, NAME, "list", "(" + CONTEXT + ")V", false);
+        }
+    }
+}
