@@ -75,15 +75,20 @@ public final class SnapshotCommand extends VenueCommand
             .poll(() -> VenueStatus.ask(before.members(), null), after -> isTaken(before.nodes(), after.nodes()));
     }
 
-    /** On every node: one more snapshot than before, and all of them at one position of the log, a newer one. */
+    /**
+     * On every node: one more snapshot than before, and all of them at one position of the log. That is behind all that
+     * was committed before, as an older snapshot may still have been written.
+     */
     public static boolean isTaken(
         final List<Optional<NodeStatus>> before, final List<Optional<NodeStatus>> after)
     {
+        final long committed =
+            before.stream().flatMap(Optional::stream).mapToLong(NodeStatus::commitPosition).max().orElse(0);
         for (int i = 0; i < after.size(); i++)
         {
             if (after.get(i).isEmpty() || after.get(0).isEmpty() ||
                 after.get(i).get().snapshotCount() <= before.get(i).orElseThrow().snapshotCount() ||
-                after.get(i).get().snapshotLogPosition() <= before.get(i).orElseThrow().snapshotLogPosition() ||
+                after.get(i).get().snapshotLogPosition() <= committed ||
                 after.get(i).get().snapshotLogPosition() != after.get(0).get().snapshotLogPosition())
             {
                 return false;
