@@ -70,7 +70,7 @@ final class EngineDay implements EngineOutput
     {
         setUp();
         final DayFigures figures = new DayFigures(commands);
-        final DayFigures.Size heap = figures.size("heap", plan.usedHeapBytes());
+        final DayFigures.Size heap = figures.size("heap", plan.stateHeapBytes());
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         final long cycleNs = TRADING_DAY.toNanos() / (cyclesPerTenth * DayFigures.TENTHS);
         for (int tenth = 0; tenth < DayFigures.TENTHS; tenth++)

@@ -44,12 +44,23 @@ public record NodePlan(Demand demand)
     // Uniform events shrank to a fifth. Mixed ones are taken to shrink less.
     private static final double COLD_SHARE = 0.35;
 
-    /** The heap that is in use at the end of a day, without garbage. */
+    /** The heap that is in use at the end of a day, without garbage: the state, and its copy for snapshots. */
     public long usedHeapBytes()
     {
-        return IDLE_HEAP_BYTES + demand.openOrders() * ORDER_BYTES + demand.positions() * POSITION_BYTES +
-            keptTrades() * TRADE_BYTES + (long)demand.users() * USER_BYTES + (long)demand.symbols() * SYMBOL_BYTES +
-            (long)demand.connections() * CONNECTION_BYTES + demand.randomIds() * (UsedIds.ID_BYTES_MAX - 1);
+        return stateHeapBytes() + largeTableBytes() + (long)demand.connections() * SNAPSHOT_CONNECTION_BYTES;
+    }
+
+    /** The same without the copy. */
+    public long stateHeapBytes()
+    {
+        return IDLE_HEAP_BYTES + largeTableBytes() + (long)demand.users() * USER_BYTES +
+            (long)demand.symbols() * SYMBOL_BYTES + (long)demand.connections() * CONNECTION_BYTES;
+    }
+
+    private long largeTableBytes()
+    {
+        return demand.openOrders() * ORDER_BYTES + demand.positions() * POSITION_BYTES + keptTrades() * TRADE_BYTES +
+            demand.randomIds() * (UsedIds.ID_BYTES_MAX - 1);
     }
 
     private long keptTrades()
@@ -59,6 +70,21 @@ public record NodePlan(Demand demand)
 
     /** A capacity that the demand fills to 70%, so that nothing warns. Ids that count up may have gaps. */
     public long capacityBytes()
+    {
+        long needed = countedBytes();
+        for (final Map.Entry<Table, Long> table : tableBytes().entrySet())
+        {
+            needed = Math.max(needed, table.getKey().capacityFor(table.getValue()));
+        }
+        return needed / FULL_PERCENT * 100;
+    }
+
+    private long countedBytes()
+    {
+        return tableBytes().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private Map<Table, Long> tableBytes()
     {
         final Map<Table, Long> bytes = new EnumMap<>(Table.class);
         bytes.put(Table.ORDERS, demand.openOrders() * Table.ORDER_BYTES);
@@ -71,18 +97,14 @@ public record NodePlan(Demand demand)
         bytes.put(Table.CONNECTIONS, (long)demand.connections() * Table.CONNECTION_BYTES);
         bytes.put(Table.REFERENCE_DATA, (long)demand.symbols() * (Table.ASSET_BYTES + Table.INSTRUMENT_BYTES) +
             (long)demand.users() * (Table.PARTICIPANT_BYTES + Table.ACCOUNT_BYTES + Table.API_KEY_BYTES));
-        long needed = bytes.values().stream().mapToLong(Long::longValue).sum();
-        for (final Map.Entry<Table, Long> table : bytes.entrySet())
-        {
-            needed = Math.max(needed, table.getKey().capacityFor(table.getValue()));
-        }
-        return needed / FULL_PERCENT * 100;
+        return bytes;
     }
 
-    /** For -Xmx. */
+    /** For -Xmx. It has room for the copy, so that snapshots do not stop trading. */
     public long heapBytes()
     {
-        return Math.max(HEAP_MIN_BYTES, NodeHeap.heapBytesFor(capacityBytes()));
+        final long withCopy = 2 * countedBytes() + keptTrades() * TRADE_BYTES;
+        return Math.max(HEAP_MIN_BYTES, NodeHeap.heapBytesFor(Math.max(capacityBytes(), withCopy)));
     }
 
     public long snapshotBytes()
