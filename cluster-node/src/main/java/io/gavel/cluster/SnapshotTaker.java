@@ -45,7 +45,11 @@ final class SnapshotTaker implements AutoCloseable
     void take(final Cluster cluster, final ExclusivePublication publication, final Exchange exchange,
         final long eventPosition)
     {
-        written.join();
+        if (!written.isDone())
+        {
+            errors.tell("stops trading until its snapshot is written: the next one is due");
+            written.join();
+        }
         final long logPosition = cluster.logPosition();
         final SnapshotStream stream = new SnapshotStream(cluster.idleStrategy());
         stream.begin(publication, exchange, eventPosition);

@@ -25,7 +25,7 @@ final class SnapshotTrigger
         timeMs = Math.max(timeMs, snapshotMs);
     }
 
-    /** Only a leader's toggle can be set, and only while no snapshot is on its way. */
+    /** Only a leader's toggle can be set, and only while the nodes copy no state. */
     synchronized void poll(final AtomicCounter toggle, final long commitPosition, final long nowMs)
     {
         final long grown = commitPosition - position;

@@ -17,14 +17,45 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class FrozenSnapshot
 {
+    // Longer than any record, and than what a node's young generation takes.
+    private static final int CHUNK_BYTES = 128 * 1024;
+
     private final Venue venue;
     private final LargeTables live;
     private final LargeTables copy = LargeTables.empty();
     private final ArrayCopier copier = new ArrayCopier();
-    // Each writes a record or a section to the chain.
+    // For the records that are encoded at once, each behind its length. They too serve one snapshot after the other.
+    private final List<UnsafeBuffer> chunks = new ArrayList<>();
+    // Each writes some records or a section to the chain.
     private final List<Runnable> parts = new ArrayList<>();
     private TableWriter tables;
     private RecordChain chain;
+    private int chunksUsed;
+    private Records newest;
+
+    /** Records that follow each other in one chunk. */
+    private final class Records implements Runnable
+    {
+        private final UnsafeBuffer chunk;
+        private final int from;
+        private int to;
+
+        Records(final UnsafeBuffer chunk, final int from)
+        {
+            this.chunk = chunk;
+            this.from = from;
+            to = from;
+        }
+
+        @Override
+        public void run()
+        {
+            for (int at = from; at < to; at += Integer.BYTES + chunk.getInt(at))
+            {
+                chain.onRecord(chunk, at + Integer.BYTES, chunk.getInt(at));
+            }
+        }
+    }
 
     /** For the snapshots of one venue. It has no state yet. */
     public FrozenSnapshot(final Venue venue)
@@ -44,6 +75,8 @@ public final class FrozenSnapshot
     TableWriter begin()
     {
         parts.clear();
+        chunksUsed = 0;
+        newest = null;
         copier.beginCopy();
         live.copyTo(copy, copier);
         tables = new TableWriter(venue, copy);
@@ -52,14 +85,28 @@ public final class FrozenSnapshot
 
     void addRecord(final DirectBuffer buffer, final int offset, final int length)
     {
-        final byte[] record = new byte[length];
-        buffer.getBytes(offset, record);
-        parts.add(() -> chain.onRecord(new UnsafeBuffer(record), 0, length));
+        if (null == newest || newest.to + Integer.BYTES + length > CHUNK_BYTES)
+        {
+            if (chunksUsed == chunks.size())
+            {
+                chunks.add(new UnsafeBuffer(new byte[CHUNK_BYTES]));
+            }
+            newest = new Records(chunks.get(chunksUsed++), 0);
+            parts.add(newest);
+        }
+        newest.chunk.putInt(newest.to, length);
+        newest.chunk.putBytes(newest.to + Integer.BYTES, buffer, offset, length);
+        newest.to += Integer.BYTES + length;
     }
 
     void addSection(final Runnable section)
     {
         parts.add(section);
+        if (null != newest)
+        {
+            newest = new Records(newest.chunk, newest.to);
+            parts.add(newest);
+        }
     }
 
     /** Writes the state that was frozen last, once, from the header to the end record. */
