@@ -26,6 +26,9 @@ public final class OrderBook
     private final TreeMap<Long, PriceLevel> asks = new TreeMap<>();
 
     private final List<BiConsumer<Side, BookOrder>> followers = new ArrayList<>();
+    // Invariant: each is the first level of its side, or null. Among thousands of books, a tree is cold memory.
+    private PriceLevel bestBid;
+    private PriceLevel bestAsk;
 
     /** An empty book. */
     public OrderBook(final Listing instrument)
@@ -65,6 +68,10 @@ public final class OrderBook
         final PriceLevel level = levels(side).computeIfAbsent(priceTicks, (price) -> new PriceLevel(side, price));
         final RestingOrder order = new RestingOrder(orderId, level, lots);
         level.append(order);
+        if (1 == level.orders)
+        {
+            findBest(side);
+        }
         orders.put(orderId, order);
         tell(order, lots);
     }
@@ -144,7 +151,22 @@ public final class OrderBook
         if (0 == level.orders)
         {
             levels(level.side).remove(level.priceTicks);
+            findBest(level.side);
         }
+    }
+
+    private void findBest(final Side side)
+    {
+        final PriceLevel best = levels(side).isEmpty() ? null : levels(side).firstEntry().getValue();
+        bestBid = Side.BUY == side ? best : bestBid;
+        bestAsk = Side.BUY == side ? bestAsk : best;
+    }
+
+    /** The side's best level: a copy, or null where the side is empty. */
+    public BookLevel bestLevel(final Side side)
+    {
+        final PriceLevel best = best(side);
+        return null == best ? null : new BookLevel(best.priceTicks, best.lots, best.orders);
     }
 
     /**
@@ -236,8 +258,7 @@ public final class OrderBook
      */
     PriceLevel best(final Side side)
     {
-        final TreeMap<Long, PriceLevel> levels = levels(side);
-        return levels.isEmpty() ? null : levels.firstEntry().getValue();
+        return Side.BUY == side ? bestBid : bestAsk;
     }
 
     private TreeMap<Long, PriceLevel> levels(final Side side)

@@ -31,13 +31,7 @@ final class BookText
     {
         static Top of(final Market market)
         {
-            return new Top(best(market, Side.BUY), best(market, Side.SELL), market.lastTrade());
-        }
-
-        private static BookLevel best(final Market market, final Side side)
-        {
-            final List<BookLevel> levels = market.book().levels(side, 1);
-            return levels.isEmpty() ? null : levels.get(0);
+            return new Top(market.book().bestLevel(Side.BUY), market.book().bestLevel(Side.SELL), market.lastTrade());
         }
     }
 
