@@ -176,6 +176,8 @@ class StreamHandlerTest
     @Test
     void shouldJoinWhatComesBeforeAClientsTurn()
     {
+        // So the loop runs at once whatever it schedules for now.
+        loop.freezeTime();
         final EmbeddedStream[] crowd = Stream.generate(() -> connect().ask(StreamClient.subscribe("book.l1", "AAPL")))
             .limit(Fanout.WRITES_AT_ONCE).toArray(EmbeddedStream[]::new);
         final EmbeddedStream last = connect().ask(StreamClient.subscribe("book.l2", "AAPL"));

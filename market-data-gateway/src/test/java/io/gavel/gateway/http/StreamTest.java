@@ -136,7 +136,7 @@ class StreamTest
         assertEquals("gavel.sbe.v1", socket.getSubprotocol());
         socket.sendText(subscribe("book.l2", "AAPL"), true).join();
         final List<JsonNode> messages = new ArrayList<>();
-        await().until(() -> received.drainTo(messages) > 0 && messages.get(messages.size() - 1).has("channel"));
+        await().until(() -> received.drainTo(messages, 1) > 0 && messages.get(messages.size() - 1).has("channel"));
         assertEquals("feed", messages.get(0).get("type").asText());
         final StreamClient client = new StreamClient(rig).send(subscribe("book.l2", "AAPL"));
         assertEquals(client.nextFields(), ((ObjectNode)messages.get(messages.size() - 1)).without("epoch"));
