@@ -73,7 +73,8 @@ final class DirectPosts extends Handler.Wrapper
     private static boolean isPlainPost(final Request request)
     {
         return HttpMethod.POST.asString().equals(request.getMethod()) && request.getHttpURI().getQuery() == null &&
-            request.getLength() > 0 && request.getLength() <= Requests.BODY_BYTES_MAX;
+            request.getLength() > 0 && request.getLength() <= Requests.BODY_BYTES_MAX &&
+            !request.getHeaders().contains(WebServer.METHOD_OVERRIDE);
     }
 
     private CompletableFuture<?> call(final Function<Post, CompletableFuture<?>> route, final Request request)

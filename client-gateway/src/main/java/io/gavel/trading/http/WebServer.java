@@ -43,6 +43,9 @@ import java.util.stream.IntStream;
 /** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
 public final class WebServer implements AutoCloseable
 {
+    /** Javalin routes by it, and no signature covers it. */
+    static final String METHOD_OVERRIDE = "X-HTTP-Method-Override";
+
     // One accepts and one selects. Many more than there are cores would starve the streams and the compiler.
     private static final int THREADS = Math.min(32, Runtime.getRuntime().availableProcessors() + 3);
     private static final long EXPIRY_INTERVAL_MS = 100;
@@ -165,6 +168,10 @@ public final class WebServer implements AutoCloseable
         {
             DirectPosts.rethrowFailure(context);
             limits.request(ClientLimits.client(requests.address(context)));
+            if (context.header(METHOD_OVERRIDE) != null)
+            {
+                throw new ApiException(400, "MALFORMED_REQUEST", METHOD_OVERRIDE + " is not taken: send that method");
+            }
         });
         dialects.forEach(dialect -> dialect.addTo(config.routes));
         // Javalin handles its own unless there is a handler for them.

@@ -169,6 +169,18 @@ class WebServerTest
     }
 
     @Test
+    void shouldLetNoHeaderChangeTheMethodThatWasSigned() throws IOException
+    {
+        start();
+
+        for (final String answer : List.of(get("X-HTTP-Method-Override: POST\r\n"),
+            answer("POST /direct HTTP/1.0\r\nx-http-method-override: POST\r\nContent-Length: 1\r\n\r\n!")))
+        {
+            List.of(" 400 ", "X-HTTP-Method-Override").forEach(part -> assertHas(part, answer));
+        }
+    }
+
+    @Test
     void shouldAnswerAPlainPostDirectlyAndRefuseItAsAnyOther() throws IOException
     {
         settings.idleTimeout = Duration.ofMillis(500);
