@@ -163,7 +163,8 @@ public final class Updates implements AutoCloseable
     {
         // The records' own catalog may wait for the venue, whose thread this may be.
         final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
-        return hold(heldForRows, live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
+        final boolean isComing = live.isOpen() && answer.eventSeq() - tailSeq <= BEHIND_EVENTS_MAX;
+        return hold(heldForRows, isComing ? answer.eventSeq() : 0).thenApply(reached ->
             Optional.ofNullable(live.find(answer.eventSeq()))
                 .filter(row -> row.orderId() == answer.orderId() && null != answer.instrument())
                 .map(row -> ExecutionBody.of(row.body()).execution(catalog))
