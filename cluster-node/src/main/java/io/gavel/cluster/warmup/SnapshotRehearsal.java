@@ -4,6 +4,7 @@ import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
+import io.gavel.engine.snapshot.FrozenSnapshot;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -40,11 +41,13 @@ public final class SnapshotRehearsal
         venue.grow(ACCOUNTS, ORDERS);
         final Records records = new Records();
         final long hash = venue.exchange().stateHash();
+        final FrozenSnapshot frozen = new FrozenSnapshot(venue.exchange().venue());
         long orders = 0;
         for (int i = 0; i < rounds; i++)
         {
             records.length = 0;
-            venue.exchange().writeSnapshot((buffer, offset, length) ->
+            venue.exchange().freezeSnapshot(frozen);
+            frozen.write((buffer, offset, length) ->
             {
                 records.bytes.putInt(records.length, length);
                 records.bytes.putBytes(records.length + Integer.BYTES, buffer, offset, length);
