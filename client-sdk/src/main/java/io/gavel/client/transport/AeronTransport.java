@@ -220,6 +220,8 @@ public final class AeronTransport implements Transport, EgressListener
         nextSession = null;
         cluster = session.cluster();
         isOverIpc = true;
+        System.getLogger(AeronTransport.class.getName())
+            .log(System.Logger.Level.INFO, "commands now use the shared memory of node " + cluster.leaderMemberId());
         listener.onSessionOpened(cluster.leaderMemberId());
         return 1;
     }
