@@ -43,7 +43,7 @@ class InitCommandTest
             {
                 Gavel.commandLine(Run.nowhere(), Run.nowhere()).parseArgs(process.command().toArray(String[]::new));
             }
-            assertEquals("2304m", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
+            assertEquals("3g", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
             assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
             assertEquals(-1, Files.mismatch(
                 machine.resolve("secrets/master.key"), folder.resolve(hosts.get(0)).resolve("secrets/master.key")));
