@@ -5,6 +5,7 @@ import io.gavel.gateway.book.InconsistentBookException;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.MarketListener;
 import io.gavel.gateway.book.Markets;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Quote;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
@@ -42,6 +43,7 @@ public final class Republisher implements EventListener, MarketListener
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Markets markets = new Markets(this);
+    private final OutsideMarkets outside = new OutsideMarkets();
     private final History history;
     private final Clock clock;
     private final LiveCandles candles;
@@ -340,6 +342,12 @@ public final class Republisher implements EventListener, MarketListener
     public Markets markets()
     {
         return markets;
+    }
+
+    /** The markets of other venues, for their feeds: on the feed's thread, or before that begins. */
+    public OutsideMarkets outside()
+    {
+        return outside;
     }
 
     /**
