@@ -12,6 +12,7 @@ import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.http.HttpServer;
+import io.gavel.gateway.outside.Feeds;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
@@ -65,6 +66,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private MonitorServer monitor;
     private AlertAccess alerts = AlertAccess.NONE;
     private FeedCounters counters;
+    private Feeds feeds;
     private boolean isClosed;
 
     private Gateway(final GatewayContext context)
@@ -115,9 +117,10 @@ public final class Gateway implements Monitored, AutoCloseable
         counters = feed.counters();
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
             () -> Math.min(checkpoints.position(), history.position()));
+        feeds = new Feeds(context.feeds(), republisher);
         runner = new AgentRunner(driver.feeds(republisher.sleeper()),
             (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
-            new FeedThread(feed, republisher, checkpoints, feed::checkpoint, alerts.desk()));
+            new FeedThread(feed, feeds, republisher, checkpoints, feed::checkpoint, alerts.desk()));
         server = openServer(republisher);
         AgentRunner.startOnThread(runner);
         monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
@@ -248,6 +251,7 @@ public final class Gateway implements Monitored, AutoCloseable
     /** Feed, republisher and checkpoints on one thread. */
     private record FeedThread(
         EventFeed feed,
+        Feeds feeds,
         Republisher republisher,
         CheckpointFile checkpoints,
         Supplier<Checkpoint> place,
@@ -263,7 +267,7 @@ public final class Gateway implements Monitored, AutoCloseable
         @Override
         public int doWork()
         {
-            final int work = feed.doWork() + republisher.doWork();
+            final int work = feed.doWork() + feeds.doWork() + republisher.doWork();
             return work + (isAlertsBehind() ? 0 : checkpoints.doWork(place));
         }
 
@@ -277,6 +281,7 @@ public final class Gateway implements Monitored, AutoCloseable
         public void onClose()
         {
             feed.onClose();
+            feeds.close();
             republisher.onClose();
             while (isAlertsBehind() && !alerts.isClosed())
             {
@@ -331,6 +336,7 @@ public final class Gateway implements Monitored, AutoCloseable
         FeedCounters.register(meters, this::counters);
         server.register(meters);
         history.register(meters);
+        feeds.register(meters);
         meters.disk(context.dataDir().toFile());
     }
 

@@ -6,6 +6,7 @@ import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
@@ -104,11 +105,13 @@ public final class GatewayContext
 
     /** Private networks that webhooks may be in, such as {@code 10.1.0.0/16,fd00::/8}. */
     public static final String WEBHOOK_NETWORKS = "gavel.gateway.webhooks.allowed";
+    /** File of the other venues to follow; none for no other venue. */
+    public static final String FEEDS = "gavel.gateway.feeds";
 
     private static final String OWN_PREFIX = "gavel.gateway.";
     private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
-        MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX,
+        MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX, FEEDS,
         WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY);
 
     private final Properties properties = new Properties();
@@ -119,6 +122,7 @@ public final class GatewayContext
     private int historyDays;
     private long historyBytes;
     private Users users;
+    private FeedsFile feeds;
     private int alertsMax;
     private Path dataDir;
     private String consumer;
@@ -245,6 +249,7 @@ public final class GatewayContext
         http = httpSettings();
         alertsMax = number(ALERTS_MAX, 1_000_000, 100_000_000, "1 to 100000000");
         users = users();
+        feeds = text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, text(FEEDS, "")));
         credentials = followerCredentials();
         return this;
     }
@@ -472,6 +477,12 @@ public final class GatewayContext
     InetSocketAddress metricsAddress()
     {
         return metricsAddress;
+    }
+
+    /** The other venues, once concluded. */
+    FeedsFile feeds()
+    {
+        return feeds;
     }
 
     /** How to serve, once concluded. */
