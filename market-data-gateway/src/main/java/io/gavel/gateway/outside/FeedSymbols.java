@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Which of a venue's symbols are followed, and which of ours they are. */
 final class FeedSymbols
 {
-    private static final Pattern THEIRS = Pattern.compile("[A-Za-z0-9./_:+-]{1,32}");
+    private static final Pattern THEIRS = Pattern.compile("[A-Za-z0-9./_:+~-]{1,32}");
     private static final String LIST = "symbols";
     private static final String FILE = "symbols.file";
     private static final int DECIMALS_DEFAULT = 8;

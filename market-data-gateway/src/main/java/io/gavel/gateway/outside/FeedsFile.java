@@ -25,7 +25,7 @@ public final class FeedsFile
 
     private static final int VENUES_MAX = 32;
     private static final Map<String, Kind> KINDS = new TreeMap<>(Map.ofEntries(
-        ));
+        Map.entry("itch", new Kind(true, ItchHandler::configure))));
 
     /**
      * A protocol.
