@@ -12,6 +12,7 @@ import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.http.HttpServer;
+import io.gavel.gateway.itch.ItchLine;
 import io.gavel.gateway.outside.Feeds;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.monitoring.Meters;
@@ -33,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -63,6 +65,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private FeedDriver driver;
     private AgentRunner runner;
     private HttpServer server;
+    private ItchLine itch;
     private MonitorServer monitor;
     private AlertAccess alerts = AlertAccess.NONE;
     private FeedCounters counters;
@@ -97,6 +100,7 @@ public final class Gateway implements Monitored, AutoCloseable
 
     private void start()
     {
+        itch = new ItchLine(context.itch(), context.dataDir());
         inspectDataDir();
         lock = lockDataDir();
         driver = launchDriver();
@@ -115,8 +119,9 @@ public final class Gateway implements Monitored, AutoCloseable
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged());
         counters = feed.counters();
+        itch.start(driver, context.members(), context.credentials());
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
-            () -> Math.min(checkpoints.position(), history.position()));
+            () -> Math.min(Math.min(checkpoints.position(), history.position()), itch.position()));
         feeds = new Feeds(context.feeds(), republisher);
         runner = new AgentRunner(driver.feeds(republisher.sleeper()),
             (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
@@ -222,7 +227,7 @@ public final class Gateway implements Monitored, AutoCloseable
     {
         try
         {
-            return new HttpServer(context.http(), republisher, counters, alerts);
+            return new HttpServer(context.http(), republisher, counters, alerts, List.of(itch.route()));
         }
         catch (final IOException e)
         {
@@ -321,7 +326,7 @@ public final class Gateway implements Monitored, AutoCloseable
     @Override
     public boolean isLive()
     {
-        return !runner.isClosed();
+        return !runner.isClosed() && itch.isAlive();
     }
 
     @Override
@@ -335,6 +340,7 @@ public final class Gateway implements Monitored, AutoCloseable
     {
         FeedCounters.register(meters, this::counters);
         server.register(meters);
+        itch.register(meters);
         history.register(meters);
         feeds.register(meters);
         meters.disk(context.dataDir().toFile());
@@ -352,7 +358,7 @@ public final class Gateway implements Monitored, AutoCloseable
                 deletePort();
             }
             // Clients are told by the runner's thread.
-            CloseHelper.quietCloseAll(monitor, consumer, runner, history, server, alerts.desk(), driver, lock);
+            CloseHelper.quietCloseAll(monitor, consumer, runner, itch, history, server, alerts.desk(), driver, lock);
         }
     }
 

@@ -6,6 +6,7 @@ import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.text.TextException;
@@ -109,15 +110,17 @@ public final class GatewayContext
     public static final String FEEDS = "gavel.gateway.feeds";
 
     private static final String OWN_PREFIX = "gavel.gateway.";
-    private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
+    private static final Set<String> KEYS = ItchSettings.keysWith(Set.of(
+        MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX, FEEDS,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY);
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY));
 
     private final Properties properties = new Properties();
     private Members members;
     private ArchiveCredentials credentials;
     private HttpSettings http;
+    private ItchSettings itch;
     private InetSocketAddress metricsAddress;
     private int historyDays;
     private long historyBytes;
@@ -247,6 +250,7 @@ public final class GatewayContext
                 ", which is no media driver's, and is wiped at every start: give it a directory of its own");
         }
         http = httpSettings();
+        itch = ItchSettings.of(properties);
         alertsMax = number(ALERTS_MAX, 1_000_000, 100_000_000, "1 to 100000000");
         users = users();
         feeds = text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, text(FEEDS, "")));
@@ -489,6 +493,12 @@ public final class GatewayContext
     HttpSettings http()
     {
         return http;
+    }
+
+    /** The ITCH feed, once concluded. */
+    ItchSettings itch()
+    {
+        return itch;
     }
 
     /** Days that trades are kept for, once concluded: 0 for ever. */
