@@ -1,5 +1,6 @@
 package io.gavel.ops.demo;
 
+import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -65,7 +66,7 @@ public final class DemoCommand extends GavelCommand
         output.checkRange("--rate", rate, 1, RATE_MAX);
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
         output.progress("seed " + chosen + "; starting three nodes, two gateways and the reporter");
-        final VenueContext context = new VenueContext().keep(isKept)
+        final VenueContext context = new VenueContext().keep(isKept).withItch()
             .withClientGateway(isTls ? new String[]{ "--tls-self-signed" } : new String[0]);
         try (Demo demo = Demo.start(chosen, symbols, rate, context, this::progress))
         {
@@ -80,7 +81,7 @@ public final class DemoCommand extends GavelCommand
             VenuePointer.write(pointer, demo.venue().venueFile());
             try
             {
-                introduce(demo);
+                introduce(demo, context);
                 run(demo);
                 return summarize(demo);
             }
@@ -128,7 +129,7 @@ public final class DemoCommand extends GavelCommand
         }
     }
 
-    private void introduce(final Demo demo)
+    private void introduce(final Demo demo, final VenueContext context)
     {
         final String page = demo.page();
         final DemoAccess access = demo.access();
@@ -146,6 +147,9 @@ public final class DemoCommand extends GavelCommand
             "FIX: " + access.fixAddress() + ", SenderCompID " + access.fixCompId() +
             ", TargetCompID GAVEL, the API key as Username, its secret as Password\n" +
             (isTls ? "SDK over TLS: " + gateway.sdkAddress() + "\n  trust      " + gateway.certificate() + "\n" : "") +
+            "ITCH: UDP to " + context.gatewayProperty(ItchSettings.DESTINATIONS) + ", retransmission on port " +
+            context.gatewayProperty(ItchSettings.REQUEST_PORT) + ", snapshots on port " +
+            context.gatewayProperty(ItchSettings.SNAPSHOT_PORT) + "\n" +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +
