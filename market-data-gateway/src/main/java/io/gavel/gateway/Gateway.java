@@ -227,7 +227,7 @@ public final class Gateway implements Monitored, AutoCloseable
     {
         try
         {
-            return new HttpServer(context.http(), republisher, counters, alerts, List.of(itch.route()));
+            return new HttpServer(context.http(), republisher, counters, alerts, List.of(itch.route(), feeds.route()));
         }
         catch (final IOException e)
         {

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
+import java.net.http.HttpClient;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,6 +45,7 @@ final class Feed implements AutoCloseable
     private final Map<String, OutsideMarket> markets = new LinkedHashMap<>();
     // Invariant: null exactly while the state is STALE, or before the first duty cycle.
     private FeedHandler handler;
+    private CompletableFuture<HttpClient> http;
     private State state = State.CONNECTING;
     private long nowNs;
     private long heardNs;
@@ -170,6 +173,10 @@ final class Feed implements AutoCloseable
         }
         try
         {
+            if (tick.signum() <= 0 || lot.signum() <= 0)
+            {
+                throw new IllegalArgumentException("its decimals are missing, or too many");
+            }
             final OutsideMarket market = outside.list(venue(), config.symbols().ours(venueSymbol), tick, lot);
             markets.put(venueSymbol, market);
             return market;
@@ -188,13 +195,18 @@ final class Feed implements AutoCloseable
     /**
      * Ends an update of a market, counts it, and takes the lag from it.
      *
-     * @param timeNs the venue's time of it, since 1970; 0 where it tells none, and for a snapshot.
+     * @param timeNs the venue's time of it, since 1970; 0 where it tells none, and for a snapshot. Below 0
+     *               where it could not be read, which is counted and told.
      */
     void commit(final OutsideMarket market, final long timeNs)
     {
-        market.commit(timeNs);
+        if (timeNs < 0)
+        {
+            onUnfit("an update of " + market.symbol() + " has a time that cannot be read, and gets ours");
+        }
+        market.commit(Math.max(0, timeNs));
         updates++;
-        newestTimeNs = 0 == timeNs ? newestTimeNs : timeNs;
+        newestTimeNs = timeNs > 0 ? timeNs : newestTimeNs;
     }
 
     /** A book is not the venue's any more. The handler makes it {@link Condition#CURRENT} once it has it anew. */
@@ -266,6 +278,23 @@ final class Feed implements AutoCloseable
     FeedSymbols symbols()
     {
         return config.symbols();
+    }
+
+    /** When this duty cycle began, by {@link System#nanoTime()}. */
+    long nowNs()
+    {
+        return nowNs;
+    }
+
+    /** The client of all its connections. Its thread serves no other venue. Making it takes too long to wait for. */
+    CompletableFuture<HttpClient> http()
+    {
+        if (null == http)
+        {
+            http = CompletableFuture.supplyAsync(
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)::build, WebSocketLine.POOL);
+        }
+        return http;
     }
 
     /** How long the venue may say nothing. */

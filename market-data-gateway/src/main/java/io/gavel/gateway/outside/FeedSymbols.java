@@ -1,9 +1,6 @@
 package io.gavel.gateway.outside;
 
 import io.gavel.gateway.book.OutsideMarkets;
-import io.gavel.ops.csv.CsvFile;
-import io.gavel.ops.csv.CsvRow;
-import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Listing;
 
@@ -13,13 +10,16 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Which of a venue's symbols are followed, and which of ours they are. */
 final class FeedSymbols
 {
-    private static final Pattern THEIRS = Pattern.compile("[A-Za-z0-9./_:+~-]{1,32}");
+    private static final Pattern ITEM = Pattern.compile("(?<theirs>[\\w./:+~-]{1,32})(\\h*=\\h*(?<ours>[^\\h]+))?" +
+        "(\\h+(?<price>[0-9]|1[0-2])\\h+(?<quantity>[0-9]|1[0-2]))?");
     private static final String LIST = "symbols";
     private static final String FILE = "symbols.file";
     private static final int DECIMALS_DEFAULT = 8;
@@ -48,14 +48,21 @@ final class FeedSymbols
         this.isDescribed = isDescribed;
         priceDecimals = isDescribed ? 0 : settings.number("price.decimals", DECIMALS_DEFAULT, 0, DECIMALS_MAX);
         quantityDecimals = isDescribed ? 0 : settings.number("quantity.decimals", DECIMALS_DEFAULT, 0, DECIMALS_MAX);
-        readList(settings);
+        try
+        {
+            List.of(settings.text(LIST).split(",")).forEach(this::add);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw settings.problem(LIST, "is wrong: " + e.getMessage());
+        }
         if (!settings.text(FILE).isEmpty())
         {
             readFile(settings);
         }
         if (!isAll && byVenueSymbol.isEmpty())
         {
-            throw settings.wrong(LIST, "symbols such as BTC/USD, XBTEUR=BTC/EUR, or rows in " + FILE);
+            throw settings.wrong(LIST, "symbols such as BTC/USD, XBTEUR=BTC/EUR, or lines in " + FILE);
         }
     }
 
@@ -81,89 +88,74 @@ final class FeedSymbols
         return null == entry ? venueSymbol : entry.symbol();
     }
 
-    private void readList(final FeedSettings settings)
-    {
-        for (final String item : settings.text(LIST).split(","))
-        {
-            final String[] sides = item.split("=", 2);
-            final String theirs = TextFile.strip(sides[0]);
-            if ("*".equals(TextFile.strip(item)) && isDescribed)
-            {
-                isAll = true;
-            }
-            else if (!TextFile.strip(item).isEmpty())
-            {
-                final String problem =
-                    add(new Entry(theirs, TextFile.strip(sides[sides.length - 1]), priceDecimals, quantityDecimals));
-                if (null != problem)
-                {
-                    throw settings.problem(LIST, "is wrong: " + problem);
-                }
-            }
-        }
-    }
-
     private void readFile(final FeedSettings settings)
     {
-        final List<String> optional =
-            isDescribed ? List.of("venue_symbol") : List.of("venue_symbol", "price_decimals", "quantity_decimals");
-        try (CsvFile csv = CsvFile.open(settings.path(FILE), List.of("symbol"), optional))
+        final List<String> lines;
+        try
         {
-            for (CsvRow row = csv.next(); null != row; row = csv.next())
-            {
-                final String theirs = row.text(row.text("venue_symbol").isEmpty() ? "symbol" : "venue_symbol");
-                final String problem = add(new Entry(theirs, row.text("symbol"),
-                    decimals(row, "price_decimals", priceDecimals),
-                    decimals(row, "quantity_decimals", quantityDecimals)));
-                if (null != problem)
-                {
-                    throw row.problem(problem);
-                }
-            }
-        }
-        catch (final TextException e)
-        {
-            throw settings.problem(FILE, "is wrong: " + e.getMessage());
+            lines = TextFile.lines(settings.path(FILE));
         }
         catch (final IOException e)
         {
             throw settings.problem(FILE, "cannot be read: " + FeedsFile.reason(e));
         }
+        for (int i = 0; i < lines.size(); i++)
+        {
+            try
+            {
+                add(lines.get(i).replaceFirst("#.*", ""));
+            }
+            catch (final IllegalArgumentException e)
+            {
+                throw settings.problem(FILE, "is wrong in line " + (i + 1) + ": " + e.getMessage());
+            }
+        }
     }
 
-    private int decimals(final CsvRow row, final String column, final int missing) throws TextException
+    /** Takes one item, unless it is blank. What is wrong with it is an {@link IllegalArgumentException}. */
+    private void add(final String text)
     {
-        if (isDescribed || row.text(column).isEmpty())
+        final String item = TextFile.strip(text);
+        if ("*".equals(item) && isDescribed)
         {
-            return missing;
+            isAll = true;
         }
-        if (row.whole(column) < 0 || row.whole(column) > DECIMALS_MAX)
+        else if (!item.isEmpty())
         {
-            throw row.wrong(column, "0 to " + DECIMALS_MAX);
+            final Entry entry = parse(item);
+            if (null != byVenueSymbol.putIfAbsent(entry.venueSymbol(), entry))
+            {
+                throw new IllegalArgumentException(entry.venueSymbol() + " is there twice");
+            }
+            if (!ours.add(entry.symbol()))
+            {
+                throw new IllegalArgumentException(entry.symbol() + " is there twice");
+            }
         }
-        return (int)row.whole(column);
     }
 
-    /** Returns what is wrong with it, or null. */
-    private String add(final Entry entry)
+    private Entry parse(final String item)
     {
-        if (!THEIRS.matcher(entry.venueSymbol()).matches())
+        final String shown = "'" + FeedSettings.shown(item) + "'";
+        final Matcher parts = ITEM.matcher(item);
+        if (!parts.matches() || isDescribed && null != parts.group("price"))
         {
-            return "'" + FeedSettings.shown(entry.venueSymbol()) + "' is no symbol of this venue: name each, with " +
-                "1 to 32 letters, digits or . / _ : + - and commas between them";
+            throw new IllegalArgumentException(shown + " is no symbol: expected " + (isDescribed ?
+                "THEIRS=OURS, one name for both, or *" :
+                "THEIRS=OURS or one name for both, perhaps with the decimals (0 to 12) of price and quantity"));
         }
+        final String symbol = Objects.requireNonNullElse(parts.group("ours"), parts.group("theirs"));
         try
         {
-            OutsideMarkets.checkSymbol(entry.symbol());
+            OutsideMarkets.checkSymbol(symbol);
         }
         catch (final IllegalArgumentException e)
         {
-            return "'" + FeedSettings.shown(entry.symbol()) + "' cannot be ours: " + e.getMessage();
+            throw new IllegalArgumentException(shown + " cannot be ours: " + e.getMessage(), e);
         }
-        if (null != byVenueSymbol.putIfAbsent(entry.venueSymbol(), entry))
-        {
-            return entry.venueSymbol() + " is there twice";
-        }
-        return ours.add(entry.symbol()) ? null : entry.symbol() + " is there twice";
+        final boolean hasDecimals = null != parts.group("price");
+        return new Entry(parts.group("theirs"), symbol,
+            hasDecimals ? Integer.parseInt(parts.group("price")) : priceDecimals,
+            hasDecimals ? Integer.parseInt(parts.group("quantity")) : quantityDecimals);
     }
 }

@@ -1,21 +1,25 @@
 package io.gavel.gateway.outside;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gavel.gateway.http.Route;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.monitoring.Meters;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The feeds of all other venues. For the gateway's feed thread, where nothing else is said. */
 public final class Feeds implements AutoCloseable
 {
-    /** Of a gateway that follows no other venue. */
-    public static final Feeds NONE = new Feeds(FeedsFile.NONE, null);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final class Json
+    {
+        // A gateway that is never asked does not pay for it at its start.
+        private static final ObjectMapper MAPPER = new ObjectMapper();
+    }
 
     private final Feed[] feeds;
 
@@ -42,10 +46,15 @@ public final class Feeds implements AutoCloseable
         return work;
     }
 
-    /** Any thread: the answer of {@code GET /v1/feeds}. */
-    public String json()
+    /** Tells how each feed is, without the help of the feed thread. */
+    public Route route()
     {
-        return JSON.valueToTree(Map.of("feeds", List.of(feeds).stream().map(Feed::status).toList())).toString();
+        return Route.get("/v1/feeds", request -> CompletableFuture.completedFuture(json()));
+    }
+
+    String json()
+    {
+        return Json.MAPPER.valueToTree(Map.of("feeds", Stream.of(feeds).map(Feed::status).toList())).toString();
     }
 
     /** Any thread: adds the metrics of each venue. */

@@ -25,7 +25,9 @@ public final class FeedsFile
 
     private static final int VENUES_MAX = 32;
     private static final Map<String, Kind> KINDS = new TreeMap<>(Map.ofEntries(
-        Map.entry("itch", new Kind(true, ItchHandler::configure))));
+        Map.entry("binance", new Kind(false, BinanceHandler::configure)),
+        Map.entry("itch", new Kind(true, ItchHandler::configure)),
+        Map.entry("kraken", new Kind(true, KrakenHandler::configure))));
 
     /**
      * A protocol.

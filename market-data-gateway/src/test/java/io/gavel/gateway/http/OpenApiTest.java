@@ -11,6 +11,8 @@ import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.itch.ItchLine;
 import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.gateway.outside.Feeds;
+import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.Side;
@@ -48,6 +50,7 @@ class OpenApiTest
             server.routes().forEach((route) -> served.add(route.method() + " " + route.path()));
         }
         served.add("GET " + new ItchLine(ItchSettings.of(new Properties()), directory).route().path());
+        served.add("GET " + new Feeds(FeedsFile.NONE, new Republisher()).route().path());
         assertEquals(documented, served);
     }
 
