@@ -186,6 +186,7 @@ public final class Examples
         bench failover --rounds 20
         bench fanout
         bench fanout --clients 1000 --seconds 30
+        bench feeds
         bench gateway-restart --events 10000000
         bench growth
         bench observed --rounds 30
