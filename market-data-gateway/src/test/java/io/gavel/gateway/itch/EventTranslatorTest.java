@@ -1,5 +1,6 @@
 package io.gavel.gateway.itch;
 
+import com.sun.management.ThreadMXBean;
 import io.gavel.engine.GoldenScript;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.EventEncoder;
@@ -9,15 +10,19 @@ import io.gavel.gateway.itch.TranslatedEvents.Message;
 import io.gavel.itch.ItchDecoder;
 import io.gavel.itch.ItchField;
 import io.gavel.itch.ItchSession;
+import io.gavel.itch.MoldUdp64;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -210,6 +215,36 @@ class EventTranslatorTest
         assertEquals(List.of(4L, 4L), numbers(next.subList(4, 6), ItchField.REFERENCE));
         assertTrue(first.get(1).session().compareTo(restored.get(1).session()) < 0);
         assertEquals(LocalDate.of(2020, 1, 31), ItchSession.date(next.get(1).session()).orElseThrow());
+    }
+
+    @Test
+    void shouldAllocateNothingForOrdersAndTradesOnceTheStoreIsFull()
+    {
+        translate(events.instrument(1, "AAPL", 1));
+        final UnsafeBuffer batch = new UnsafeBuffer(
+            events.added(1, 1, Side.BUY, 100, 5).reduced(1, 1, 1, 4).deleted(1, 1, 4).added(1, 2, Side.BUY, 100, 5)
+                .executed(1, 2, Side.SELL, 100, 5, 0).batch());
+        final UnsafeBuffer packet = new UnsafeBuffer(new byte[MoldUdp64.PACKET_LENGTH_MAX]);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        final int batches = 20_000;
+        long bytes = 0;
+
+        for (int round = 0; round < 2; round++)
+        {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            for (int i = 0; i < batches; i++)
+            {
+                EventStream.forEachEvent(header, batch, 0, batch.capacity(), line);
+                while (line.store.unsentBytes() > 0)
+                {
+                    line.store.nextPacket(packet);
+                }
+            }
+            bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+
+        assertTrue(bytes < batches, bytes + " bytes");
     }
 
     private List<Message> translate(final EventEncoder batch)

@@ -96,6 +96,26 @@ class ItchPublisherTest
     }
 
     @Test
+    void shouldPaceAnOpeningThatIsLargerThanTheStore() throws IOException
+    {
+        final int orders = Integer.getInteger("itch.orders", 50_000);
+        start("request.port=0 store.size=1m rate=1000");
+        addOrders(orders);
+        publisher.onStateChange(FeedState.LIVE, 0);
+
+        TranslatedEvents.play(events.at(EventEncoder.FIRST_TIME_NS + 86_400 * SECOND_NS).deposit(1, 1),
+            publisher::onEvent);
+
+        final String end = orders + 4 + "+65535";
+        assertEquals(List.of(end, end, end, "1+37"), after(0).subList(0, 4));
+        while (publisher.hasUnsent())
+        {
+            assertTrue(after(SECOND_NS).size() <= 32);
+        }
+        assertEquals(3 + orders, counters.messages.get());
+    }
+
+    @Test
     void shouldGoOnWhenAReceiverIsGone() throws IOException
     {
         startLive("");
