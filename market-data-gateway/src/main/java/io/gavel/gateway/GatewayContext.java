@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
@@ -35,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GatewayContext
 {
-    /** The venue: {@code host:port,...} of its nodes. Required. */
+    /** The venue: {@code host:port,...} of its nodes. Required, unless it follows other venues alone. */
     public static final String MEMBERS = "gavel.members";
 
     /** The key by which it follows the events; by default {@code $GAVEL_FOLLOWER_KEY}. */
@@ -205,7 +206,7 @@ public final class GatewayContext
         final String memberText = properties.getProperty(MEMBERS, "");
         try
         {
-            members = Members.parse(memberText);
+            members = memberText.isBlank() && !text(FEEDS, "").isEmpty() ? null : Members.parse(memberText);
         }
         catch (final IllegalArgumentException e)
         {
@@ -251,6 +252,13 @@ public final class GatewayContext
         }
         http = httpSettings();
         itch = ItchSettings.of(properties);
+        for (final String key : List.of(ItchSettings.DESTINATIONS, AERON_DIR, CONSUMER, FOLLOWER_KEY))
+        {
+            if (null == members && !text(key, "").isEmpty())
+            {
+                throw new GatewayConfigurationException(key + " has no effect without " + MEMBERS + ": remove it");
+            }
+        }
         alertsMax = number(ALERTS_MAX, 1_000_000, 100_000_000, "1 to 100000000");
         users = users();
         feeds = text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, text(FEEDS, "")));
@@ -459,7 +467,7 @@ public final class GatewayContext
         return this;
     }
 
-    /** The venue: its nodes, once concluded. */
+    /** The venue: its nodes, once concluded; null where it follows other venues alone. */
     public Members members()
     {
         return members;

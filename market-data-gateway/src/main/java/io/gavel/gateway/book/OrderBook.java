@@ -138,20 +138,20 @@ public final class OrderBook
         return orders.containsKey(orderId);
     }
 
-    /** Adds an order, gives it another quantity in its place, or removes it by 0 lots. Its price never changes. */
+    /** Adds an order, gives it another quantity in its place or another price, or removes it by 0 lots. */
     void set(final long orderId, final Side side, final long priceTicks, final long lots)
     {
         final RestingOrder order = orders.get(orderId);
-        if (null == order)
+        if (null == order || 0 == lots || priceTicks != order.level.priceTicks)
         {
+            if (null != order)
+            {
+                remove(order);
+            }
             if (lots > 0)
             {
                 rest(orderId, side, priceTicks, lots);
             }
-        }
-        else if (0 == lots)
-        {
-            remove(order);
         }
         else if (lots != order.leavesLots)
         {

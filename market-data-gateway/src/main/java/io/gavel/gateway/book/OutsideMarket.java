@@ -3,6 +3,7 @@ package io.gavel.gateway.book;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Listing;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The port through which a feed changes one market of another venue. An update is any number of changes, and then
@@ -30,11 +31,19 @@ public final class OutsideMarket
         GAPPED
     }
 
+    // A month of such days adds up without an overflow.
+    private static final double DAY_WEIGHT_MAX = 0x1p58;
+
+    /** Null for a consolidated market itself, and for one that another has replaced. */
+    Consolidation consolidation;
     private final OutsideMarkets owner;
     private final String venue;
     private final String symbol;
     private final Market market;
     private Condition condition = Condition.STALE;
+    private long date;
+    // The day's lots, or its price times lots in 2^32, whichever is more for each trade.
+    private double dayWeight;
 
     OutsideMarket(final OutsideMarkets owner, final String venue, final String symbol, final Market market)
     {
@@ -42,6 +51,8 @@ public final class OutsideMarket
         this.venue = venue;
         this.symbol = symbol;
         this.market = market;
+        market.outside = this;
+        market.trades().beginLater();
     }
 
     /** Empties the book, as before a snapshot. */
@@ -94,8 +105,29 @@ public final class OutsideMarket
      */
     public void trade(final long tradeId, final long priceTicks, final long lots, final Side aggressorSide)
     {
+        trade(0, tradeId, priceTicks, lots, aggressorSide);
+    }
+
+    /** The same for a trade that another instrument has made. */
+    void trade(final int sourceId, final long tradeId, final long priceTicks, final long lots, final Side aggressorSide)
+    {
         check(priceTicks, lots, 1);
-        owner.onTrade(this, tradeId, priceTicks, lots, aggressorSide);
+        final long id = owner.nextId();
+        final long timeNs = OutsideMarkets.timeNsOf(id);
+        if (TimeUnit.NANOSECONDS.toDays(timeNs) != date)
+        {
+            date = TimeUnit.NANOSECONDS.toDays(timeNs);
+            dayWeight = 0;
+            market.day().begin((int)date, false);
+        }
+        final double weight = lots * Math.max(1, priceTicks / 0x1p32);
+        if (dayWeight + weight > DAY_WEIGHT_MAX)
+        {
+            throw new IllegalArgumentException(
+                instrument().symbol() + ": the day's volume is too large for its lot: give it fewer decimals");
+        }
+        dayWeight += weight;
+        owner.onTrade(this, sourceId, tradeId, new Trade(id, priceTicks, lots, aggressorSide, timeNs));
     }
 
     /**
@@ -105,7 +137,7 @@ public final class OutsideMarket
      */
     public boolean bust(final long tradeId)
     {
-        return owner.onBust(this, tradeId);
+        return owner.onTradeChange(this, 0, tradeId, 0, 0);
     }
 
     /** Only a market in continuous trading counts for the consolidated quote. */
@@ -122,6 +154,7 @@ public final class OutsideMarket
     {
         if (newCondition != condition)
         {
+            owner.onCurrent(Condition.CURRENT == newCondition ? 1 : Condition.CURRENT == condition ? -1 : 0);
             condition = newCondition;
             commit(market.timeNs());
         }
@@ -135,6 +168,17 @@ public final class OutsideMarket
     public void commit(final long timeNs)
     {
         owner.onCommit(this, timeNs);
+    }
+
+    /** Another market has its symbol. */
+    void retire()
+    {
+        if (null != consolidation)
+        {
+            consolidation = null;
+            clear();
+        }
+        condition(Condition.STALE);
     }
 
     private void check(final long priceTicks, final long lots, final long lotsMin)
