@@ -12,6 +12,7 @@ public final class Examples
     private static final String CALLS = """
         demo
         demo --for 60s --symbols 3
+        demo --venues 3
         init venue
         init venue --hosts 10.0.0.1,10.0.0.2,10.0.0.3
         up venue
