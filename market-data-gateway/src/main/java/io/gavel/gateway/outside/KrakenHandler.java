@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 
@@ -31,6 +32,7 @@ final class KrakenHandler implements FeedHandler
     private static final int LONG_DIGITS_MAX = 19;
     private static final int SYMBOLS_PER_REQUEST = 200;
     private static final int REQUEST_INTERVAL_MS = 100;
+    private static final long INSTRUMENTS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Feed feed;
     private final int depth;
@@ -41,6 +43,8 @@ final class KrakenHandler implements FeedHandler
     private final long[] lots = new long[CHECKED_LEVELS];
     private final UnsafeBuffer digits = new UnsafeBuffer(new byte[4 * CHECKED_LEVELS * LONG_DIGITS_MAX]);
     private final CRC32 crc = new CRC32();
+    private final long instrumentsDueNs;
+    private boolean hasInstruments;
     private boolean isSystemTrading = true;
     private String refusal;
 
@@ -60,6 +64,7 @@ final class KrakenHandler implements FeedHandler
     {
         this.feed = feed;
         this.depth = depth;
+        instrumentsDueNs = feed.nowNs() + INSTRUMENTS_TIMEOUT_NS;
         subscriptions = new Requests<>(feed, REQUEST_INTERVAL_MS);
         line = new WebSocketLine<>(feed, url, KrakenMessage.parser(), this::onMessage);
         line.send("{\"method\":\"subscribe\",\"params\":{\"channel\":\"instrument\"}}");
@@ -83,6 +88,10 @@ final class KrakenHandler implements FeedHandler
         if (null != refusal)
         {
             throw new IOException("the venue refused to list its instruments: " + refusal);
+        }
+        if (!hasInstruments && nowNs - instrumentsDueNs > 0)
+        {
+            throw new IOException("the venue has not listed its instruments");
         }
         final List<Book> due = line.isReady() ? subscriptions.takeDue(SYMBOLS_PER_REQUEST) : List.of();
         if (!due.isEmpty())
@@ -147,6 +156,7 @@ final class KrakenHandler implements FeedHandler
         }
         if (isSnapshot && "instrument".equals(message.channel))
         {
+            hasInstruments = true;
             feed.symbols().named().stream().filter(entry -> !books.containsKey(entry.venueSymbol())).findFirst()
                 .ifPresent(entry -> feed.tell("the venue lists no pair " + entry.venueSymbol() + " that fits"));
         }
@@ -166,7 +176,7 @@ final class KrakenHandler implements FeedHandler
             book.areTradesAskedFor = false;
             subscriptions.retry(book, "the venue refused it: " + message.error);
         }
-        else if (books.isEmpty())
+        else if (!hasInstruments)
         {
             refusal = message.error;
         }

@@ -64,6 +64,22 @@ class FeedTest
     }
 
     @Test
+    void shouldGiveUpAVenueThatSendsHeartbeatsButNoInstruments()
+    {
+        rig.server.client.close();
+        rig.await(() -> State.STALE == rig.state());
+        rig.pass(250);
+        rig.request();
+        for (int i = 0; i < 8; i++)
+        {
+            rig.play("{'channel':'heartbeat'}");
+            rig.pass(4_000);
+        }
+
+        assertEquals("the venue has not listed its instruments", rig.status().problem());
+    }
+
+    @Test
     void shouldWaitTwiceAsLongAfterEachRefusal()
     {
         rig.server.isRefusing = true;
