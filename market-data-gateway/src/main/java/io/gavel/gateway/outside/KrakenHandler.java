@@ -8,7 +8,6 @@ import io.gavel.gateway.outside.KrakenMessage.Item;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Listing;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.zip.CRC32;
 
 /**
  * Kraken's WebSocket API, version 2. The instruments come first, as they have the decimals. Each message of a book has
@@ -28,8 +26,6 @@ import java.util.zip.CRC32;
 final class KrakenHandler implements FeedHandler
 {
     private static final List<Integer> DEPTHS = List.of(10, 25, 100, 500, 1_000);
-    private static final int CHECKED_LEVELS = 10;
-    private static final int LONG_DIGITS_MAX = 19;
     private static final int SYMBOLS_PER_REQUEST = 200;
     private static final int REQUEST_INTERVAL_MS = 100;
     private static final long INSTRUMENTS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -39,10 +35,7 @@ final class KrakenHandler implements FeedHandler
     private final WebSocketLine<KrakenMessage> line;
     private final Requests<Book> subscriptions;
     private final Map<String, Book> books = new HashMap<>();
-    private final long[] ticks = new long[CHECKED_LEVELS];
-    private final long[] lots = new long[CHECKED_LEVELS];
-    private final UnsafeBuffer digits = new UnsafeBuffer(new byte[4 * CHECKED_LEVELS * LONG_DIGITS_MAX]);
-    private final CRC32 crc = new CRC32();
+    private final KrakenChecksum checksums = new KrakenChecksum();
     private final long instrumentsDueNs;
     private boolean hasInstruments;
     private boolean isSystemTrading = true;
@@ -50,6 +43,8 @@ final class KrakenHandler implements FeedHandler
 
     private static final class Book extends FollowedBook
     {
+        private final KrakenChecksum.Digits askDigits = new KrakenChecksum.Digits();
+        private final KrakenChecksum.Digits bidDigits = new KrakenChecksum.Digits();
         private boolean isTrading = true;
         private boolean isBookAskedFor;
         private boolean areTradesAskedFor;
@@ -209,7 +204,7 @@ final class KrakenHandler implements FeedHandler
         }
         // The venue does not delete a level that falls out of the depth.
         book.market.truncate(depth);
-        final long checksum = checksum(book.market);
+        final long checksum = checksum(book, item, isSnapshot);
         if (checksum != item.checksum)
         {
             subscriptions.retry(book, "expected checksum " + item.checksum + ", actual " + checksum);
@@ -223,25 +218,17 @@ final class KrakenHandler implements FeedHandler
         }
     }
 
-    /** Ticks and lots are the digits that Kraken wants: with the pair's decimals, and no point or leading zero. */
-    private long checksum(final OutsideMarket market)
+    private long checksum(final Book book, final Item item, final boolean isSnapshot)
     {
-        final int length = putDigits(market, Side.BUY, putDigits(market, Side.SELL, 0));
-        crc.reset();
-        crc.update(digits.byteArray(), 0, length);
-        return crc.getValue();
-    }
-
-    private int putDigits(final OutsideMarket market, final Side side, final int from)
-    {
-        final int count = market.best(side, ticks, lots);
-        int at = from;
-        for (int i = 0; i < count; i++)
+        if (isSnapshot || item.asks.size() > 0)
         {
-            at += digits.putNaturalLongAscii(at, ticks[i]);
-            at += digits.putNaturalLongAscii(at, lots[i]);
+            checksums.refresh(book.askDigits, book.market, Side.SELL);
         }
-        return at;
+        if (isSnapshot || item.bids.size() > 0)
+        {
+            checksums.refresh(book.bidDigits, book.market, Side.BUY);
+        }
+        return checksums.of(book.askDigits, book.bidDigits);
     }
 
     private void onTrade(final Item item)
