@@ -131,6 +131,7 @@ final class EventTranslator
             orders.reference(slot, state.nextSequence);
             state.writeOrder(sink, slot);
         }
+        state.writeOpeningEnd(sink);
     }
 
     private void onAssetAdded(final AssetAddedDecoder event)

@@ -22,6 +22,7 @@ final class ItchCounters
     final AtomicLong eventSeq = new AtomicLong();
     final AtomicLong unsentBytes = new AtomicLong();
     final AtomicLong checkpointFailures = new AtomicLong();
+    final AtomicLong copyBytes = new AtomicLong();
     // Both are by the outcome's ordinal.
     final AtomicLongArray requests = new AtomicLongArray(Outcome.values().length);
     final AtomicLongArray snapshots = new AtomicLongArray(Outcome.values().length);

@@ -5,7 +5,9 @@ import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.http.RestRequest;
 import io.gavel.gateway.http.Route;
+import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
 import io.gavel.monitoring.Meters;
 import io.gavel.venue.ArchiveCredentials;
@@ -14,6 +16,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.io.IOException;
@@ -70,10 +73,15 @@ public final class ItchLine implements AutoCloseable
     {
         if (settings.isEnabled())
         {
+            if (!settings.hasRecovery())
+            {
+                LOGGER.log(Level.WARNING, "ITCH: a receiver that misses a message must wait for the next day: set " +
+                    ItchSettings.REQUEST_PORT + " and " + ItchSettings.SNAPSHOT_PORT);
+            }
             publisher = new ItchPublisher(settings, SystemNanoClock.INSTANCE, from, counters);
             final EventFeed feed = new EventFeed(new EventFeed.Context()
                 .aeron(driver.aeron()).members(members).credentials(credentials).listener(publisher).from(stored)
-                .beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged());
+                .beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged().stopOnFailure());
             from = null;
             checkpointDueNs = System.nanoTime() + CHECKPOINT_INTERVAL_NS;
             runner = new AgentRunner(driver.feeds(publisher.sleeper()),
@@ -97,9 +105,18 @@ public final class ItchLine implements AutoCloseable
     /** The route of the directory, with the feed's addresses. */
     public Route route()
     {
-        return Route.get("/v1/itch", (request) -> null == publisher ?
+        return Route.get("/v1/itch", this::answer);
+    }
+
+    private CompletableFuture<String> answer(final RestRequest request)
+    {
+        if (!isAlive())
+        {
+            throw new ApiException(503, "ITCH_FEED_ENDED", "the ITCH feed has ended: use another gateway");
+        }
+        return null == publisher ?
             CompletableFuture.completedFuture(Json.object((json) -> json.writeBooleanField("enabled", false))) :
-            publisher.directory().thenApplyAsync(Json::object, request.eventLoop()));
+            publisher.directory().thenApplyAsync(Json::object, request.eventLoop());
     }
 
     /** Adds its metrics. */
@@ -112,7 +129,7 @@ public final class ItchLine implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.quietCloseAll(runner, publisher);
+        CloseHelper.quietClose(null == runner ? publisher : runner);
     }
 
     private void store(final ItchCheckpoint checkpoint)
@@ -123,7 +140,7 @@ public final class ItchLine implements AutoCloseable
             checkpoint.write(directory);
             stored = checkpoint.place();
         }
-        catch (final IOException e)
+        catch (final IOException | RuntimeException e)
         {
             counters.checkpointFailures.incrementAndGet();
             LOGGER.log(Level.WARNING, directory.resolve(ItchCheckpoint.FILE_NAME) + " cannot be written (" +
@@ -158,7 +175,21 @@ public final class ItchLine implements AutoCloseable
             {
                 beginCheckpoint();
             }
-            return (isCheckpointDue || publisher.isBackPressured() ? 0 : feed.doWork()) + publisher.doWork();
+            return (isCheckpointDue || publisher.isBackPressured() ? 0 : pollEvents()) + publisher.doWork();
+        }
+
+        // A half-translated event must reach neither the wire nor a checkpoint.
+        private int pollEvents()
+        {
+            try
+            {
+                return feed.doWork();
+            }
+            catch (final RuntimeException e)
+            {
+                throw 0 == feed.counters().listenerErrors() ? e :
+                    new AgentTerminationException("the ITCH feed ends, as an event could not be translated", e);
+            }
         }
 
         private void beginCheckpoint()
@@ -175,6 +206,7 @@ public final class ItchLine implements AutoCloseable
         public void onClose()
         {
             feed.onClose();
+            publisher.close();
             storing.join();
         }
 

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -25,11 +26,13 @@ import java.util.function.Supplier;
  * while it is not {@linkplain #isBackPressured() back pressured}, and calls {@link #doWork()}.
  *
  * <p>It sends nothing until it is told that the events are {@link FeedState#LIVE}. Messages of before are old: they
- * are only stored, for those who ask. Heartbeats stop while the events are not live.
+ * are only stored, for those who ask. The same holds after an outage of some seconds, if receivers can ask.
+ * Heartbeats stop while the events are not live.
  */
 public final class ItchPublisher implements EventListener, Agent, AutoCloseable
 {
     private static final int UNSENT_BYTES_MAX = 128 * 1024;
+    private static final long OUTAGE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Queue<Runnable> questions = new ManyToOneConcurrentLinkedQueue<>();
     private final Sleeper sleeper = new Sleeper();
@@ -44,6 +47,8 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     private EventTranslator translator;
     private FeedState feedState = FeedState.CATCHING_UP;
     private boolean hasCaughtUp;
+    // When the events last stopped being live.
+    private long liveNs;
     private long eventSeq;
 
     /**
@@ -74,7 +79,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
             }
             if (null != settings.snapshotAddress)
             {
-                snapshots = new SnapshotServer(settings, () -> ask(this::currentState), counters, clock);
+                snapshots = new SnapshotServer(settings, (session) -> ask(() -> copyOf(session)), counters, clock);
             }
         }
         catch (final RuntimeException e)
@@ -151,6 +156,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     @Override
     public void onStateChange(final FeedState state, final int node)
     {
+        liveNs = FeedState.LIVE == feedState ? clock.nanoTime() : liveNs;
         feedState = state;
         hasCaughtUp |= FeedState.LIVE == state;
     }
@@ -160,6 +166,11 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
+        if (hasCaughtUp && FeedState.LIVE != feedState && nowNs - liveNs > OUTAGE_NS && settings.hasRecovery())
+        {
+            hasCaughtUp = false;
+            store.skipUnsent();
+        }
         final int work = sender.sendMessages(nowNs) + answerRequests(nowNs) + answerQuestion();
         if (FeedState.LIVE == feedState)
         {
@@ -172,6 +183,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
         counters.eventSeq.lazySet(eventSeq);
         counters.nextSequence.lazySet(state().nextSequence);
         counters.unsentBytes.lazySet(store.unsentBytes());
+        counters.copyBytes.lazySet(state().orders.copyBytes());
         return work;
     }
 
@@ -206,10 +218,11 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
         return answer;
     }
 
-    private SessionState currentState()
+    // Null unless the session is current. An empty name means any.
+    private SessionState copyOf(final String session)
     {
         final boolean isCurrent = hasCaughtUp && FeedState.DISCONNECTED != feedState && null != state().name;
-        return isCurrent ? new SessionState(state()) : null;
+        return isCurrent && (session.isEmpty() || session.equals(state().name)) ? new SessionState(state()) : null;
     }
 
     SessionState state()
@@ -246,6 +259,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     @Override
     public void close()
     {
+        counters.isLive = false;
         CloseHelper.quietCloseAll(snapshots, requests, sender);
     }
 }

@@ -122,6 +122,12 @@ public final class ItchSettings
         return !destinations.isEmpty();
     }
 
+    /** Whether a receiver can get what it has missed. */
+    boolean hasRecovery()
+    {
+        return null != requestAddress || null != snapshotAddress;
+    }
+
     private void checkNothingIsIgnored()
     {
         final boolean isMulticast = destinations.stream().anyMatch((each) -> each.getAddress().isMulticastAddress());
@@ -129,7 +135,7 @@ public final class ItchSettings
         needs(isMulticast, "a multicast group in " + DESTINATIONS, List.of(INTERFACE, TTL));
         needs(isSet(REQUEST_PORT), REQUEST_PORT, List.of(REQUEST_NETWORKS, REQUEST_RATE, STORE_SIZE));
         needs(isSet(SNAPSHOT_PORT), SNAPSHOT_PORT, List.of(SNAPSHOT_PASSWORD));
-        needs(isSet(REQUEST_PORT) || isSet(SNAPSHOT_PORT), REQUEST_PORT + " or " + SNAPSHOT_PORT, List.of(HOST));
+        needs(hasRecovery(), REQUEST_PORT + " or " + SNAPSHOT_PORT, List.of(HOST));
     }
 
     private void needs(final boolean isThere, final String what, final List<String> keys)

@@ -61,6 +61,12 @@ final class OrderTable
         return slot;
     }
 
+    /** The heap that a copy takes, with the arrays that sort it. */
+    long copyBytes()
+    {
+        return (long)slots * (WORDS + 2) * Long.BYTES;
+    }
+
     int find(final long orderId)
     {
         return (int)slotByOrderId.get(orderId);
@@ -125,10 +131,11 @@ final class OrderTable
         return sorted(slots(), this::reference);
     }
 
-    /** By locate, side, price and queue: the same for the same books, however they came about. */
+    /** By locate and side, the worst price first, then by queue: the same for the same books. */
     int[] slotsByLevel()
     {
-        final int[] byPrice = sorted(slotsByReference(), this::priceField);
+        final int[] byPrice = sorted(slotsByReference(),
+            (slot) -> isBuy(slot) ? priceField(slot) : (1L << Integer.SIZE) - priceField(slot));
         return sorted(byPrice, (slot) -> words[slot * WORDS + LEVEL] >>> SIDE_SHIFT);
     }
 

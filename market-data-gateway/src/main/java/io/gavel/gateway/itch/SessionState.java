@@ -57,6 +57,12 @@ final class SessionState
         directory.forEach((stock) -> stock.writeState(sink, timestampNs));
     }
 
+    /** Writes the start of system hours, which follows the resting orders: the books are whole from here on. */
+    void writeOpeningEnd(final MessageSink sink)
+    {
+        sink.append(ItchType.SYSTEM_EVENT, 0, timestampNs).put(EVENT_CODE, 'S');
+    }
+
     void writeOrder(final MessageSink sink, final int slot)
     {
         final int locate = orders.locate(slot);

@@ -27,6 +27,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Serves the books over SoupBinTCP as Nasdaq's GLIMPSE does, on a thread of its own. Each client reads a copy of the
@@ -48,11 +49,15 @@ final class SnapshotServer implements AutoCloseable
     static final int CONNECTIONS_MAX = 256;
     static final int CONNECTIONS_OF_ADDRESS_MAX = 16;
 
+    private static final System.Logger LOGGER = System.getLogger(SnapshotServer.class.getName());
+
     // Each transfer holds a copy of all orders.
     private static final int TRANSFERS_MAX = 8;
     private static final int TRANSFERS_OF_ADDRESS_MAX = 4;
     // Each copy holds the feed up for a moment.
     private static final int TRANSFERS_PER_SECOND = 10;
+    private static final long COPIES_BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
+    private static final int WRONG_PASSWORD_DELAY_MS = 250;
     private static final int STALL_SECONDS = 10;
     private static final int CONNECTION_SECONDS = 120;
     private static final int INBOUND_PACKET_LENGTH_MAX = 256;
@@ -66,17 +71,17 @@ final class SnapshotServer implements AutoCloseable
     private final ItchEncoder encoder = new ItchEncoder();
     private final MessageSink sink = this::append;
     private final byte[] password;
-    private final Supplier<CompletableFuture<SessionState>> source;
+    private final Function<String, CompletableFuture<SessionState>> source;
     private final ItchCounters counters;
     private final NanoClock clock;
     private final Pace pace;
     private final Channel server;
     private int chunkLength;
 
-    /** Listens. The source gives a new copy of the state, or null while the feed is not current. */
+    /** Listens. The source gives a new copy of a session's state, or null unless that session is current. */
     SnapshotServer(
         final ItchSettings settings,
-        final Supplier<CompletableFuture<SessionState>> source,
+        final Function<String, CompletableFuture<SessionState>> source,
         final ItchCounters counters,
         final NanoClock clock)
     {
@@ -115,6 +120,11 @@ final class SnapshotServer implements AutoCloseable
     public void close()
     {
         loop.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
+    }
+
+    private int transfersMax()
+    {
+        return (int)Math.max(1, Math.min(TRANSFERS_MAX, COPIES_BYTES_MAX / (1 + counters.copyBytes.get())));
     }
 
     private ItchEncoder append(final ItchType type, final int locate, final long timestampNs)
@@ -194,21 +204,32 @@ final class SnapshotServer implements AutoCloseable
             final byte[] given = login.password().getBytes(StandardCharsets.US_ASCII);
             if (password.length > 0 && !MessageDigest.isEqual(given, password))
             {
-                reject(Outcome.NOT_PERMITTED, SoupBinTcp.NOT_AUTHORIZED);
+                outcome = Outcome.NOT_PERMITTED;
+                channel.eventLoop().schedule(
+                    () -> reject(outcome, SoupBinTcp.NOT_AUTHORIZED), WRONG_PASSWORD_DELAY_MS, TimeUnit.MILLISECONDS);
             }
             else if (login.sequence() > 1)
             {
                 // Each snapshot is a new one, so none can be resumed.
                 reject(Outcome.UNAVAILABLE, SoupBinTcp.SESSION_NOT_AVAILABLE);
             }
-            else if (!join(transfers, TRANSFERS_MAX, TRANSFERS_OF_ADDRESS_MAX) || !pace.tryAcquire(clock.nanoTime()))
+            else if (!join(transfers, transfersMax(), TRANSFERS_OF_ADDRESS_MAX) || !pace.tryAcquire(clock.nanoTime()))
             {
                 reject(Outcome.OVER_LIMIT, SoupBinTcp.SESSION_NOT_AVAILABLE);
             }
             else
             {
-                source.get().thenAcceptAsync((state) -> onState(state, login.session()), channel.eventLoop());
+                source.apply(login.session()).thenAcceptAsync(this::onState, channel.eventLoop())
+                    .exceptionally(this::onFailure);
             }
+        }
+
+        private Void onFailure(final Throwable cause)
+        {
+            LOGGER.log(Level.ERROR, "ITCH: a snapshot failed", cause);
+            chunkLength = 0;
+            channel.close();
+            return null;
         }
 
         private boolean join(final Collection<Connection> group, final int max, final int ofAddressMax)
@@ -217,9 +238,9 @@ final class SnapshotServer implements AutoCloseable
             return group.size() < max && ofAddress < ofAddressMax && group.add(this);
         }
 
-        private void onState(final SessionState state, final String session)
+        private void onState(final SessionState state)
         {
-            if (null == state || !session.isEmpty() && !session.equals(state.name))
+            if (null == state || !channel.isActive())
             {
                 reject(Outcome.UNAVAILABLE, SoupBinTcp.SESSION_NOT_AVAILABLE);
                 return;
@@ -243,6 +264,7 @@ final class SnapshotServer implements AutoCloseable
                 sendChunkThen(() -> sendOrders(state, slots, rest));
                 return;
             }
+            state.writeOpeningEnd(sink);
             chunkLength += SoupBinTcp.putEndOfSnapshot(chunk, chunkLength, state.nextSequence);
             chunkLength += SoupBinTcp.putHeader(chunk, chunkLength, SoupBinTcp.END_OF_SESSION, 0);
             sendChunkThen(this::onSent);

@@ -210,9 +210,9 @@ class EventTranslatorTest
         final List<Message> restored = translate(events.epoch(5, 0));
         final List<Message> next = translate(events.at(EventEncoder.FIRST_TIME_NS + DAY_NS).deleted(1, 7, 5));
 
-        assertEquals(List.of("SRHA", ".SRHA", ".SRHAD"), List.of(types(first), types(restored), types(next)));
-        assertEquals(5, restored.get(0).sequence());
-        assertEquals(List.of(4L, 4L), numbers(next.subList(4, 6), ItchField.REFERENCE));
+        assertEquals(List.of("SSRHA", ".SRHAS", ".SRHASD"), List.of(types(first), types(restored), types(next)));
+        assertEquals(6, restored.get(0).sequence());
+        assertEquals(List.of(4L, 4L), numbers(List.of(next.get(4), next.get(6)), ItchField.REFERENCE));
         assertTrue(first.get(1).session().compareTo(restored.get(1).session()) < 0);
         assertEquals(LocalDate.of(2020, 1, 31), ItchSession.date(next.get(1).session()).orElseThrow());
     }

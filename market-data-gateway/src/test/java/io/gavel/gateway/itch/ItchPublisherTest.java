@@ -58,7 +58,7 @@ class ItchPublisherTest
         assertEquals(List.of(), after(SECOND_NS));
 
         publisher.onStateChange(FeedState.LIVE, 0);
-        assertEquals(List.of("14+0"), after(SECOND_NS));
+        assertEquals(List.of("15+0"), after(SECOND_NS));
         assertEquals(List.of("4+3"), request(4, 3));
 
         publisher.onStateChange(FeedState.DISCONNECTED, -1);
@@ -66,16 +66,33 @@ class ItchPublisherTest
     }
 
     @Test
+    void shouldCatchUpInSilenceAfterALongOutageOnly() throws IOException
+    {
+        startLive("snapshot.port=0");
+        publisher.onStateChange(FeedState.CATCHING_UP, -1);
+        addOrders(1);
+        assertEquals(List.of("5+1"), after(SECOND_NS));
+
+        after(10 * SECOND_NS);
+        addOrders(1);
+        assertEquals(List.of(), after(0));
+        assertEquals("JS", answer(login("", "")));
+
+        publisher.onStateChange(FeedState.LIVE, 0);
+        assertEquals(List.of("7+0"), after(0));
+    }
+
+    @Test
     void shouldEndASessionWhoseEventsAreLost() throws IOException
     {
         startLive("");
         addOrders(1);
-        assertEquals(List.of("4+1"), after(0));
+        assertEquals(List.of("5+1"), after(0));
 
         publisher.onLost(new LostEvents(1, 4, 1, Checkpoint.BEGINNING));
         TranslatedEvents.play(new EventEncoder().instrument(1, "AAPL", 1), publisher::onEvent);
 
-        assertEquals(List.of("5+65535", "5+65535", "5+65535"), after(SECOND_NS));
+        assertEquals(List.of("6+65535", "6+65535", "6+65535"), after(SECOND_NS));
     }
 
     @Test
@@ -106,13 +123,13 @@ class ItchPublisherTest
         TranslatedEvents.play(events.at(EventEncoder.FIRST_TIME_NS + 86_400 * SECOND_NS).deposit(1, 1),
             publisher::onEvent);
 
-        final String end = orders + 4 + "+65535";
+        final String end = orders + 5 + "+65535";
         assertEquals(List.of(end, end, end, "1+37"), after(0).subList(0, 4));
         while (publisher.hasUnsent())
         {
             assertTrue(after(SECOND_NS).size() <= 32);
         }
-        assertEquals(3 + orders, counters.messages.get());
+        assertEquals(4 + orders, counters.messages.get());
     }
 
     @Test
@@ -135,8 +152,8 @@ class ItchPublisherTest
         addOrders(40_000);
 
         assertEquals(List.of("39000+36"), request(39_000, 60_000));
-        assertEquals(List.of("40003+1"), request(40_003, 9));
-        for (final long sequence : new long[]{ 1, 40_004, 0, -1, Long.MAX_VALUE })
+        assertEquals(List.of("40004+1"), request(40_004, 9));
+        for (final long sequence : new long[]{ 1, 40_005, 0, -1, Long.MAX_VALUE })
         {
             assertEquals(List.of(), request(sequence, 1));
         }
@@ -188,8 +205,8 @@ class ItchPublisherTest
         addOrders(1);
         final UnsafeBuffer rest = new UnsafeBuffer(reader.getInputStream().readAllBytes());
 
-        assertEquals(29 + 15 + 42 + 28 + 200_000 * 39 + 24 + 3, rest.capacity());
-        assertEquals(200_004, SoupBinTcp.endOfSnapshot(rest, rest.capacity() - 27));
+        assertEquals(29 + 15 + 42 + 28 + 200_000 * 39 + 15 + 24 + 3, rest.capacity());
+        assertEquals(200_005, SoupBinTcp.endOfSnapshot(rest, rest.capacity() - 27));
     }
 
     @Test

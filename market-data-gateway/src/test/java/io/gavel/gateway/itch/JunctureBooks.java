@@ -48,7 +48,7 @@ final class JunctureBooks
     private void onMessage(final Object message)
     {
         types.add(message.getClass().getSimpleName());
-        if (message instanceof ITCH50.SystemEvent)
+        if (message instanceof ITCH50.SystemEvent event && 'O' == event.eventCode)
         {
             orders.clear();
         }
