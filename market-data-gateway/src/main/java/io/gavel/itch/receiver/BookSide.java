@@ -14,6 +14,8 @@ final class BookSide
     // Invariant: the first size levels have orders, and the best is the last of them, where changes move least.
     // Behind them are empty levels to use again, and then nulls.
     private Level[] levels = new Level[LEVELS_INITIAL];
+    // Invariant: the first size keys are those of the levels' prices, and rise.
+    private long[] keys = new long[LEVELS_INITIAL];
     private int size;
 
     static final class Order
@@ -62,7 +64,7 @@ final class BookSide
     void append(final Order order, final long price)
     {
         final int index = indexOf(price);
-        final Level level = index < size && levels[index].price == price ? levels[index] : insert(index, price);
+        final Level level = index < size && keys[index] == key(price) ? levels[index] : insert(index, price);
         order.level = level;
         order.previous = level.tail;
         order.next = null;
@@ -112,6 +114,7 @@ final class BookSide
         {
             final int index = indexOf(level.price);
             System.arraycopy(levels, index + 1, levels, index, --size - index);
+            System.arraycopy(keys, index + 1, keys, index, size - index);
             levels[size] = level;
         }
     }
@@ -121,31 +124,32 @@ final class BookSide
         if (size == levels.length)
         {
             levels = Arrays.copyOf(levels, 2 * size);
+            keys = Arrays.copyOf(keys, 2 * size);
         }
         final Level level = null == levels[size] ? new Level(this) : levels[size];
+        System.arraycopy(keys, index, keys, index + 1, size - index);
         System.arraycopy(levels, index, levels, index + 1, size++ - index);
+        keys[index] = key(price);
         levels[index] = level;
         level.price = price;
         return level;
     }
 
-    /** Of the first level whose price is at least as good. */
+    /** Of the first level whose price is at least as good. The loop has no branch that depends on the prices. */
     private int indexOf(final long price)
     {
+        final long key = key(price);
         int low = 0;
-        int high = size;
-        while (low < high)
+        for (int count = size; count > 0; count >>>= 1)
         {
-            final int middle = (low + high) >>> 1;
-            if (Side.BUY == side ? levels[middle].price < price : levels[middle].price > price)
-            {
-                low = middle + 1;
-            }
-            else
-            {
-                high = middle;
-            }
+            final int isWorse = (int)(keys[low + (count >>> 1)] - key >> Long.SIZE - 1);
+            low += isWorse & (count + 1) >>> 1;
         }
         return low;
+    }
+
+    private long key(final long price)
+    {
+        return Side.BUY == side ? price : -price;
     }
 }
