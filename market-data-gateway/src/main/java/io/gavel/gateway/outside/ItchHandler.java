@@ -126,13 +126,18 @@ final class ItchHandler implements FeedHandler, ItchListener
             followed.values().forEach(this::load);
             tellProblem(receiver.counters().problem());
         }
+        commit();
+        return work;
+    }
+
+    private void commit()
+    {
         for (int i = 0; i < changed.size(); i++)
         {
             changed.get(i).isChanged = false;
             feed.commit(changed.get(i).market, changed.get(i).timeNs);
         }
         changed.clear();
-        return work;
     }
 
     private void tellProblem(final String problem)
@@ -228,6 +233,8 @@ final class ItchHandler implements FeedHandler, ItchListener
     /** A book that is renamed leaves its market, and a symbol that is listed again leaves its book. */
     private void list(final ItchBook book)
     {
+        // With another tick, a market is replaced and must not be changed any more.
+        commit();
         final Followed before = followed.remove(book);
         if (null != before)
         {

@@ -25,6 +25,8 @@ final class SnapshotClient implements AutoCloseable
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    // The wait doubles with each round of the servers that does not help, up to 16 s.
+    private static final int DOUBLINGS_MAX = 5;
     private static final int INITIAL_BYTES = 1 << 16;
     // Two messages for each stock that there can be.
     private static final int DIRECTORY_MESSAGES_MAX = 2 << Short.SIZE;
@@ -42,6 +44,7 @@ final class SnapshotClient implements AutoCloseable
     private int checkedBytes;
     private boolean isAccepted;
     private int attempts;
+    private int attemptsInGap;
     private long progressNs;
     private long sentNs;
 
@@ -66,6 +69,7 @@ final class SnapshotClient implements AutoCloseable
 
     int poll(final long nowNs)
     {
+        attemptsInGap = sequencer.isBehind() ? attemptsInGap : 0;
         if (isUnderWay() && !(sequencer.isBehind() && session.equals(sequencer.session())))
         {
             close();
@@ -88,12 +92,18 @@ final class SnapshotClient implements AutoCloseable
     private boolean isDue(final long nowNs)
     {
         return !servers.isEmpty() && (sequencer.prefersSnapshot(nowNs) || sequencer.isStalled(nowNs)) &&
-            (0 == attempts || nowNs - progressNs >= RETRY_NS);
+            (0 == attempts || nowNs - progressNs >= RETRY_NS << Math.min(DOUBLINGS_MAX, rounds()));
+    }
+
+    private int rounds()
+    {
+        return Math.max(0, attemptsInGap - 1) / servers.size();
     }
 
     private int connect(final long nowNs) throws IOException
     {
         final InetSocketAddress server = servers.get(Math.floorMod(attempts++, servers.size()));
+        attemptsInGap++;
         session = sequencer.session();
         checkedBytes = 0;
         isAccepted = false;
