@@ -37,6 +37,7 @@ final class ItchHandler implements FeedHandler, ItchListener
     private long packets;
     private long reloadDueNs = System.nanoTime();
     private String toldProblem;
+    private long unknownBust = -1;
 
     private static final class Followed
     {
@@ -184,7 +185,7 @@ final class ItchHandler implements FeedHandler, ItchListener
         {
             case STOCK_DIRECTORY -> list(book);
             case STOCK_TRADING_ACTION -> change(each, () -> each.market.phase(book.phase()));
-            case BROKEN_TRADE -> change(each, () -> each.market.bust(message.number(ItchField.MATCH_NUMBER)));
+            case BROKEN_TRADE -> change(each, () -> bust(each, message.number(ItchField.MATCH_NUMBER)));
             default ->
             {
             }
@@ -211,7 +212,7 @@ final class ItchHandler implements FeedHandler, ItchListener
         final ItchBook book, final long matchNumber, final long price, final long shares, final Side aggressorSide)
     {
         final Followed each = followed.get(book);
-        if (null != each && isNews())
+        if (null != each && isNews() && matchNumber != unknownBust)
         {
             try
             {
@@ -222,6 +223,16 @@ final class ItchHandler implements FeedHandler, ItchListener
             {
                 feed.onUnfit("a trade is left out: " + e.getMessage());
             }
+        }
+    }
+
+    // A correction is a bust and a trade of the same number. If the bust finds nothing, the trade must not count.
+    private void bust(final Followed each, final long matchNumber)
+    {
+        if (!each.market.bust(matchNumber))
+        {
+            unknownBust = matchNumber;
+            feed.onUnfit("a bust or correction is left out, as its trade is too old or was part of an auction");
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /**
  * Follows an ITCH 5.0 feed over MoldUDP64, and keeps its books. It takes each message from the first line that has it,
  * asks for those that all lines lost, and loads a snapshot if that fails or it joins late. It stays with a session
- * until that ends or is silent on all lines.
+ * until that ends, or no line speaks of it any more.
  *
  * <p>It has no thread, never blocks, and allocates nothing for an order or a trade. One thread calls all its methods.
  */
@@ -49,7 +49,7 @@ public final class ItchReceiver implements AutoCloseable
     {
         /** No message has been missing for more than a tenth of a second. */
         LIVE,
-        /** Messages are missing. The books are old, or not whole yet. */
+        /** Messages are missing, or a session is still listing its orders. The books are old, or not whole yet. */
         RECOVERING,
         /** No session is heard: none has begun, it has ended, or all lines are silent. */
         STALE

@@ -1,6 +1,7 @@
 package io.gavel.itch.receiver;
 
 import io.gavel.itch.ItchDecoder;
+import io.gavel.itch.ItchField;
 import io.gavel.itch.ItchType;
 import io.gavel.itch.MoldUdp64;
 import io.gavel.itch.SoupBinTcp;
@@ -37,6 +38,9 @@ final class Sequencer
     // By line: the sequence behind the last that it has announced, and when it last spoke of the session.
     private final long[] lineEnds;
     private final long[] lineHeardNs;
+    // By line: at which sequence of another session it has left ours, or 0, and when.
+    private final long[] lineLeftAt;
+    private final long[] lineLeftNs;
     private State state = State.STALE;
     private String session;
     private long next = 1;
@@ -47,6 +51,9 @@ final class Sequencer
     private long advancedNs;
     private long behindSinceNs;
     private boolean isBehind;
+    // Between the start of messages and the next system event, the books are not whole yet.
+    private boolean isOpening;
+    private boolean hasSnapshotInGap;
     // A message did not fit, so the books take no more until a snapshot or another session replaces them.
     private boolean isDamaged;
 
@@ -63,6 +70,8 @@ final class Sequencer
         this.counters = counters;
         lineEnds = new long[lines];
         lineHeardNs = new long[lines];
+        lineLeftAt = new long[lines];
+        lineLeftNs = new long[lines];
     }
 
     /** Takes any bytes, of a line or as an {@link #ANSWER}. */
@@ -76,7 +85,7 @@ final class Sequencer
         counters.add(PACKETS, 1);
         final boolean isEnd = MoldUdp64.END_OF_SESSION == MoldUdp64.count(packet);
         final boolean isOurs = null != session && MoldUdp64.isOfSession(packet, session);
-        if (!isOurs && (ANSWER == line || isEnd || !isOver(nowNs) || !follow(packet, nowNs)))
+        if (!isOurs && (ANSWER == line || isEnd || !follow(line, packet, nowNs)))
         {
             counters.add(OTHER_SESSION_PACKETS, 1);
             return;
@@ -102,12 +111,35 @@ final class Sequencer
 
     private boolean isOver(final long nowNs)
     {
-        return null == session || nowNs - heardNs > silenceNs || hasEnded() && (next >= sessionEnd || isStalled(nowNs));
+        return !isSpokenOf(nowNs) || hasEnded() && (next >= sessionEnd || isStalled(nowNs));
     }
 
-    /** Turns to a packet's session, unless its name is no text. */
-    private boolean follow(final DirectBuffer packet, final long nowNs)
+    // A line that has turned to another session counts as silent, as the end of ours may have been lost.
+    private boolean isSpokenOf(final long nowNs)
     {
+        for (int line = 0; line < lineEnds.length; line++)
+        {
+            final boolean hasLeft = 0 != lineLeftAt[line] && nowNs - lineLeftNs[line] > GRACE_NS;
+            if (0 != lineEnds[line] && nowNs - lineHeardNs[line] <= silenceNs && !hasLeft)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Turns to a packet's session, if ours is over and the name is text. */
+    private boolean follow(final int line, final DirectBuffer packet, final long nowNs)
+    {
+        if (0 == lineLeftAt[line])
+        {
+            lineLeftAt[line] = MoldUdp64.sequence(packet);
+            lineLeftNs[line] = nowNs;
+        }
+        if (!isOver(nowNs))
+        {
+            return false;
+        }
         final String name = MoldUdp64.session(packet);
         if (!MoldUdp64.isOfSession(packet, name))
         {
@@ -115,12 +147,16 @@ final class Sequencer
         }
         session = name;
         next = 1;
-        joinSequence = MoldUdp64.sequence(packet);
+        joinSequence = nowNs - lineLeftNs[line] > STALL_NS ? MoldUdp64.sequence(packet) :
+            Math.min(lineLeftAt[line], MoldUdp64.sequence(packet));
         advancedNs = nowNs;
         isBehind = false;
         sessionEnd = 0;
         isDamaged = false;
+        isOpening = false;
+        hasSnapshotInGap = false;
         Arrays.fill(lineEnds, 0);
+        Arrays.fill(lineLeftAt, 0);
         early.clear();
         counters.add(SESSIONS, 1);
         enter(State.RECOVERING);
@@ -137,6 +173,7 @@ final class Sequencer
             lineEnds[line] = end;
         }
         lineHeardNs[line] = nowNs;
+        lineLeftAt[line] = 0;
         heardNs = nowNs;
     }
 
@@ -197,6 +234,10 @@ final class Sequencer
                 " is malformed, contradicts the books, or is an order too many");
             enter(State.RECOVERING);
         }
+        else if (ItchType.SYSTEM_EVENT == decoder.type())
+        {
+            isOpening = 0 != sequence && 'O' == decoder.letter(ItchField.EVENT_CODE);
+        }
     }
 
     /**
@@ -212,6 +253,8 @@ final class Sequencer
             return;
         }
         counters.add(SNAPSHOTS, 1);
+        hasSnapshotInGap = true;
+        isOpening = false;
         isDamaged = false;
         enter(State.RECOVERING);
         books.reset(session);
@@ -234,6 +277,7 @@ final class Sequencer
         final boolean isHeard = null != session && nowNs - heardNs <= silenceNs;
         final boolean wasBehind = isBehind;
         isBehind = isHeard && (isDamaged || next < end(nowNs));
+        hasSnapshotInGap &= isBehind;
         if (isBehind && !wasBehind)
         {
             counters.add(GAPS, 1);
@@ -244,12 +288,12 @@ final class Sequencer
         {
             enter(State.STALE);
         }
-        else if (!isBehind)
+        else if (!isBehind && !isOpening)
         {
             counters.problem(null);
             enter(State.LIVE);
         }
-        else if (State.LIVE != state || nowNs - behindSinceNs > GRACE_NS)
+        else if (isOpening || State.LIVE != state || nowNs - behindSinceNs > GRACE_NS)
         {
             enter(State.RECOVERING);
         }
@@ -299,10 +343,11 @@ final class Sequencer
         return isBehind && nowNs - advancedNs > STALL_NS;
     }
 
-    /** Whether retransmission cannot help, or would take much longer than a snapshot. */
+    /** Whether retransmission cannot help, or would take much longer than a snapshot. After one, it gets its turn. */
     boolean prefersSnapshot(final long nowNs)
     {
-        return isBehind && (isDamaged || end(nowNs) - next > (1 == next ? LATE_JOIN_MESSAGES : EarlyMessages.CAPACITY));
+        final long gapMax = 1 == next ? LATE_JOIN_MESSAGES : EarlyMessages.CAPACITY;
+        return isBehind && (isDamaged || !hasSnapshotInGap && end(nowNs) - next > gapMax);
     }
 
     State state()

@@ -22,7 +22,9 @@ import static io.gavel.itch.receiver.ItchCounters.Counter.FAILED_SNAPSHOTS;
 final class SnapshotClient implements AutoCloseable
 {
     private static final String USERNAME = "gavel";
+    private static final String TOO_MANY = "has more orders than the receiver may hold";
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TRANSFER_MAX_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     // The wait doubles with each round of the servers that does not help, up to 16 s.
@@ -34,6 +36,7 @@ final class SnapshotClient implements AutoCloseable
     private final UnsafeBuffer packets = new UnsafeBuffer(new byte[0]);
     private final List<InetSocketAddress> servers;
     private final String password;
+    private final int ordersMax;
     private final int bytesMax;
     private final Sequencer sequencer;
     private final ItchCounters counters;
@@ -42,9 +45,11 @@ final class SnapshotClient implements AutoCloseable
     private ByteBuffer bytes;
     private String session;
     private int checkedBytes;
+    private int orders;
     private boolean isAccepted;
     private int attempts;
     private int attemptsInGap;
+    private long beganNs;
     private long progressNs;
     private long sentNs;
 
@@ -57,6 +62,7 @@ final class SnapshotClient implements AutoCloseable
     {
         this.servers = servers;
         this.password = password;
+        this.ordersMax = ordersMax;
         this.sequencer = sequencer;
         this.counters = counters;
         bytesMax = (ordersMax + DIRECTORY_MESSAGES_MAX) * (SoupBinTcp.HEADER_LENGTH + ItchType.LENGTH_MAX);
@@ -106,6 +112,8 @@ final class SnapshotClient implements AutoCloseable
         attemptsInGap++;
         session = sequencer.session();
         checkedBytes = 0;
+        orders = 0;
+        beganNs = nowNs;
         isAccepted = false;
         progressNs = nowNs;
         channel = SocketChannel.open();
@@ -120,9 +128,9 @@ final class SnapshotClient implements AutoCloseable
 
     private int proceed(final long nowNs) throws IOException
     {
-        if (nowNs - progressNs > TIMEOUT_NS)
+        if (nowNs - progressNs > TIMEOUT_NS || nowNs - beganNs > TRANSFER_MAX_NS)
         {
-            throw new ProtocolException("sent no message for " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS) + " s");
+            throw new ProtocolException("is silent, or too slow");
         }
         if (channel.isConnectionPending())
         {
@@ -161,7 +169,7 @@ final class SnapshotClient implements AutoCloseable
         {
             if (bytes.capacity() >= bytesMax)
             {
-                throw new ProtocolException("sent more orders than the receiver may hold");
+                throw new ProtocolException(TOO_MANY);
             }
             use(ByteBuffer.allocate((int)Math.min(bytesMax, 2L * bytes.capacity())).put(bytes.flip()));
         }
@@ -194,6 +202,7 @@ final class SnapshotClient implements AutoCloseable
         if (isAccepted && SoupBinTcp.SEQUENCED_DATA == type)
         {
             progressNs = nowNs;
+            count(index, length);
             final long nextSequence = SoupBinTcp.endOfSnapshot(packets, index);
             if (nextSequence > 0)
             {
@@ -213,6 +222,17 @@ final class SnapshotClient implements AutoCloseable
         else if (SoupBinTcp.SERVER_HEARTBEAT != type && SoupBinTcp.DEBUG != type)
         {
             throw new ProtocolException("sent what is no snapshot of this session");
+        }
+    }
+
+    // Orders that are too many are found before the books spend any time on them.
+    private void count(final int index, final int length) throws ProtocolException
+    {
+        final ItchType type = length > SoupBinTcp.HEADER_LENGTH ?
+            ItchType.of(packets.getByte(index + SoupBinTcp.HEADER_LENGTH)) : null;
+        if ((ItchType.ADD_ORDER == type || ItchType.ADD_ORDER_ATTRIBUTED == type) && ++orders > ordersMax)
+        {
+            throw new ProtocolException(TOO_MANY);
         }
     }
 

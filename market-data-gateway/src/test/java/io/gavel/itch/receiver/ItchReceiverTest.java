@@ -129,6 +129,17 @@ class ItchReceiverTest implements ItchListener
     }
 
     @Test
+    void shouldRefuseASnapshotWithTooManyOrdersBeforeItIsApplied() throws IOException
+    {
+        listen(withSnapshots().ordersMax(10));
+        ScriptedFeed.send(receiver.port(0), feed.random(random, 5_000).heartbeat());
+
+        pollUntil(() -> receiver.counters().get(FAILED_SNAPSHOTS) > 0);
+        assertEquals("the snapshot server has more orders than the receiver may hold", receiver.counters().problem());
+        assertEquals(0, receiver.books().orderCount());
+    }
+
+    @Test
     void shouldSurviveSnapshotsWithChangedBytes() throws IOException
     {
         listen(withSnapshots());

@@ -153,6 +153,47 @@ class SequencerTest implements ItchListener
     }
 
     @Test
+    void shouldFollowItsLinesToAnotherSessionWhenTheEndWasLost()
+    {
+        take(0, feed.packet(1, 100));
+        take(1, feed.packet(1, 100));
+        take(0, other.packet(1, 10));
+        pass(Sequencer.GRACE_NS + 1);
+        take(0, other.packet(11, 10));
+        take(1, other.packet(1, 20));
+        assertLiveWith(feed);
+        pass(Sequencer.GRACE_NS + 1);
+        take(0, other.packet(21, 180));
+        take(Sequencer.ANSWER, other.packet(1, 20));
+        assertLiveWith(other);
+        assertEquals(1, sequencer.joinSequence());
+    }
+
+    @Test
+    void shouldNotBeLiveWhileASessionListsItsOrders()
+    {
+        final ScriptedFeed opening = new ScriptedFeed("THIRD");
+        opening.append(ItchType.SYSTEM_EVENT, 0).put(ItchField.EVENT_CODE, 'O');
+        opening.list(1, "AAPL");
+        opening.add(1, 'B', 100, 1);
+        opening.append(ItchType.SYSTEM_EVENT, 0).put(ItchField.EVENT_CODE, 'S');
+        take(0, opening.packet(1, 3));
+        assertEquals(State.RECOVERING, sequencer.state());
+        take(0, opening.packet(4, 1));
+        assertLiveWith(opening);
+    }
+
+    @Test
+    void shouldRetransmitAfterASnapshotThatABusyFeedHasOutrun()
+    {
+        take(0, feed.header(1_000_000, MoldUdp64.HEARTBEAT));
+        assertTrue(sequencer.prefersSnapshot(nowNs));
+        sequencer.onSnapshot(new UnsafeBuffer(new byte[0]), 0, 500_000, nowNs);
+        pass(1);
+        assertFalse(sequencer.prefersSnapshot(nowNs));
+    }
+
+    @Test
     void shouldForgetANumberThatItsLineTakesBack()
     {
         take(0, feed.packet(1, 100));
