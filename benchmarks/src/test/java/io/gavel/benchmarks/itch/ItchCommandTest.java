@@ -26,7 +26,7 @@ class ItchCommandTest
         final JsonNode figures = Output.JSON.readTree(out.toString());
         assertTrue(figures.path("levels").asLong() > 1_000, figures::toString);
         assertTrue(figures.path("tradedShares").asLong() > 1_000, figures::toString);
-        // Only ours has a system event, and a directory message and a trading action for each instrument.
-        assertEquals(figures.at("/nassau/messages").asLong() + 201, figures.at("/gavel/messages").asLong());
+        // Only ours has two system events, and a directory message and a trading action for each instrument.
+        assertEquals(figures.at("/nassau/messages").asLong() + 202, figures.at("/gavel/messages").asLong());
     }
 }
