@@ -105,13 +105,18 @@ final class KrakenHandler implements FeedHandler
     private void subscribe(final List<Book> due)
     {
         // Only a new subscription brings a snapshot.
-        send("unsubscribe", params("book").put("depth", depth), due, book -> book.isBookAskedFor);
-        send("subscribe", params("book").put("depth", depth), due, book -> true);
+        send("unsubscribe", params("book").put("depth", depth), due, book -> book.isBookAskedFor && !book.isCurrent());
+        send("subscribe", params("book").put("depth", depth), due, book -> !book.isCurrent());
         send("subscribe", params("trade").put("snapshot", false), due, book -> !book.areTradesAskedFor);
         for (final Book book : due)
         {
             book.isBookAskedFor = true;
             book.areTradesAskedFor = true;
+            if (book.isCurrent())
+            {
+                // Only its trades were missing, and those have no snapshot to wait for.
+                subscriptions.remove(book);
+            }
         }
     }
 
@@ -211,10 +216,10 @@ final class KrakenHandler implements FeedHandler
             return;
         }
         feed.commit(book.market, isSnapshot ? 0 : item.timeNs);
-        if (isSnapshot)
+        book.market.condition(Condition.CURRENT);
+        if (isSnapshot && book.areTradesAskedFor)
         {
             subscriptions.remove(book);
-            book.market.condition(Condition.CURRENT);
         }
     }
 

@@ -150,6 +150,16 @@ class KrakenHandlerTest
     }
 
     @Test
+    void shouldAskAgainForRefusedTradesThoughTheBookHasCome()
+    {
+        rig.play("{'error':'Not now','method':'subscribe','success':false,'symbol':'XDG/USD'}", DOGE_BOOK);
+        rig.pass(250);
+
+        assertRequest("subscribe trade [\"XDG/USD\"]");
+        assertTrue(rig.isCurrent("DOGE/USD"));
+    }
+
+    @Test
     void shouldHaltWhileThePairOrTheSystemDoesNotTrade()
     {
         final String pair = "{'channel':'instrument','type':'update','data':{'pairs':[{'symbol':'XDG/USD'," +
