@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.book.OutsideMarket;
 import io.gavel.gateway.book.OutsideMarket.Condition;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.schema.Side;
 
 import java.io.IOException;
@@ -31,6 +32,8 @@ final class BinanceHandler implements FeedHandler
     // Levels of a book's kept updates, before its snapshot is asked for and after.
     private static final int KEPT_WAITING_MAX = 1_000;
     private static final int KEPT_FETCHING_MAX = 50_000;
+    // Both sides together are cut back to their depth when they have so many times that.
+    private static final int DEPTHS_PER_BOOK_MAX = 3;
 
     private final Feed feed;
     private final BinanceSnapshots snapshots;
@@ -39,8 +42,6 @@ final class BinanceHandler implements FeedHandler
     private final Requests<Book> unfetched;
     private final Map<String, Book> books = new HashMap<>();
     private final List<Book> fetching = new ArrayList<>();
-    private final long[] bestTicks = new long[1];
-    private final long[] bestLots = new long[1];
     private long requestId;
     private long quietSinceNs;
     private boolean wasRefused;
@@ -54,13 +55,19 @@ final class BinanceHandler implements FeedHandler
         // Invariant: not null exactly while the book is among those that are fetching.
         private CompletableFuture<BinanceSnapshots.Answer> snapshot;
         private long lastUpdateId;
-        // The worst prices of a snapshot that was cut at its depth, else 0. What lies behind them is not known.
+        // The worst prices of sides that were cut at the depth, else 0. What lies behind them is not known.
         private long knownBidTicks;
         private long knownAskTicks;
 
         Book(final String venueSymbol, final OutsideMarket market)
         {
             super(venueSymbol, market);
+        }
+
+        @Override
+        boolean isFollowed(final Side side, final long priceTicks)
+        {
+            return Side.BUY == side ? priceTicks >= knownBidTicks : 0 == knownAskTicks || priceTicks <= knownAskTicks;
         }
 
         void keep(final BinanceMessage update)
@@ -115,6 +122,12 @@ final class BinanceHandler implements FeedHandler
         {
             throw settings.problem("symbols", "has " + symbols.named().size() + " symbols, but the venue allows a " +
                 "connection " + SYMBOLS_MAX + ": follow the others under a second name");
+        }
+        final int depthMax = OutsideMarkets.LEVELS_MAX / DEPTHS_PER_BOOK_MAX / symbols.named().size();
+        if (snapshots.depth() > depthMax)
+        {
+            throw settings.problem("depth", "is " + snapshots.depth() + ", but the gateway has no room for so many " +
+                "levels of " + symbols.named().size() + " symbols: expected at most " + depthMax);
         }
         for (final FeedSymbols.Entry entry : symbols.named())
         {
@@ -257,6 +270,8 @@ final class BinanceHandler implements FeedHandler
         }
         final BinanceMessage snapshot = answer.book();
         book.market.clear();
+        book.knownBidTicks = 0;
+        book.knownAskTicks = 0;
         if (!apply(book, snapshot))
         {
             return;
@@ -287,8 +302,11 @@ final class BinanceHandler implements FeedHandler
     {
         if (update.firstUpdateId < 0 || update.lastUpdateId < update.firstUpdateId)
         {
-            // The next update shows the gap.
             feed.onUnfit("an update of " + book.market.symbol() + " is left out: its ids are missing or wrong");
+            if (book.isCurrent())
+            {
+                unfetched.retry(book, "an update has no ids");
+            }
         }
         else if (!book.isCurrent() || !advance(book, update))
         {
@@ -312,11 +330,12 @@ final class BinanceHandler implements FeedHandler
         {
             return false;
         }
-        if (isBeyond(book, Side.BUY, book.knownBidTicks) || isBeyond(book, Side.SELL, book.knownAskTicks))
+        if (isUsedUp(book, Side.BUY, book.knownBidTicks) || isUsedUp(book, Side.SELL, book.knownAskTicks))
         {
             unfetched.retry(book, "the price has left the depth of its snapshot");
             return false;
         }
+        trim(book);
         feed.commit(book.market, update.timeNs);
         return true;
     }
@@ -337,14 +356,29 @@ final class BinanceHandler implements FeedHandler
         }
     }
 
-    /** Whether the venue may have a better price than our best, at a level that the snapshot did not reach. */
-    private boolean isBeyond(final Book book, final Side side, final long knownTicks)
+    /** Whether a side has lost all levels that are known, while the venue may have more. */
+    private static boolean isUsedUp(final Book book, final Side side, final long knownTicks)
     {
-        if (0 == knownTicks)
+        return 0 != knownTicks && null == book.market.market().book().bestLevel(side);
+    }
+
+    /** Updates add levels as the price moves, and all venues share the room for those. */
+    private void trim(final Book book)
+    {
+        final int depth = snapshots.depth();
+        if (book.market.market().book().orderCount() > DEPTHS_PER_BOOK_MAX * depth)
         {
-            return false;
+            final long[] ticks = new long[depth];
+            final long[] lots = new long[depth];
+            if (depth == book.market.best(Side.BUY, ticks, lots))
+            {
+                book.knownBidTicks = ticks[depth - 1];
+            }
+            if (depth == book.market.best(Side.SELL, ticks, lots))
+            {
+                book.knownAskTicks = ticks[depth - 1];
+            }
+            book.market.truncate(depth);
         }
-        return 0 == book.market.best(side, bestTicks, bestLots) ||
-            (Side.BUY == side ? bestTicks[0] < knownTicks : bestTicks[0] > knownTicks);
     }
 }

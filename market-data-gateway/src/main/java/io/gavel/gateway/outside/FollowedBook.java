@@ -42,8 +42,18 @@ class FollowedBook
     {
         for (int i = 0; i < levels.size(); i++)
         {
-            market.level(side, levels.ticks(i, priceDecimals), levels.lots(i, quantityDecimals));
+            final long priceTicks = levels.ticks(i, priceDecimals);
+            if (isFollowed(side, priceTicks))
+            {
+                market.level(side, priceTicks, levels.lots(i, quantityDecimals));
+            }
         }
+    }
+
+    /** Whether a level belongs into the book. */
+    boolean isFollowed(final Side side, final long priceTicks)
+    {
+        return true;
     }
 
     /** Commits a trade, whose price and quantity are one level. One that does not fit is counted and told. */

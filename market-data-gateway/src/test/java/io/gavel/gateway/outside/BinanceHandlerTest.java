@@ -137,6 +137,25 @@ class BinanceHandlerTest
     }
 
     @Test
+    void shouldKeepABookToItsDepthAndLeaveOutWhatLiesBehind() throws IOException
+    {
+        subscribe("symbols=A", "depth=5");
+        answer(rig.get(), SNAPSHOT);
+        rig.await(() -> rig.isCurrent("A"));
+        for (int i = 11; i <= 24; i++)
+        {
+            rig.play(update(i, i, "5." + i, "1"));
+        }
+        rig.play(update(25, 25, "5.19", "1"));
+
+        assertEquals(5 + 1, rig.market("A").market().book().orderCount());
+        assertEquals("5.24 1 6 2", rig.top("A"));
+
+        rig.play(update(27, 26, "5.5", "1"));
+        assertFalse(rig.isCurrent("A"));
+    }
+
+    @Test
     void shouldAskAQuietVenueWhetherItIsThere() throws IOException
     {
         subscribe("symbols=A");
