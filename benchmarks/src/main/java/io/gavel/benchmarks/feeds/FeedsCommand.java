@@ -106,8 +106,10 @@ public final class FeedsCommand extends Benchmark
 
     private Path configure(final Path directory) throws IOException
     {
+        // A gateway that falls behind is to show it, not to drop its backlog.
         final Path feeds = Files.write(directory.resolve("feeds.properties"), List.of(MadeBooks.VENUE + ".kind=kraken",
-            MadeBooks.VENUE + ".symbols=*", MadeBooks.VENUE + ".url=" + venue.listen()));
+            MadeBooks.VENUE + ".symbols=*", MadeBooks.VENUE + ".url=" + venue.listen(),
+            MadeBooks.VENUE + ".silence.seconds=3600"));
         final Properties settings = new Properties();
         settings.putAll(Map.of(GatewayContext.FEEDS, feeds.toString(), GatewayContext.SUBSCRIPTIONS_MAX, "0",
             GatewayContext.DATA_DIR, directory.resolve("data").toString(), GatewayContext.HTTP_PORT, "0"));

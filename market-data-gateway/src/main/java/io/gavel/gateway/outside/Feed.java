@@ -54,6 +54,10 @@ final class Feed implements AutoCloseable
     private long logDueNs;
     private long newestTimeNs;
     private long lagMs = -1;
+    // The least lag of this connection, which has the difference of the two clocks in it.
+    private long leastLagMs;
+    private boolean isLate;
+    private long lateSinceNs;
     private long updates;
     private long resyncs;
     private long unfit;
@@ -111,13 +115,13 @@ final class Feed implements AutoCloseable
             }
             state = State.CONNECTING;
             heardNs = nowNs;
+            leastLagMs = Long.MAX_VALUE;
             handler = config.connector().connect(this);
         }
         final int work = handler.doWork(nowNs);
         if (0 != newestTimeNs)
         {
-            lagMs = Math.max(0, clock.millis() - TimeUnit.NANOSECONDS.toMillis(newestTimeNs));
-            newestTimeNs = 0;
+            checkLag();
         }
         final long limitNs = State.LIVE == state ? silenceNs() : Math.max(silenceNs(), CONNECT_TIMEOUT_NS);
         if (nowNs - heardNs > limitNs)
@@ -125,6 +129,20 @@ final class Feed implements AutoCloseable
             throw new IOException("the venue was silent for " + TimeUnit.NANOSECONDS.toSeconds(limitNs) + " s");
         }
         return work;
+    }
+
+    /** Books that stay far behind are no better than those of a silent venue. A new connection has no backlog. */
+    private void checkLag() throws IOException
+    {
+        lagMs = Math.max(0, clock.millis() - TimeUnit.NANOSECONDS.toMillis(newestTimeNs));
+        newestTimeNs = 0;
+        leastLagMs = Math.min(leastLagMs, lagMs);
+        lateSinceNs = isLate ? lateSinceNs : nowNs;
+        isLate = lagMs - leastLagMs > TimeUnit.NANOSECONDS.toMillis(silenceNs());
+        if (isLate && nowNs - lateSinceNs > silenceNs())
+        {
+            throw new IOException("its updates are " + TimeUnit.MILLISECONDS.toSeconds(lagMs) + " s late");
+        }
     }
 
     /** The cause may name addresses, so only the log has it. */

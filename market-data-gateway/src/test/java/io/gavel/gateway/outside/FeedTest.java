@@ -80,6 +80,24 @@ class FeedTest
     }
 
     @Test
+    void shouldGiveUpAConnectionThatStaysFarBehind()
+    {
+        final String update = DOGE_BOOK.replace("snapshot", "update").replace("'bids'", "'timestamp':'%s','bids'");
+        // The venue's clock is a minute behind ours, which does no harm.
+        for (final int ageSeconds : List.of(60, 60, 60, 66, 61, 66, 66))
+        {
+            rig.pass(4_000);
+            rig.play(update.formatted(FeedRig.NOW.minusSeconds(ageSeconds)));
+            assertTrue(rig.isCurrent(SYMBOL));
+        }
+        rig.pass(4_000);
+        rig.server.send(update.formatted(FeedRig.NOW.minusSeconds(66)).replace('\'', '"'));
+        rig.await(() -> State.STALE == rig.state());
+
+        assertEquals("its updates are 66 s late", rig.status().problem());
+    }
+
+    @Test
     void shouldWaitTwiceAsLongAfterEachRefusal()
     {
         rig.server.isRefusing = true;
