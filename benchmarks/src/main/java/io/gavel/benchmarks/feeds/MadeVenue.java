@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +88,16 @@ final class MadeVenue extends SimpleChannelInboundHandler<TextWebSocketFrame>
                 final int index = Integer.parseInt(symbol.asText().replaceAll("[^0-9]", ""));
                 send(books.snapshot(index, rounds[index]));
             }
+        }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
+    {
+        // The gateway is killed at the end. If it loses the connection before, its feed tells of that.
+        if (!(cause instanceof SocketException))
+        {
+            context.fireExceptionCaught(cause);
         }
     }
 
