@@ -6,9 +6,12 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Listing;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One symbol over all venues: its quote, and the market {@code ALL:SYMBOL}. That market has the trades of all venues,
@@ -19,12 +22,18 @@ final class Consolidation
     private static final Logger LOGGER = System.getLogger(Consolidation.class.getName());
     // The sizes of so many add up without an overflow.
     private static final int VENUES_MAX = 64;
+    // Beyond those of a tick.
+    private static final int VWAP_DECIMALS = 4;
 
     // By name. Invariant: the orders 2i + 1 and 2i + 2 of the book are the bid and offer of the venue at i.
     private final List<VenueTop> tops = new ArrayList<>(2);
     private final OutsideMarkets owner;
     private OutsideMarket all;
     private boolean hasWarned;
+    // The trades of a day in UTC. They are exact also where one does not fit the market's units.
+    private long date;
+    private BigDecimal volume = BigDecimal.ZERO;
+    private BigDecimal notional = BigDecimal.ZERO;
 
     Consolidation(final OutsideMarkets owner, final OutsideMarket all)
     {
@@ -151,6 +160,8 @@ final class Consolidation
 
     void onTrade(final Listing from, final Trade trade)
     {
+        beginDayWhereDue();
+        count(from, trade.priceTicks(), trade.lots());
         final long priceTicks = ticks(from, trade.priceTicks());
         final long lots = lots(from, trade.lots());
         try
@@ -168,7 +179,17 @@ final class Consolidation
     {
         final long priceTicks = ticks(from, change.priceTicks());
         final long lots = change.isBust() || 0 == priceTicks ? 0 : lots(from, change.lots());
-        owner.onTradeChange(all, from.instrumentId(), change.matchId(), priceTicks, lots);
+        final Trade old = owner.onTradeChange(all, from.instrumentId(), change.matchId(), priceTicks, lots);
+        if (null == old)
+        {
+            LOGGER.log(Level.WARNING, "trade " + change.matchId() + " of " + from.symbol() + " has changed, but " +
+                all.instrument().symbol() + " cannot find it among its newest trades, and stays as it is");
+        }
+        else if (TimeUnit.NANOSECONDS.toDays(old.timeNs()) == date)
+        {
+            count(from, change.oldPriceTicks(), -change.oldLots());
+            count(from, change.priceTicks(), change.isBust() ? 0 : change.lots());
+        }
         all.commit(0);
     }
 
@@ -209,16 +230,28 @@ final class Consolidation
 
     ConsolidatedQuote quote()
     {
-        return quote(all.symbol(), tops, all.market());
+        beginDayWhereDue();
+        final int decimals = all.instrument().tick().scale() + VWAP_DECIMALS;
+        return new ConsolidatedQuote(all.symbol(), tops.stream().map(VenueTop::quote).toList(),
+            0 == volume.signum() ? null : notional.divide(volume, decimals, RoundingMode.DOWN), volume);
     }
 
-    /** The quote over some venues, with the day's figures of a market. */
-    static ConsolidatedQuote quote(final String symbol, final List<VenueTop> venues, final Market traded)
+    private void beginDayWhereDue()
     {
-        final DayStatistics day = traded.statistics();
-        final Listing units = traded.instrument();
-        return new ConsolidatedQuote(symbol, venues.stream().map(VenueTop::quote).toList(),
-            0 == day.volumeLots() ? null : units.price(day.vwapTenThousandths()).movePointLeft(4),
-            units.quantity(day.volumeLots()));
+        final long today = TimeUnit.NANOSECONDS.toDays(owner.nowNs());
+        if (today > date)
+        {
+            date = today;
+            volume = BigDecimal.ZERO;
+            notional = BigDecimal.ZERO;
+        }
+    }
+
+    /** Adds to the day's sums, or by lots below 0 takes from them. */
+    private void count(final Listing from, final long priceTicks, final long lots)
+    {
+        final BigDecimal quantity = from.quantity(lots);
+        volume = volume.add(quantity);
+        notional = notional.add(from.price(priceTicks).multiply(quantity));
     }
 }

@@ -27,7 +27,7 @@ public final class OutsideListings
     private static final String FILE_NAME = "outside.markets";
     private static final int VERSION = 1;
     // Above those of any venue.
-    private static final int FIRST_ID = 1 << 20;
+    static final int FIRST_ID = 1 << 20;
     private static final int LISTINGS_MAX = 500_000;
     private static final int LISTINGS_OF_SYMBOL_MAX = 16;
     private static final Pattern LINE = Pattern.compile("(\\w+:\\S+) ([1-9][0-9]{0,17}) ([1-9][0-9]{0,17})");

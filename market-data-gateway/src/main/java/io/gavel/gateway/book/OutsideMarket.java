@@ -137,7 +137,7 @@ public final class OutsideMarket
      */
     public boolean bust(final long tradeId)
     {
-        return owner.onTradeChange(this, 0, tradeId, 0, 0);
+        return null != owner.onTradeChange(this, 0, tradeId, 0, 0);
     }
 
     /** Only a market in continuous trading counts for the consolidated quote. */

@@ -36,8 +36,9 @@ public final class OutsideMarkets
 
     private final Map<String, OutsideMarket> bySymbol = new TreeMap<>();
     private final Map<String, Consolidation> consolidations = new HashMap<>();
-    // Oldest first.
-    private final Map<TradeKey, Trade> changeable = new LinkedHashMap<>();
+    // Oldest first. They are apart, so that a busy feed does not push our own venue's trades out.
+    private final Map<TradeKey, Trade> homeTrades = new LinkedHashMap<>();
+    private final Map<TradeKey, Trade> otherTrades = new LinkedHashMap<>();
     private final MarketListener listener;
     private final Markets home;
     private final OutsideListings listings;
@@ -203,6 +204,11 @@ public final class OutsideMarkets
         return bySymbol.values().stream().map(OutsideMarket::market).toList();
     }
 
+    public boolean isEmpty()
+    {
+        return bySymbol.isEmpty();
+    }
+
     public boolean isAnyCurrent()
     {
         return currentMarkets > 0;
@@ -224,7 +230,11 @@ public final class OutsideMarkets
         }
         final VenueTop alone = new VenueTop(HOME, consolidated);
         alone.update(homeCondition(consolidated));
-        return Consolidation.quote(consolidated.instrument().symbol(), List.of(alone), consolidated);
+        final Listing units = consolidated.instrument();
+        final DayStatistics day = consolidated.statistics();
+        return new ConsolidatedQuote(units.symbol(), List.of(alone.quote()),
+            0 == day.volumeLots() ? null : units.price(day.vwapTenThousandths()).movePointLeft(4),
+            units.quantity(day.volumeLots()));
     }
 
     /** Our own venue is live or not. Any of its markets may be another one than before. */
@@ -323,6 +333,7 @@ public final class OutsideMarkets
         final Market market = outside.market();
         market.touch(trade.matchId(), market.timeNs());
         market.onTrade(trade);
+        final Map<TradeKey, Trade> changeable = changeable(sourceId);
         changeable.put(new TradeKey(market.instrument().instrumentId(), sourceId, tradeId), trade);
         if (changeable.size() > CHANGEABLE_TRADES_MAX)
         {
@@ -338,22 +349,27 @@ public final class OutsideMarkets
         }
     }
 
-    /** Corrects a trade, or busts it by 0 lots; false where it is not known. */
-    boolean onTradeChange(
+    private Map<TradeKey, Trade> changeable(final int sourceId)
+    {
+        return 0 < sourceId && sourceId < OutsideListings.FIRST_ID ? homeTrades : otherTrades;
+    }
+
+    /** Corrects a trade, or busts it by 0 lots. Returns it as it was, or null where it is not known. */
+    Trade onTradeChange(
         final OutsideMarket outside, final int sourceId, final long tradeId, final long priceTicks, final long lots)
     {
         final Market market = outside.market();
         final TradeKey key = new TradeKey(market.instrument().instrumentId(), sourceId, tradeId);
-        final Trade old = changeable.get(key);
+        final Trade old = changeable(sourceId).get(key);
         if (null == old || old.isBusted())
         {
-            return false;
+            return null;
         }
         final boolean isBust = 0 == lots;
         final long id = nextId();
         final TradeChange change = new TradeChange(isBust, old.matchId(), old.priceTicks(), old.lots(),
             isBust ? old.priceTicks() : priceTicks, isBust ? old.lots() : lots, timeNsOf(id));
-        changeable.put(key, old.after(change));
+        changeable(sourceId).put(key, old.after(change));
         market.touch(id, market.timeNs());
         market.onTradeChange(change);
         market.day().restate(TimeUnit.NANOSECONDS.toDays(old.timeNs()), change);
@@ -365,7 +381,7 @@ public final class OutsideMarkets
         {
             outside.consolidation.onTradeChange(market.instrument(), change);
         }
-        return true;
+        return old;
     }
 
     void onCommit(final OutsideMarket outside, final long timeNs)

@@ -47,7 +47,8 @@ public final class Republisher implements EventListener, MarketListener
     private static final Logger LOGGER = System.getLogger(Republisher.class.getName());
     private static final int QUESTIONS_MAX = 16 * 1024;
     private static final int QUESTIONS_PER_DUTY_CYCLE = 64;
-    private static final int BINARY_SYMBOL_LENGTH_MAX = 16;
+    private static final int OWN_SYMBOL_LENGTH_MAX = 16;
+    private static final long LATE_TRADE_MAX_MS = 5_000;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Markets markets = new Markets(this);
@@ -351,8 +352,9 @@ public final class Republisher implements EventListener, MarketListener
         {
             outsideHistory.onTrade(market, trade);
         }
-        else if (wasLive)
+        else if (isLive() || wasLive && clock.millis() - trade.timeNs() / 1_000_000 < LATE_TRADE_MAX_MS)
         {
+            // It gets the time of now there, so one that is caught up with much later would be a false last price.
             outside.onHomeTrade(market, trade);
         }
     }
@@ -486,9 +488,21 @@ public final class Republisher implements EventListener, MarketListener
         return market;
     }
 
+    /** Whether only our own venue could list a symbol. */
+    private boolean isOwn(final String symbol)
+    {
+        return hasVenue && (outside.isEmpty() || !OutsideMarkets.isOutside(symbol));
+    }
+
     private ApiException unknownSymbol(final String symbol)
     {
-        if (OutsideMarkets.isOutside(symbol) || !hasVenue)
+        if (outside.isEmpty() && hasVenue && OutsideMarkets.isOutside(symbol) &&
+            symbol.length() > OWN_SYMBOL_LENGTH_MAX)
+        {
+            return ApiException.invalidParameter(
+                "symbol of " + symbol.length() + " characters: expected at most " + OWN_SYMBOL_LENGTH_MAX);
+        }
+        if (!isOwn(symbol))
         {
             return new ApiException(404, "UNKNOWN_SYMBOL",
                 "no market '" + symbol + "' is known here: GET /v1/instruments?outside=1 lists those that are");
@@ -531,7 +545,7 @@ public final class Republisher implements EventListener, MarketListener
     /** As {@link #requireFresh(long)} for a symbol of our own venue. Others only say that they are stale. */
     public void requireFresh(final String symbol, final long staleMaxMs)
     {
-        if (hasVenue && !OutsideMarkets.isOutside(symbol))
+        if (isOwn(symbol))
         {
             requireFresh(staleMaxMs);
         }
@@ -598,11 +612,9 @@ public final class Republisher implements EventListener, MarketListener
         }
         final Collection<Market> asked = symbols.isEmpty() ? all(channel) :
             symbols.stream().map(symbol -> market(channel, symbol)).toList();
-        if (StreamFormat.JSON != client.format() && (isConsolidated ||
-            asked.stream().anyMatch(market -> market.instrument().symbol().length() > BINARY_SYMBOL_LENGTH_MAX)))
+        if (StreamFormat.JSON != client.format() && (isConsolidated || asked.stream().anyMatch(Market::isOutside)))
         {
-            throw ApiException.invalidParameter("a binary message holds no consolidated quote, and no symbol of more " +
-                "than " + BINARY_SYMBOL_LENGTH_MAX + " characters: use JSON");
+            throw ApiException.invalidParameter("other venues and consolidated quotes are not binary: use JSON");
         }
         final List<StreamClient.Start> starts = new ArrayList<>();
         for (final Market market : asked)

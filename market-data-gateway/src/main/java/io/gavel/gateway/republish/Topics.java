@@ -333,8 +333,7 @@ final class Topics
                 head -> messages.trades(head, market.trades().newest(NEWEST_TRADES)));
             case AUCTIONS -> new EventsTopic(market, key, epoch, messages,
                 head -> messages.auctions(head, market.auctions().newest(AuctionHistory.CAPACITY)));
-            case STATUS -> market.isOutside() && messages instanceof JsonMessages text ?
-                outsideStatus(market, key, text) :
+            case STATUS -> market.isOutside() ? outsideStatus(market, key, (JsonMessages)messages) :
                 new DocumentTopic<>(market, key, epoch, messages, Market::state, messages::state);
             case CONSOLIDATED -> new DocumentTopic<>(market, key, epoch, messages, outside::quote,
                 (head, quote) -> ((JsonMessages)messages).document(head, json -> ConsolidatedJson.quote(json, quote)));

@@ -286,6 +286,23 @@ class ConsolidatedQuoteTest
     }
 
     @Test
+    void shouldLeaveOutOurTradesThatComeLate()
+    {
+        outside.list("EAST", "AAPL", 2, 0);
+        events.instrument(AAPL, "AAPL", 1).added(AAPL, 1, Side.BUY, 10_001, 5);
+        publish();
+        republisher.onStateChange(FeedState.LIVE, 0);
+        events.executed(AAPL, 1, Side.SELL, 10_001, 1, 4);
+        publish();
+
+        republisher.onStateChange(FeedState.CATCHING_UP, 0);
+        events.executed(AAPL, 1, Side.SELL, 10_001, 2, 2);
+        publish();
+
+        assertEquals(BigDecimal.ONE, quote().volume());
+    }
+
+    @Test
     void shouldBeLiveWithoutAVenueWhileAnOutsideMarketIsCurrent()
     {
         republisher.withoutVenue();
