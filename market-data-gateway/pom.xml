@@ -128,18 +128,6 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.paritytrading.nassau</groupId>
-      <artifactId>nassau-core</artifactId>
-      <version>${nassau.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.paritytrading.juncture</groupId>
-      <artifactId>juncture-nasdaq</artifactId>
-      <version>${juncture.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -154,7 +154,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         }
     }
 
-    void onGap(final long endNs)
+    private void onGap(final long endNs)
     {
         try
         {

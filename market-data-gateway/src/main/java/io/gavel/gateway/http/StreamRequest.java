@@ -84,10 +84,10 @@ record StreamRequest(
 
     private static String symbol(final String text)
     {
-        if (text.isEmpty() || text.length() > RestRequest.symbolLengthMax(text))
+        if (text.isEmpty() || text.length() > RestRequest.SYMBOL_LENGTH_MAX)
         {
             throw ApiException.invalidParameter("symbol of " + text.length() + " characters: expected 1 to " +
-                RestRequest.symbolLengthMax(text));
+                RestRequest.SYMBOL_LENGTH_MAX);
         }
         return text;
     }
