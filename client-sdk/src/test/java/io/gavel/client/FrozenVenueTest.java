@@ -2,8 +2,10 @@ package io.gavel.client;
 
 import static io.gavel.client.TradingVenue.done;
 import static io.gavel.client.TradingVenue.get;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.FrozenNode;
@@ -23,7 +25,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -37,8 +42,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * This build goes on from the node, the backup and the journal of release 113992e2. No assertion depends on the date:
- * the instruments with a calendar have no open orders.
+ * This build goes on from the nodes, the backup and the journal of releases. The instruments with a calendar have no
+ * open orders. Where days roll, the frozen day is over, so its orders expire as soon as the node leads.
  */
 @Tag("frozen")
 @Tag("slow")
@@ -82,15 +87,27 @@ class FrozenVenueTest
     {
         startReleasedNode();
 
-        assertTradesOn();
+        assertTradesOn(frozen.accounts());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"54a03c10", "a01094dd", "c9960e7b", "1ead895e"})
+    @ValueSource(strings = {"54a03c10", "a01094dd"})
     void shouldStartOnTheNodeOfALaterReleaseAndTrade(final String release) throws IOException
     {
         frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);
         shouldStartOnTheReleasedNodeAndTrade();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c9960e7b", "1ead895e"})
+    void shouldEndTheFrozenDayOfAReleaseWhoseDaysRollAndTrade(final String release) throws IOException
+    {
+        frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);
+        final List<String> expected = withoutDayOrders(frozen.accounts());
+        assertNotEquals(frozen.accounts(), expected);
+        startReleasedNode();
+
+        assertTradesOn(expected);
     }
 
     @Test
@@ -104,7 +121,7 @@ class FrozenVenueTest
         assertEquals(frozen.hash("businessHash"), Long.parseUnsignedLong(restored.businessHash(), 16));
         start();
 
-        assertTradesOn();
+        assertTradesOn(frozen.accounts());
     }
 
     @Test
@@ -157,12 +174,13 @@ class FrozenVenueTest
         cluster.awaitLeader();
     }
 
-    private void assertTradesOn() throws IOException
+    private void assertTradesOn(final List<String> expectedAccounts) throws IOException
     {
         try (GavelClient operator = GavelClient.connect(context("operator"));
             GavelClient alice = GavelClient.connect(context("alice")))
         {
-            assertIterableEquals(frozen.accounts(), accounts(operator));
+            await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertIterableEquals(expectedAccounts, accounts(operator)));
 
             // The seller is an order of the snapshot.
             final BigDecimal before = shares(alice, ALICE_ACCOUNT);
@@ -246,6 +264,30 @@ class FrozenVenueTest
             }
         }
         return lines;
+    }
+
+    // Each account's balances stand before its orders. All day orders are in instruments with two decimals.
+    private static List<String> withoutDayOrders(final List<String> accounts)
+    {
+        final List<String[]> kept = new ArrayList<>();
+        final Map<String, String[]> balances = new HashMap<>();
+        for (final String line : accounts)
+        {
+            final String[] fields = line.substring(1, line.length() - 1).split(", ");
+            if ("order".equals(fields[1]) && Set.of("DAY", "AT_THE_CLOSE").contains(fields[7]))
+            {
+                final String[] balance = balances.get("BUY".equals(fields[5]) ? "USD" : fields[2]);
+                final BigDecimal released = BigDecimal.valueOf(Long.parseLong(fields[fields.length - 1]), 2);
+                balance[4] = new BigDecimal(balance[4]).subtract(released).toPlainString();
+                continue;
+            }
+            if ("balance".equals(fields[1]))
+            {
+                balances.put(fields[2], fields);
+            }
+            kept.add(fields);
+        }
+        return kept.stream().map(Arrays::toString).toList();
     }
 
     private static String line(final Object... fields)
