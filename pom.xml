@@ -44,6 +44,8 @@
     <chronicle-map.version>2026.1</chronicle-map.version>
     <chronicle-core.version>2026.3</chronicle-core.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <nassau.version>1.0.0</nassau.version>
+    <juncture.version>1.0.0</juncture.version>
     <jackson.version>2.18.3</jackson.version>
     <javalin.version>7.3.0</javalin.version>
     <!-- The one that Javalin brings. -->

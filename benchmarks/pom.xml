@@ -99,6 +99,16 @@
       <version>${slf4j.version}</version>
     </dependency>
     <dependency>
+      <groupId>com.paritytrading.nassau</groupId>
+      <artifactId>nassau-core</artifactId>
+      <version>${nassau.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.paritytrading.juncture</groupId>
+      <artifactId>juncture-nasdaq</artifactId>
+      <version>${juncture.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.paritytrading.parity</groupId>
       <artifactId>parity-match</artifactId>
       <version>0.7.0</version>

@@ -128,6 +128,18 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.paritytrading.nassau</groupId>
+      <artifactId>nassau-core</artifactId>
+      <version>${nassau.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.paritytrading.juncture</groupId>
+      <artifactId>juncture-nasdaq</artifactId>
+      <version>${juncture.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

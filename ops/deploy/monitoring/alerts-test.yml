@@ -54,3 +54,19 @@ tests:
         eval_time: 6m
         exp_samples:
           - {labels: '{alertname="GavelKafkaLagging", instance="k"}', value: 1}
+  - name: feed K is lost after two minutes, and feed B is late and lacks a book
+    interval: 1m
+    input_series:
+      - {series: 'gavel_outside_live{feed="K"}', values: 1+0x2 0+0x17}
+      - {series: 'gavel_outside_stale_symbols{feed="K"}', values: 0+0x2 9+0x17}
+      - {series: 'gavel_outside_live{feed="B"}', values: 1+0x20}
+      - {series: 'gavel_outside_stale_symbols{feed="B"}', values: 1+0x20}
+      - {series: 'gavel_outside_lag_seconds{feed="B"}', values: 0+0x2 3+0x17}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: count by (alertname, feed) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="GavelOutsideFeedStale", feed="K"}', value: 1}
+          - {labels: '{alertname="GavelOutsideSymbolsStale", feed="B"}', value: 1}
+          - {labels: '{alertname="GavelOutsideFeedLagging", feed="B"}', value: 1}

@@ -134,6 +134,30 @@ groups:
           summary: Process {{ $labels.instance }} gets its events more than two seconds late.
           action: Look at its CPU and its clock, or add a gateway.
 
+      - alert: GavelOutsideFeedStale
+        expr: avg_over_time(gavel_outside_live[2m]) < 0.5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.instance }} has lost the feed of {{ $labels.feed }}.
+          action: Read the problem at /v1/feeds, and the gateway's log.
+
+      - alert: GavelOutsideSymbolsStale
+        expr: gavel_outside_stale_symbols > 0 and gavel_outside_live == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.instance }} has no current book of some symbols of {{ $labels.feed }}.
+          action: Read the stale symbols and the problem at /v1/feeds.
+
+      - alert: GavelOutsideFeedLagging
+        expr: gavel_outside_lag_seconds > 2
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.instance }} gets the updates of {{ $labels.feed }} more than two seconds late.
+          action: Look at its CPU and its clock, or follow fewer symbols.
+
       # A reporter that stops and is started again is seen only now and then.
       - alert: GavelReporterStalled
         expr: max_over_time(gavel_database_event_seq{process="reporter"}[10m]) < on (venue) group_left max by (venue) (gavel_engine_event_seq offset 10m)

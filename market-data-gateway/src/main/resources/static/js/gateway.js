@@ -152,15 +152,15 @@ export function isAskingAgain()
     return cutOff.size > 0;
 }
 
-/** Every instrument of the venue, by symbol. */
+/** Every instrument of the venue and of other venues, by symbol. */
 export async function instruments()
 {
     const all = [];
-    for (let path = '/v1/instruments'; path;)
+    for (let path = '/v1/instruments?outside=1'; path;)
     {
         const page = await get(path);
         all.push(...page.instruments);
-        path = page.next && '/v1/instruments?cursor=' + encodeURIComponent(page.next);
+        path = page.next && '/v1/instruments?outside=1&cursor=' + encodeURIComponent(page.next);
     }
     return all;
 }

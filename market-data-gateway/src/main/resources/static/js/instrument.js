@@ -18,14 +18,14 @@ export class InstrumentStrip
         const last = formatNumber(market.last(), decimals);
         const texts = {
             symbol: market.symbol,
-            terms: instrument.quote + ' · tick ' + formatNumber(instrument.tickSize, decimals) +
+            terms: market.label() + ' · tick ' + formatNumber(instrument.tickSize, decimals) +
                 ' · lot ' + formatNumber(instrument.lotSize, market.sizeDecimals),
             last,
             change: change.absolute ? change.absolute + ' (' + change.percent + ')' : '',
             bid: this.quote(market.best('bids'), decimals),
             ask: this.quote(market.best('asks'), decimals),
             phase: phaseName(market.phase()),
-            notice: phaseNotice(market.symbol, market.status),
+            notice: market.isOutside() ? '' : phaseNotice(market.symbol, market.status),
             indicative: indicativeText(market),
             open: formatNumber(day?.open, decimals),
             high: formatNumber(day?.high, decimals),

@@ -9,11 +9,13 @@ import {Market} from './market.js';
 import {panelsOf} from './panels.js';
 import {Toasts} from './toasts.js';
 import {Desk} from './trading/desk.js';
+import {plainSymbol} from './venues.js';
 import {Views} from './views.js';
 
 const BOOK = 'book.l2';
 const DEPTH = 100;
 const DAYS = 'candles.1d';
+const CONSOLIDATED = 'consolidated';
 const TREND_CANDLES = 96;
 const TREND_EVERY_MS = 900000;
 const STATUS_EVERY_MS = 2000;
@@ -22,6 +24,7 @@ const SILENT_MAX_MS = 20000;
 const REVIEW_AFTER_MS = 300;
 
 const byId = id => document.getElementById(id);
+const ownFirst = (a, b) => a.isOutside() - b.isOutside() || (a.symbol < b.symbol ? -1 : 1);
 
 /** The page and everything that it shows. */
 class MarketPage
@@ -32,6 +35,9 @@ class MarketPage
         this.visible = new Set();
         this.dirty = new Set();
         this.selected = null;
+        // The selected symbol without its venue where another venue lists it, and its quote over all venues.
+        this.consolidated = null;
+        this.bestPrices = null;
         this.instrumentsKnown = false;
         this.stale = true;
         this.polling = false;
@@ -131,7 +137,10 @@ class MarketPage
 
     onMessage(message)
     {
-        this.panels.status.takeEventSeq(message.eventSeq);
+        if (CONSOLIDATED !== message.channel && !this.markets.get(message.symbol)?.isOutside())
+        {
+            this.panels.status.takeEventSeq(message.eventSeq);
+        }
         if ('error' === message.type || 'status' === message.channel)
         {
             this.panels.status.takeAnswer();
@@ -149,9 +158,22 @@ class MarketPage
         {
             this.panels.alerts.take(message);
         }
+        else if (CONSOLIDATED === message.channel)
+        {
+            this.onBestPrices(message);
+        }
         else if (this.markets.has(message.symbol))
         {
             this.onMarket(this.markets.get(message.symbol), message);
+        }
+    }
+
+    onBestPrices(message)
+    {
+        if (message.symbol === this.consolidated)
+        {
+            this.bestPrices = message;
+            this.touch(this.market());
         }
     }
 
@@ -314,7 +336,7 @@ class MarketPage
         if (!this.instrumentsKnown || this.markets.size > before)
         {
             this.instrumentsKnown = true;
-            const sorted = [...this.markets.values()].sort((a, b) => a.symbol < b.symbol ? -1 : 1);
+            const sorted = [...this.markets.values()].sort(ownFirst);
             this.panels.symbols.show(sorted);
             sorted.forEach(market => this.touch(market));
             this.onHash();
@@ -345,8 +367,26 @@ class MarketPage
         {
             ['trades', 'status', 'candles.' + this.panels.candles.interval].forEach(name => names.add(name));
         }
+        if (symbol === this.consolidated)
+        {
+            names.add(CONSOLIDATED);
+        }
         this.connection.want(symbol, [
             ...(isSelected ? [{channel: BOOK, depth: DEPTH}] : []), ...[...names].map(channel => ({channel}))]);
+    }
+
+    /** Follows the quote over all venues of the selected symbol, where there is another venue. */
+    followVenues()
+    {
+        const before = this.consolidated;
+        const plain = plainSymbol(this.selected ?? '');
+        this.consolidated = this.markets.has('ALL:' + plain) ? plain : null;
+        document.body.dataset.outside = String(Boolean(this.market()?.isOutside()));
+        if (before !== this.consolidated)
+        {
+            this.bestPrices = null;
+            [before, this.consolidated].filter(symbol => null !== symbol).forEach(symbol => this.subscribe(symbol));
+        }
     }
 
     onVisible(symbol, visible)
@@ -383,7 +423,7 @@ class MarketPage
             return;
         }
         const asked = address.asked();
-        const symbols = [...this.markets.keys()].sort();
+        const symbols = [...this.markets.values()].sort(ownFirst).map(market => market.symbol);
         const symbol = address.find(asked, symbols, this.selected);
         if (0 === symbols.length)
         {
@@ -406,6 +446,7 @@ class MarketPage
         const before = this.selected;
         this.selected = symbol;
         this.panels.symbols.select(symbol);
+        this.followVenues();
         if (symbol === before)
         {
             return;
@@ -450,6 +491,7 @@ class MarketPage
     drawStatus()
     {
         this.panels.status.loading = this.isLoading();
+        this.panels.status.outside = this.market()?.isOutside() ? this.market().status?.condition ?? 'CURRENT' : null;
         this.panels.status.draw();
         const stale = this.panels.status.isStale();
         if (this.stale && !stale && null !== this.market())
@@ -480,10 +522,13 @@ class MarketPage
         if (null !== market && touched.includes(market))
         {
             this.panels.strip.draw(market);
+            this.panels.venues.draw(
+                this.bestPrices, market.symbol, this.markets.get('ALL:' + this.consolidated)?.decimals);
             this.panels.ladder.draw(market);
             this.panels.depth.draw(market);
             this.desk?.show(market);
-            byId('book-seq').textContent = market.book.isLive() ? 'event ' + formatNumber(market.book.eventSeq) : '';
+            byId('book-seq').textContent =
+                market.book.isLive() && !market.isOutside() ? 'event ' + formatNumber(market.book.eventSeq) : '';
             this.panels.tape.draw();
         }
     }

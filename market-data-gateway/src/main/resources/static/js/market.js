@@ -29,6 +29,18 @@ export class Market
         this.sizeDecimals = decimalsOf(instrument.lotSize);
     }
 
+    /** Whether it is another venue's market, or a consolidated one. */
+    isOutside()
+    {
+        return undefined !== this.instrument.venue;
+    }
+
+    /** What it is paid in, or whose market it is where it is not ours. */
+    label()
+    {
+        return 'ALL' === this.instrument.venue ? 'All venues' : this.instrument.venue ?? this.instrument.quote;
+    }
+
     /** The phase of the trading day; the list of instruments knows it less well than the state. */
     phase()
     {

@@ -9,6 +9,7 @@ import {PriceLines} from './pricelines.js';
 import {Status} from './status.js';
 import {SymbolList} from './symbols.js';
 import {Tape} from './trades.js';
+import {Venues} from './venues.js';
 
 /** Levels of each side that the ladder shows. */
 const DEPTH = 15;
@@ -47,6 +48,7 @@ export function panelsOf(listener)
         ladder: new Ladder(document.getElementById('ladder'), DEPTH),
         depth: new Depth(document.getElementById('depth-chart'), document.getElementById('depth-legend')),
         tape: new Tape(tape.rows, tape.empty),
+        venues: new Venues(document.getElementById('venues'), document.getElementById('venues-rows')),
         candles,
         lines,
         alerts

@@ -6,7 +6,7 @@ import {isAskingAgain} from './gateway.js';
 
 const BADGES = {
     LIVE: 'Live', CATCHING_UP: 'Catching up', DISCONNECTED: 'Disconnected', CONNECTING: 'Connecting',
-    RECONNECTING: 'Reconnecting', LOADING: 'Loading', BEHIND: 'Behind'
+    RECONNECTING: 'Reconnecting', LOADING: 'Loading', BEHIND: 'Behind', STALE: 'Stale', GAPPED: 'Resyncing'
 };
 const DELAY_MAX_MS = 3000;
 
@@ -21,6 +21,8 @@ export class Status
         this.parts = parts;
         this.link = Link.CONNECTING;
         this.feed = null;
+        // The condition of the market shown where it is another venue's, which then stands for the feed; else null.
+        this.outside = null;
         this.node = null;
         this.eventSeq = 0;
         this.retryAtMs = 0;
@@ -74,7 +76,7 @@ export class Status
     {
         if (Link.OPEN === this.link && null !== this.feed)
         {
-            return this.feed;
+            return 'CURRENT' === this.outside ? 'LIVE' : this.outside ?? this.feed;
         }
         return this.everOpen || this.attempts > 0 ? 'RECONNECTING' : 'CONNECTING';
     }
@@ -157,6 +159,8 @@ export class Status
             BEHIND: 'The line to the gateway is slow: prices come ' + Math.round(this.delayMs() / 1000) + ' s late.',
             LOADING: asksAgain ? 'The line to the gateway is slow: some answers were cut off, and are asked for again.' : '',
             DISCONNECTED: 'The gateway has lost the venue and is looking for another node.' + known,
+            STALE: 'The feed of this market is silent or down. Prices are the last known.',
+            GAPPED: 'The feed of this market has missed an update, and its book is fetched anew.',
             RECONNECTING: 'This page has lost the gateway.' + known +
                 (waiting ? ' Next attempt in ' + seconds + ' s (attempt ' + this.attempts + ').' : ' Connecting …')
         }[state] ?? '';

@@ -4,6 +4,7 @@ import {CONTINUOUS, phaseName, phaseWord} from './phase.js';
 import {formatChange, formatNumber} from './format.js';
 import {Sparkline} from './sparkline.js';
 import {tint} from './tint.js';
+import {plainSymbol} from './venues.js';
 
 /** Draws one link for each symbol, and tells which of them are in view. */
 export class SymbolList
@@ -62,7 +63,7 @@ export class SymbolList
             cells[name] = document.createElement('span');
             cells[name].className = className;
         }
-        cells.symbol.textContent = market.symbol;
+        cells.symbol.textContent = plainSymbol(market.symbol);
         const spark = new Sparkline();
         link.append(this.group(cells.symbol, cells.quote), spark.node, this.group(cells.last, cells.change));
         item.append(link);
@@ -88,7 +89,7 @@ export class SymbolList
         const phase = CONTINUOUS === market.phase() ? '' : phaseName(market.phase());
         const range = null === price ? '' : "day's range " + formatNumber(market.day.low, market.decimals) + ' to ' +
             formatNumber(market.day.high, market.decimals);
-        cells.quote.textContent = market.instrument.quote + (phase ? ' · ' + phaseWord(market.phase()) : '');
+        cells.quote.textContent = market.label() + (phase ? ' · ' + phaseWord(market.phase()) : '');
         cells.quote.dataset.phase = market.phase();
         cells.last.textContent = last;
         cells.change.textContent = change.percent;

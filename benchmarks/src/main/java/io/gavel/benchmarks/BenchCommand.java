@@ -9,9 +9,11 @@ import io.gavel.benchmarks.engine.EngineCommand;
 import io.gavel.benchmarks.engine.GrowthCommand;
 import io.gavel.benchmarks.failover.FailoverCommand;
 import io.gavel.benchmarks.fanout.FanoutCommand;
+import io.gavel.benchmarks.feeds.FeedsCommand;
 import io.gavel.benchmarks.fix.FixCommand;
 import io.gavel.benchmarks.idle.IdleCommand;
 import io.gavel.benchmarks.ipc.IpcCommand;
+import io.gavel.benchmarks.itch.ItchCommand;
 import io.gavel.benchmarks.observed.ObservedCommand;
 import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.reports.ReportsCommand;
@@ -24,9 +26,9 @@ import picocli.CommandLine.Command;
 /** Holds the benchmarks. */
 @Command(name = "bench", description = "Measure the exchange, with its answers checked.",
     subcommands = {AlertsCommand.class, AllCommand.class, ClusterCommand.class, DayCommand.class,
-        DurabilityCommand.class, EngineCommand.class,
+        DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
-        IdleCommand.class, IpcCommand.class, ObservedCommand.class,
+        IdleCommand.class, IpcCommand.class, ItchCommand.class, ObservedCommand.class,
         RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class})
 public final class BenchCommand extends CommandGroup
 {

@@ -4,6 +4,7 @@ import io.gavel.chaos.drill.catalog.DrillCatalog;
 import io.gavel.cluster.config.NodeProfile;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.VenueOptions;
 import org.junit.jupiter.api.Tag;
@@ -83,15 +84,20 @@ class ReferencePagesTest
         }
         page.append("\n## Keys of a gateway\n");
         table("key", "meaning", "default");
-        final String source = Files.readString(GATEWAY);
-        for (final Field key : GatewayContext.class.getFields())
+        gatewayKeys(GatewayContext.class, Files.readString(GATEWAY));
+        gatewayKeys(ItchSettings.class, Files.readString(GATEWAY.resolveSibling("itch/ItchSettings.java")));
+        check("configuration.md");
+    }
+
+    private void gatewayKeys(final Class<?> owner, final String source) throws IllegalAccessException
+    {
+        for (final Field key : owner.getFields())
         {
             // The default is the literal beside the key where the source first reads it.
             final Matcher read = Pattern.compile("\\(" + key.getName() + ", (\"[^\"]*\"|[\\d_]+)").matcher(source);
             row(code((String)key.get(null)), comment(source, key.getName()),
                 read.find() ? code(read.group(1).replaceAll("[\"_]", "")) : "");
         }
-        check("configuration.md");
     }
 
     private void command(final String name, final CommandSpec spec)

@@ -112,6 +112,12 @@ public final class GoldenScript implements EngineOutput
         return lines;
     }
 
+    /** Writes the records of a snapshot. */
+    public void writeSnapshot(final SnapshotOutput output)
+    {
+        exchange.writeSnapshot(output);
+    }
+
     private void restart()
     {
         final Exchange before = exchange;

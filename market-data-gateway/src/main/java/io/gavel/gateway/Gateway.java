@@ -4,14 +4,17 @@ import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.book.CheckpointFile;
+import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
-import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.History;
+import io.gavel.gateway.history.OutsideHistory;
 import io.gavel.gateway.http.HttpServer;
+import io.gavel.gateway.itch.ItchLine;
+import io.gavel.gateway.outside.Feeds;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
@@ -32,10 +35,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A running gateway: the event stream in, books, trades, candles and quotes out. It holds no authority, and can be
@@ -58,13 +65,17 @@ public final class Gateway implements Monitored, AutoCloseable
     private final GatewayContext context;
     private FileChannel lock;
     private History history;
+    private OutsideHistory outsideHistory = new OutsideHistory();
+    private Republisher republisher;
     private NamedConsumer consumer;
     private FeedDriver driver;
     private AgentRunner runner;
     private HttpServer server;
+    private ItchLine itch;
     private MonitorServer monitor;
     private AlertAccess alerts = AlertAccess.NONE;
     private FeedCounters counters;
+    private Feeds feeds;
     private boolean isClosed;
 
     private Gateway(final GatewayContext context)
@@ -95,33 +106,76 @@ public final class Gateway implements Monitored, AutoCloseable
 
     private void start()
     {
+        itch = new ItchLine(context.itch(), context.dataDir());
         inspectDataDir();
         lock = lockDataDir();
-        driver = launchDriver();
-        history = openHistory();
-        driver.feeds(history.sleeper());
-        final Republisher republisher = new Republisher(history, context.clock());
-        final CheckpointFile checkpoints = new CheckpointFile(context.dataDir(), republisher.markets());
-        final Checkpoint from = checkpoints.restore();
+        final OutsideListings listings = openOutside();
+        if (null != context.members())
+        {
+            driver = launchDriver();
+            history = openHistory();
+            driver.feeds(history.sleeper());
+        }
+        republisher = new Republisher(history, context.clock(), listings, outsideHistory);
         alerts = context.openAlerts();
         if (null != alerts.desk())
         {
             republisher.add(alerts.desk());
+        }
+        feeds = new Feeds(context.feeds(), republisher);
+        final Agent agent = null == context.members() ? followOthersAlone() : followVenue();
+        runner = new AgentRunner(
+            republisher.sleeper(), (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null, agent);
+        server = openServer(republisher);
+        AgentRunner.startOnThread(runner);
+        monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
+        writePort();
+    }
+
+    private Agent followVenue()
+    {
+        final CheckpointFile checkpoints = new CheckpointFile(context.dataDir(), republisher.markets());
+        final Checkpoint from = checkpoints.restore();
+        if (null != alerts.desk())
+        {
             republisher.markets().all().forEach(alerts.desk()::remember);
         }
         final EventFeed feed = new EventFeed(new EventFeed.Context()
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged());
         counters = feed.counters();
+        itch.start(driver, context.members(), context.credentials());
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
-            () -> Math.min(checkpoints.position(), history.position()));
-        runner = new AgentRunner(driver.feeds(republisher.sleeper()),
-            (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null,
-            new FeedThread(feed, republisher, checkpoints, feed::checkpoint, alerts.desk()));
-        server = openServer(republisher);
-        AgentRunner.startOnThread(runner);
-        monitor = 0 == context.metricsAddress().getPort() ? null : openMonitor();
-        writePort();
+            () -> Math.min(Math.min(checkpoints.position(), history.position()), itch.position()));
+        driver.feeds(republisher.sleeper());
+        return new FeedThread(feed, feeds, republisher, checkpoints, feed::checkpoint, alerts.desk());
+    }
+
+    private Agent followOthersAlone()
+    {
+        republisher.withoutVenue();
+        counters = new FeedCounters();
+        return new OutsideThread(feeds, republisher);
+    }
+
+    /** Opens what is kept of other venues, where it follows any. */
+    private OutsideListings openOutside()
+    {
+        if (context.feeds().isEmpty())
+        {
+            return new OutsideListings();
+        }
+        try
+        {
+            final OutsideListings listings = new OutsideListings(context.dataDir());
+            outsideHistory = OutsideHistory.launch(context.dataDir(), context.historyUrl(), context.historyRetention());
+            return listings;
+        }
+        catch (final IOException e)
+        {
+            throw new GatewayConfigurationException(
+                GatewayContext.DATA_DIR + "='" + context.dataDir() + "': " + e.getMessage(), e);
+        }
     }
 
     /** One refused file leaves all others as they are, too. */
@@ -219,7 +273,7 @@ public final class Gateway implements Monitored, AutoCloseable
     {
         try
         {
-            return new HttpServer(context.http(), republisher, counters, alerts);
+            return new HttpServer(context.http(), republisher, counters, alerts, List.of(itch.route(), feeds.route()));
         }
         catch (final IOException e)
         {
@@ -248,6 +302,7 @@ public final class Gateway implements Monitored, AutoCloseable
     /** Feed, republisher and checkpoints on one thread. */
     private record FeedThread(
         EventFeed feed,
+        Feeds feeds,
         Republisher republisher,
         CheckpointFile checkpoints,
         Supplier<Checkpoint> place,
@@ -263,7 +318,7 @@ public final class Gateway implements Monitored, AutoCloseable
         @Override
         public int doWork()
         {
-            final int work = feed.doWork() + republisher.doWork();
+            final int work = feed.doWork() + feeds.doWork() + republisher.doWork();
             return work + (isAlertsBehind() ? 0 : checkpoints.doWork(place));
         }
 
@@ -277,6 +332,7 @@ public final class Gateway implements Monitored, AutoCloseable
         public void onClose()
         {
             feed.onClose();
+            feeds.close();
             republisher.onClose();
             while (isAlertsBehind() && !alerts.isClosed())
             {
@@ -295,6 +351,29 @@ public final class Gateway implements Monitored, AutoCloseable
         }
     }
 
+    /** The feed's thread of a gateway that has no venue of its own. */
+    private record OutsideThread(Feeds feeds, Republisher republisher) implements Agent
+    {
+        @Override
+        public int doWork()
+        {
+            return feeds.doWork() + republisher.doWork();
+        }
+
+        @Override
+        public void onClose()
+        {
+            feeds.close();
+            republisher.onClose();
+        }
+
+        @Override
+        public String roleName()
+        {
+            return "event-feed";
+        }
+    }
+
     /** Where it serves: {@code http://host:port/}, or https where it has a certificate. */
     public String url()
     {
@@ -304,7 +383,10 @@ public final class Gateway implements Monitored, AutoCloseable
     /** Completes once a newer build has locked this one out of a shared history. The process should end then. */
     public CompletionStage<UnknownFormatException> refusal()
     {
-        return history.refusal();
+        final CompletableFuture<UnknownFormatException> first = new CompletableFuture<>();
+        Stream.of(history, outsideHistory.history()).filter(Objects::nonNull)
+            .forEach(each -> each.refusal().thenAccept(first::complete));
+        return first;
     }
 
     /** What the feed has been through: counters that any thread may read. */
@@ -316,21 +398,26 @@ public final class Gateway implements Monitored, AutoCloseable
     @Override
     public boolean isLive()
     {
-        return !runner.isClosed();
+        return !runner.isClosed() && itch.isAlive();
     }
 
     @Override
     public boolean isReady()
     {
-        return isLive() && FeedState.LIVE == counters.state();
+        return isLive() && republisher.isLive();
     }
 
     @Override
     public void register(final Meters meters)
     {
-        FeedCounters.register(meters, this::counters);
+        if (republisher.hasVenue())
+        {
+            FeedCounters.register(meters, this::counters);
+            history.register(meters);
+        }
         server.register(meters);
-        history.register(meters);
+        itch.register(meters);
+        feeds.register(meters);
         meters.disk(context.dataDir().toFile());
     }
 
@@ -346,7 +433,8 @@ public final class Gateway implements Monitored, AutoCloseable
                 deletePort();
             }
             // Clients are told by the runner's thread.
-            CloseHelper.quietCloseAll(monitor, consumer, runner, history, server, alerts.desk(), driver, lock);
+            CloseHelper.quietCloseAll(
+                monitor, consumer, runner, itch, history, outsideHistory, server, alerts.desk(), driver, lock);
         }
     }
 

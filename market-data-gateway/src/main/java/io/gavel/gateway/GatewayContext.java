@@ -6,6 +6,8 @@ import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.alerts.Webhooks;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
@@ -33,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GatewayContext
 {
-    /** The venue: {@code host:port,...} of its nodes. Required. */
+    /** The venue: {@code host:port,...} of its nodes. Required, unless it follows other venues alone. */
     public static final String MEMBERS = "gavel.members";
 
     /** The key by which it follows the events; by default {@code $GAVEL_FOLLOWER_KEY}. */
@@ -104,21 +107,26 @@ public final class GatewayContext
 
     /** Private networks that webhooks may be in, such as {@code 10.1.0.0/16,fd00::/8}. */
     public static final String WEBHOOK_NETWORKS = "gavel.gateway.webhooks.allowed";
+    /** File of the other venues to follow; none for no other venue. */
+    public static final String FEEDS = "gavel.gateway.feeds";
 
     private static final String OWN_PREFIX = "gavel.gateway.";
-    private static final Set<String> KEYS = Set.of(MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
+    private static final Set<String> KEYS = ItchSettings.keysWith(Set.of(
+        MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
-        MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY);
+        MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX, FEEDS,
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY));
 
     private final Properties properties = new Properties();
     private Members members;
     private ArchiveCredentials credentials;
     private HttpSettings http;
+    private ItchSettings itch;
     private InetSocketAddress metricsAddress;
     private int historyDays;
     private long historyBytes;
     private Users users;
+    private FeedsFile feeds;
     private int alertsMax;
     private Path dataDir;
     private String consumer;
@@ -198,7 +206,7 @@ public final class GatewayContext
         final String memberText = properties.getProperty(MEMBERS, "");
         try
         {
-            members = Members.parse(memberText);
+            members = memberText.isBlank() && !text(FEEDS, "").isEmpty() ? null : Members.parse(memberText);
         }
         catch (final IllegalArgumentException e)
         {
@@ -243,8 +251,17 @@ public final class GatewayContext
                 ", which is no media driver's, and is wiped at every start: give it a directory of its own");
         }
         http = httpSettings();
+        itch = ItchSettings.of(properties);
+        for (final String key : List.of(ItchSettings.DESTINATIONS, AERON_DIR, CONSUMER, FOLLOWER_KEY))
+        {
+            if (null == members && !text(key, "").isEmpty())
+            {
+                throw new GatewayConfigurationException(key + " has no effect without " + MEMBERS + ": remove it");
+            }
+        }
         alertsMax = number(ALERTS_MAX, 1_000_000, 100_000_000, "1 to 100000000");
         users = users();
+        feeds = text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, text(FEEDS, "")));
         credentials = followerCredentials();
         return this;
     }
@@ -450,7 +467,7 @@ public final class GatewayContext
         return this;
     }
 
-    /** The venue: its nodes, once concluded. */
+    /** The venue: its nodes, once concluded; null where it follows other venues alone. */
     public Members members()
     {
         return members;
@@ -474,10 +491,22 @@ public final class GatewayContext
         return metricsAddress;
     }
 
+    /** The other venues, once concluded. */
+    FeedsFile feeds()
+    {
+        return feeds;
+    }
+
     /** How to serve, once concluded. */
     HttpSettings http()
     {
         return http;
+    }
+
+    /** The ITCH feed, once concluded. */
+    ItchSettings itch()
+    {
+        return itch;
     }
 
     /** Days that trades are kept for, once concluded: 0 for ever. */

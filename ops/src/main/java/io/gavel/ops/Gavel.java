@@ -33,6 +33,7 @@ import io.gavel.ops.doctor.DoctorCommand;
 import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
+import io.gavel.ops.itch.ItchCommand;
 import io.gavel.ops.kafka.KafkaExportCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
@@ -144,6 +145,7 @@ import java.time.Instant;
         ConsumerCommand.class,
         BookCommand.class,
         TradesCommand.class,
+        ItchCommand.class,
         OrderCommand.class,
         WhyCommand.class,
         AccountCommand.class,

@@ -10,13 +10,15 @@ import io.gavel.schema.Side;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What rests in the books, as the public events say. */
 final class PublicBooks
 {
-    private final Map<Long, Resting> orders = new TreeMap<>();
+    // In the order in which they came to rest, which is their priority at a price.
+    private final Map<Long, Resting> orders = new LinkedHashMap<>();
     private final Map<Integer, Asset> assets = new TreeMap<>();
     private final Map<Integer, Listing> listings = new HashMap<>();
     private final Violations violations;

@@ -9,6 +9,7 @@ import io.gavel.chaos.load.TradingLoad;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.itch.receiver.ItchBooks;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.StateHash;
@@ -135,6 +136,12 @@ public final class VenueCheck implements AutoCloseable
     public void checkLevels(final JsonNode book, final Violations violations)
     {
         new GatewayCheck(model, violations).checkLevels(book);
+    }
+
+    /** Holds an ITCH receiver's books, order by order, against those that the events of the newest check leave. */
+    public void checkOrders(final String receiver, final ItchBooks books, final Violations violations)
+    {
+        ItchCheck.check(receiver, books, model.books(), violations);
     }
 
     /** Up to where the newest check has read: an event's sequence, 0 before the first check. */

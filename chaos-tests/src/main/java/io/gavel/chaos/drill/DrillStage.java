@@ -4,6 +4,7 @@ import io.gavel.chaos.check.VenueCheck;
 import io.gavel.chaos.check.Violations;
 import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.load.TradingLoad;
+import io.gavel.itch.receiver.ItchBooks;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
@@ -164,6 +165,12 @@ public final class DrillStage
     public void count(final Violations found)
     {
         checked.violations().addAll(found);
+    }
+
+    /** Counts where an ITCH receiver's books differ from the engine's at the last {@link #checkVenue}. */
+    public void checkOrders(final String receiver, final ItchBooks books)
+    {
+        venue.check().checkOrders(receiver, books, checked.violations());
     }
 
     void restAndCheck() throws Exception

@@ -100,6 +100,13 @@ class DrillsTest
         return tests(Set.of("kafka-export"));
     }
 
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> shouldGiveEachItchReceiverTheBooks()
+    {
+        return tests(Set.of("itch-feed"));
+    }
+
     private Stream<DynamicTest> tests(final Set<String> names)
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);

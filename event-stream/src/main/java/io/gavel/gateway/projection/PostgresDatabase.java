@@ -35,7 +35,7 @@ public class PostgresDatabase implements Database
     }
 
     @Override
-    public final Connection connect() throws SQLException
+    public Connection connect() throws SQLException
     {
         final Properties settings = new Properties();
         settings.setProperty("ApplicationName", "gavel-gateway");

@@ -1,6 +1,7 @@
 package io.gavel.gateway.alerts;
 
 import io.gavel.gateway.book.Market;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.republish.ApiException;
@@ -10,6 +11,7 @@ import io.gavel.gateway.republish.TradeListener;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -66,16 +68,22 @@ public final class AlertDesk implements TradeListener, AutoCloseable
     private final Deliveries deliveries;
     private final AlertBook book = new AlertBook();
     // Of all of these the key is a time, or stands for a user; the id is an alert's or a trigger's.
-    private final SortedPairs resumes = new SortedPairs();
-    private final SortedPairs expiries = new SortedPairs();
+    private final Timers ownTimers = new Timers(new SortedPairs(), new SortedPairs());
+    private final Timers outsideTimers = new Timers(new SortedPairs(), new SortedPairs());
     private final SortedPairs alertsOfUsers = new SortedPairs();
     private final SortedPairs triggersOfUsers = new SortedPairs();
     private final SortedPairs deadOfUsers = new SortedPairs();
     private final Map<String, List<Consumer<byte[]>>> clients = new HashMap<>();
     private final LongArrayList found = new LongArrayList();
+    private final Long2LongHashMap outsideLastTicks = new Long2LongHashMap(0);
     private long nextTriggerId;
     private volatile long tradesLookedAt;
     private volatile boolean isClosed;
+
+    /** When alerts go on, and when they end. Our own venue has the log's time, and other venues the gateway's. */
+    private record Timers(SortedPairs resumes, SortedPairs expiries)
+    {
+    }
 
     /** A trade with what it needs to be told to people. */
     private record PublicTrade(Listing instrument, Trade trade, long eventSeq)
@@ -182,11 +190,11 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         alertsOfUsers.add(key(alert.user()), alert.id());
         if (Alert.NEVER != alert.expiresNs())
         {
-            expiries.add(alert.expiresNs(), alert.id());
+            timers(alert).expiries().add(alert.expiresNs(), alert.id());
         }
         if (alert.pausedUntilNs() > 0)
         {
-            resumes.add(alert.pausedUntilNs(), alert.id());
+            timers(alert).resumes().add(alert.pausedUntilNs(), alert.id());
         }
         else
         {
@@ -269,6 +277,13 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         final int instrumentId = next.instrument().instrumentId();
         book.follow(next.instrument(), id -> store.alert(id).condition());
         final Trade trade = next.trade();
+        if (OutsideMarkets.isOutside(next.instrument().symbol()))
+        {
+            // Such a trade never comes again, so there is no place to go on from.
+            meet(next, outsideLastTicks.put(instrumentId, trade.priceTicks()), outsideTimers);
+            store.finish(nextTriggerId);
+            return;
+        }
         if (next.eventSeq() > 0 && next.eventSeq() <= store.eventSeq() && trade.timeNs() > store.timeNs())
         {
             LOGGER.log(Level.WARNING, "alerts have looked at trades up to event " + store.eventSeq() +
@@ -281,9 +296,17 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             book.onOldTrade(instrumentId, trade.priceTicks(), trade.lots(), trade.timeNs());
             return;
         }
-        passTime(trade.timeNs());
+        meet(next, store.lastTicks(instrumentId), ownTimers);
+        store.finish(next.eventSeq(), trade.timeNs(), instrumentId, trade.priceTicks(), nextTriggerId);
+    }
+
+    /** Triggers the alerts whose conditions a trade meets. */
+    private void meet(final PublicTrade next, final long lastTicks, final Timers timers)
+    {
+        final int instrumentId = next.instrument().instrumentId();
+        final Trade trade = next.trade();
+        passTime(timers, trade.timeNs());
         found.clear();
-        final long lastTicks = store.lastTicks(instrumentId);
         book.onTrade(instrumentId, lastTicks, trade.priceTicks(), trade.lots(), trade.timeNs(), found);
         for (int i = 0; i < found.size(); i++)
         {
@@ -293,20 +316,24 @@ public final class AlertDesk implements TradeListener, AutoCloseable
                 trigger(alert, next);
             }
         }
-        store.finish(next.eventSeq(), trade.timeNs(), instrumentId, trade.priceTicks(), nextTriggerId);
     }
 
-    private void passTime(final long timeNs)
+    private Timers timers(final Alert alert)
+    {
+        return OutsideMarkets.isOutside(alert.condition().symbol()) ? outsideTimers : ownTimers;
+    }
+
+    private void passTime(final Timers timers, final long timeNs)
     {
         found.clear();
-        resumes.take(Long.MIN_VALUE, timeNs, Integer.MAX_VALUE, found);
+        timers.resumes().take(Long.MIN_VALUE, timeNs, Integer.MAX_VALUE, found);
         for (int i = 0; i < found.size(); i++)
         {
             final Alert alert = store.alert(found.getLong(i));
             book.add(alert.condition(), alert.id());
         }
         found.clear();
-        expiries.take(Long.MIN_VALUE, timeNs, EXPIRIES_AT_ONCE, found);
+        timers.expiries().take(Long.MIN_VALUE, timeNs, EXPIRIES_AT_ONCE, found);
         for (int i = 0; i < found.size(); i++)
         {
             remove(store.alert(found.getLong(i)));
@@ -350,7 +377,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         {
             final Alert paused = alert.pausedUntil(timeNs + TimeUnit.SECONDS.toNanos(alert.pauseSeconds()));
             store.put(paused);
-            resumes.add(paused.pausedUntilNs(), alert.id());
+            timers(alert).resumes().add(paused.pausedUntilNs(), alert.id());
         }
         else
         {
@@ -363,8 +390,8 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         store.removeAlert(alert.id());
         book.remove(alert.condition(), alert.id());
         alertsOfUsers.remove(key(alert.user()), alert.id());
-        expiries.remove(alert.expiresNs(), alert.id());
-        resumes.remove(alert.pausedUntilNs(), alert.id());
+        timers(alert).expiries().remove(alert.expiresNs(), alert.id());
+        timers(alert).resumes().remove(alert.pausedUntilNs(), alert.id());
     }
 
     /** Where it is one of the oldest; one whose webhook is still to be told is kept until then. */

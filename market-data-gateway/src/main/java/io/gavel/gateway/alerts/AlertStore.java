@@ -172,6 +172,12 @@ final class AlertStore implements AutoCloseable
         position.putLongOrdered(EVENT_SEQ, eventSeq);
     }
 
+    /** All that a trade of another venue led to is written. */
+    void finish(final long nextTriggerId)
+    {
+        position.putLongOrdered(TRIGGER_ID, nextTriggerId);
+    }
+
     /** The venue has other events behind this one than those that alerts have looked at. */
     void restartBehind(final long eventSeq)
     {

@@ -11,7 +11,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 final class TradeWindows
 {
     private static final int PARTS = 60;
-    private static final int LOWER_BITS = 20;
+    private static final int LOWER_BITS = 32;
     private static final long LOWER_MASK = (1L << LOWER_BITS) - 1;
     private static final BigInteger PARTS_OF_TICK = BigInteger.valueOf(Condition.PARTS_OF_TICK);
     private static final long MOVE_PARTS = 100L * Condition.PARTS_OF_PERCENT;
@@ -26,7 +26,7 @@ final class TradeWindows
         private final long[] lowTicks = new long[PARTS];
         private final long[] highTicks = new long[PARTS];
         private final long[] lots = new long[PARTS];
-        // Price times lots does not fit into a long: these are of the price's upper and lower bits.
+        // Price times lots does not fit into a long: these are the sums of its upper and lower bits.
         private final long[] upperNotional = new long[PARTS];
         private final long[] lowerNotional = new long[PARTS];
         private long newest;
@@ -53,8 +53,9 @@ final class TradeWindows
             lowTicks[part] = Math.min(lowTicks[part], priceTicks);
             highTicks[part] = Math.max(highTicks[part], priceTicks);
             lots[part] += tradedLots;
-            upperNotional[part] += (priceTicks >>> LOWER_BITS) * tradedLots;
-            lowerNotional[part] += (priceTicks & LOWER_MASK) * tradedLots;
+            upperNotional[part] +=
+                Math.multiplyHigh(priceTicks, tradedLots) << LOWER_BITS | priceTicks * tradedLots >>> LOWER_BITS;
+            lowerNotional[part] += priceTicks * tradedLots & LOWER_MASK;
         }
 
         private boolean has(final int part)

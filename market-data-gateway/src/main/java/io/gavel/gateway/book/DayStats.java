@@ -107,6 +107,19 @@ final class DayStats
             Math.multiplyHigh(figures.turnoverLow(), TEN_THOUSAND) + (figures.turnoverLow() < 0 ? TEN_THOUSAND : 0);
     }
 
+    /** Where no venue tells the figures anew: a trade of a date has changed. The prices of the day stay. */
+    void restate(final long date, final TradeChange change)
+    {
+        if (date == tradingDate)
+        {
+            final long lots = change.isBust() ? 0 : change.lots();
+            addNotional(change.oldPriceTicks() * TEN_THOUSAND, -change.oldLots());
+            addNotional(change.priceTicks() * TEN_THOUSAND, lots);
+            volumeLots += lots - change.oldLots();
+            tradeCount -= change.isBust() ? 1 : 0;
+        }
+    }
+
     private void addNotional(final long price, final long lots)
     {
         final long low = price * lots;

@@ -29,6 +29,7 @@ public final class Market
 
     /** The market that had its symbol before, or null. */
     Market predecessor;
+    OutsideMarket outside;
 
     /**
      * A market where nothing happened yet.
@@ -166,6 +167,18 @@ public final class Market
     void markInconsistent()
     {
         isConsistent = false;
+    }
+
+    /** Whether it is another venue's, or a consolidated one. */
+    public boolean isOutside()
+    {
+        return null != outside;
+    }
+
+    /** Its venue and condition; null for a market of our own venue. */
+    public OutsideMarket outside()
+    {
+        return outside;
     }
 
     /** What is traded: the instrument. */

@@ -22,6 +22,11 @@ public interface MarketListener
     {
     }
 
+    /** A symbol of our own venue has got a consolidated market, as another venue lists it too. */
+    default void onConsolidated(final Market own, final Market consolidated)
+    {
+    }
+
     /** A market has another symbol. */
     default void onRenamed(final Market market)
     {

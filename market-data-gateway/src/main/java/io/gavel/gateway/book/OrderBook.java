@@ -65,6 +65,11 @@ public final class OrderBook
     {
         check(!orders.containsKey(orderId), orderId, "is added twice");
         check(priceTicks > 0 && lots > 0, orderId, "is added with price " + priceTicks + " and quantity " + lots);
+        rest(orderId, side, priceTicks, lots);
+    }
+
+    private void rest(final long orderId, final Side side, final long priceTicks, final long lots)
+    {
         final PriceLevel level = levels(side).computeIfAbsent(priceTicks, (price) -> new PriceLevel(side, price));
         final RestingOrder order = new RestingOrder(orderId, level, lots);
         level.append(order);
@@ -126,6 +131,60 @@ public final class OrderBook
             goneInAuction.add(orderId);
         }
         reduce(orderId, order.leavesLots - leavesLots, leavesLots);
+    }
+
+    boolean has(final long orderId)
+    {
+        return orders.containsKey(orderId);
+    }
+
+    /** Adds an order, gives it another quantity in its place or another price, or removes it by 0 lots. */
+    void set(final long orderId, final Side side, final long priceTicks, final long lots)
+    {
+        final RestingOrder order = orders.get(orderId);
+        if (null == order || 0 == lots || priceTicks != order.level.priceTicks)
+        {
+            if (null != order)
+            {
+                remove(order);
+            }
+            if (lots > 0)
+            {
+                rest(orderId, side, priceTicks, lots);
+            }
+        }
+        else if (lots != order.leavesLots)
+        {
+            order.level.lots += lots - order.leavesLots;
+            order.leavesLots = lots;
+            tell(order, lots);
+        }
+    }
+
+    /** Removes the orders behind so many levels. */
+    void truncate(final Side side, final int depth)
+    {
+        final TreeMap<Long, PriceLevel> levels = levels(side);
+        while (levels.size() > depth)
+        {
+            remove(levels.lastEntry().getValue().tail);
+        }
+    }
+
+    /** Copies the best levels, as many as the arrays hold, and returns how many. */
+    int copyLevels(final Side side, final long[] priceTicks, final long[] lots)
+    {
+        int count = 0;
+        for (final PriceLevel level : levels(side).values())
+        {
+            if (count == priceTicks.length)
+            {
+                break;
+            }
+            priceTicks[count] = level.priceTicks;
+            lots[count++] = level.lots;
+        }
+        return count;
     }
 
     /** The auction is over: what is gone from the book is gone. */

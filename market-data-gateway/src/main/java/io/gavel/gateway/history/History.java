@@ -30,11 +30,15 @@ public final class History extends Projection<HistoryReader>
     private final Schema schema;
     private final Retention retention;
     private final boolean isOlderThanTheVenue;
+    // Null where it follows our own venue.
+    private final OutsideTrades outside;
 
     private History(final HistoryStore store, final Retention retention, final boolean isOlderThanTheVenue,
-        final BiFunction<Checkpoint, EventListener, Stream> streams)
+        final BiFunction<Checkpoint, EventListener, Stream> streams, final OutsideTrades outside)
     {
-        super("history", store, HistoryStore.REACHED, COMMIT_INTERVAL_NS, streams);
+        super(null == outside ? "history" : "outside-history", store, HistoryStore.REACHED, COMMIT_INTERVAL_NS,
+            streams);
+        this.outside = outside;
         this.store = store;
         schema = store.schema();
         this.retention = retention;
@@ -79,7 +83,7 @@ public final class History extends Projection<HistoryReader>
             throw new IOException(store + " cannot be opened as a history (" + e.getMessage() +
                 "): move it away, and it is written anew from the venue's events", e);
         }
-        return new History(store, retention, isOlder, streams);
+        return new History(store, retention, isOlder, streams, null);
     }
 
     /**
@@ -133,7 +137,31 @@ public final class History extends Projection<HistoryReader>
         final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
         store.schema().tryMigrate();
-        return new History(store, retention, false, streams);
+        return new History(store, retention, false, streams, null);
+    }
+
+    /** Follows the trades of other venues. */
+    static History launch(final HistoryStore store, final Retention retention, final OutsideTrades trades)
+        throws IOException
+    {
+        if (store.isShared())
+        {
+            store.schema().tryMigrate();
+        }
+        else
+        {
+            store.schema().inspect();
+            try (Connection connection = store.connect())
+            {
+                store.claim(connection);
+            }
+            catch (final SQLException e)
+            {
+                throw new IOException(store + " cannot be opened as a history (" + e.getMessage() +
+                    "): put back a copy, or move it away to begin an empty one", e);
+            }
+        }
+        return new History(store, retention, false, (from, listener) -> trades.new Reader(from, listener), trades);
     }
 
     @Override
@@ -151,7 +179,8 @@ public final class History extends Projection<HistoryReader>
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        return new HistoryWriter(store, connection, retention);
+        final HistoryWriter writer = new HistoryWriter(store, connection, retention);
+        return null == outside ? writer : outside.new Writer(writer, connection);
     }
 
     @Override

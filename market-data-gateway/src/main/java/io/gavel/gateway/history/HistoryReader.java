@@ -5,6 +5,7 @@ import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.schema.Side;
+import io.gavel.venue.Listing;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -69,7 +70,7 @@ public final class HistoryReader
     /** A reader that answers for the newest of these instruments with the trades of all, counted in their units. */
     public HistoryReader of(final Succession instruments)
     {
-        return new HistoryReader(connection, instruments, Splits.NONE);
+        return new HistoryReader(connection, OutsideRows.numbered(connection, instruments), Splits.NONE);
     }
 
     /** A reader whose candles of an instrument count in the shares after all its splits. */
@@ -495,6 +496,12 @@ public final class HistoryReader
             }
         }
         return result;
+    }
+
+    /** As {@link #newest(int)}, of an outside instrument. */
+    InstrumentCandles newest(final Listing outside)
+    {
+        return newest(OutsideRows.find(connection, outside));
     }
 
     /** What the feed's thread keeps of an instrument, as the history has it. */

@@ -4,6 +4,7 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.projection.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,10 +34,22 @@ interface HistoryStore extends Database
     /** The first step of the schema. */
     Migration firstTables();
 
+    /** Whether it has the trades of other venues, whose ids are times. */
+    boolean isOutside();
+
+    private Migration firstStep()
+    {
+        return !isOutside() ? firstTables() : new Migration(false, connection ->
+        {
+            firstTables().change().apply(connection);
+            Sql.execute(connection, OutsideRows.TABLE);
+        });
+    }
+
     /** The tables. A change to them is a new step at the end. */
     default Schema schema()
     {
-        return new Schema(this, "history", "trade", REACHED.table(), List.of(firstTables(), REACHED.epochStep(),
+        return new Schema(this, "history", "trade", REACHED.table(), List.of(firstStep(), REACHED.epochStep(),
             Migration.additive(
             // Whether the default size applies, from when no trade is missing, and the last date that lacks minutes.
             "CREATE TABLE trade_kept (is_new INTEGER NOT NULL, complete_ns BIGINT NOT NULL, cut_date BIGINT NOT NULL)",

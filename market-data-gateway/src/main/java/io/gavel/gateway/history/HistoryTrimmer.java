@@ -127,8 +127,18 @@ final class HistoryTrimmer
             final long oldestId = Sql.numbers(connection, "SELECT MIN((SELECT MIN(match_id) FROM trade " +
                 "WHERE trade.instrument_id = trading_day.instrument_id)) FROM trading_day").get(0);
             final long trades = (excess + limits.bytes() / ROUNDS_PER_SIZE) / store.tradeBytes();
-            beginRound(oldestId + trades, Long.MAX_VALUE, newestDate - 1);
+            beginRound(oldestId + (store.isOutside() ? idsOf(trades, oldestId, excess) : trades), Long.MAX_VALUE,
+                newestDate - 1);
         }
+    }
+
+    /** Where ids are times: how many ids so many trades take, on average. */
+    private long idsOf(final long trades, final long oldestId, final long excessBytes) throws SQLException
+    {
+        final long newestId = Sql.numbers(connection, "SELECT MAX((SELECT MAX(match_id) FROM trade " +
+            "WHERE trade.instrument_id = trading_day.instrument_id)) FROM trading_day").get(0);
+        final double part = (double)trades * store.tradeBytes() / (limits.bytes() + excessBytes);
+        return 1 + (long)(part * (newestId - oldestId));
     }
 
     private void beginRound(final long matchId, final long date, final long minutesDate) throws SQLException

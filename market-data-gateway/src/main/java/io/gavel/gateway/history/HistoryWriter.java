@@ -154,7 +154,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         }
     }
 
-    private void onGap(final long endNs)
+    void onGap(final long endNs)
     {
         try
         {

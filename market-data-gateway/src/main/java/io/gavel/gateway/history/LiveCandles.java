@@ -4,6 +4,7 @@ import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.Listing;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -11,7 +12,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
@@ -36,6 +39,7 @@ public final class LiveCandles implements TradeReader.Listener
     private final Int2ObjectHashMap<List<Trade>> loading = new Int2ObjectHashMap<>();
     private final Queue<Runnable> loaded = new ConcurrentLinkedQueue<>();
     private final History history;
+    private final IntFunction<Listing> outsideInstruments;
     private long eventSeq;
     private long timeNs;
     private long retryNs = System.nanoTime();
@@ -47,7 +51,21 @@ public final class LiveCandles implements TradeReader.Listener
      */
     public LiveCandles(final History history)
     {
+        this(history, instrumentId -> null);
+    }
+
+    /** Of outside instruments, which their history knows by symbol. */
+    LiveCandles(final History history, final IntFunction<Listing> outsideInstruments)
+    {
         this.history = history;
+        this.outsideInstruments = outsideInstruments;
+    }
+
+    /** Where trades come without events: they have come up to here. */
+    void advance(final long seq, final long nowNs)
+    {
+        eventSeq = seq;
+        timeNs = nowNs;
     }
 
     /** The events begin behind one, of this time; behind 0 with those of the first instrument. */
@@ -158,7 +176,10 @@ public final class LiveCandles implements TradeReader.Listener
     {
         final List<Trade> since = new ArrayList<>();
         loading.put(instrumentId, since);
-        history.ask(eventSeq, FOR_EVER_NS, reading -> reading.newest(instrumentId)).whenComplete((candles, error) ->
+        final Listing outside = outsideInstruments.apply(instrumentId);
+        final Function<HistoryReader, InstrumentCandles> question =
+            reading -> null == outside ? reading.newest(instrumentId) : reading.newest(outside);
+        history.ask(eventSeq, FOR_EVER_NS, question).whenComplete((candles, error) ->
             loaded.add(() ->
             {
                 // Another list where it was asked again.

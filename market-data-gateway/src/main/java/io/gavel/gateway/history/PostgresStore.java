@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 
 /** A PostgreSQL database. Trades and candles of a minute are in partitions of a week, which are dropped as a whole. */
 final class PostgresStore extends PostgresDatabase implements HistoryStore
@@ -16,9 +17,49 @@ final class PostgresStore extends PostgresDatabase implements HistoryStore
     private static final int WEEK_DAYS = 7;
     private static final int TRADE_BYTES = 150;
 
+    private final boolean isOutside;
+
     PostgresStore(final String url)
     {
+        this(url, false);
+    }
+
+    PostgresStore(final String url, final boolean isOutside)
+    {
         super(url);
+        this.isOutside = isOutside;
+    }
+
+    @Override
+    public boolean isOutside()
+    {
+        return isOutside;
+    }
+
+    /** The trades of other venues are in a schema beside the connection's own, with "_outside" behind its name. */
+    @Override
+    public Connection connect() throws SQLException
+    {
+        final Connection connection = super.connect();
+        try
+        {
+            if (isOutside)
+            {
+                // CREATE SCHEMA IF NOT EXISTS needs the right to create also where it exists.
+                execute(connection, """
+                    DO $$ DECLARE outside text := quote_ident(current_schema() || '_outside'); BEGIN
+                    IF to_regnamespace(outside) IS NULL THEN EXECUTE 'CREATE SCHEMA ' || outside; END IF;
+                    PERFORM set_config('search_path', outside, false);
+                    END $$""");
+                connection.commit();
+            }
+            return connection;
+        }
+        catch (final SQLException e)
+        {
+            CloseHelper.quietClose(connection);
+            throw e;
+        }
     }
 
     @Override

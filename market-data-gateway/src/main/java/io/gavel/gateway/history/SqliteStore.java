@@ -10,9 +10,23 @@ final class SqliteStore extends SqliteDatabase implements HistoryStore
 {
     private static final int TRADE_BYTES = 36;
 
+    private final boolean isOutside;
+
     SqliteStore(final Path file)
     {
+        this(file, false);
+    }
+
+    SqliteStore(final Path file, final boolean isOutside)
+    {
         super(file);
+        this.isOutside = isOutside;
+    }
+
+    @Override
+    public boolean isOutside()
+    {
+        return isOutside;
     }
 
     @Override

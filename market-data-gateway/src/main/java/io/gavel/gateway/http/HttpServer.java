@@ -96,10 +96,27 @@ public final class HttpServer implements AutoCloseable
         final AlertAccess alerts)
         throws IOException
     {
+        this(settings, republisher, counters, alerts, List.of());
+    }
+
+    /**
+     * Binds and serves, with more routes than its own.
+     *
+     * @throws IOException where the address cannot be bound.
+     */
+    public HttpServer(
+        final HttpSettings settings,
+        final Republisher republisher,
+        final FeedCounters counters,
+        final AlertAccess alerts,
+        final List<Route> more)
+        throws IOException
+    {
         limits = new StreamLimits(settings.limits());
         final ClientLimits clients = new ClientLimits(settings.limits());
         routes = new ArrayList<>(new MarketDataRoutes(republisher, counters, limits, settings, clients).routes());
         routes.addAll(new AlertRoutes(republisher, alerts).routes());
+        routes.addAll(more);
         final StaticFiles files = new StaticFiles();
         acceptor = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("http-acceptor", true), NioIoHandler.newFactory());

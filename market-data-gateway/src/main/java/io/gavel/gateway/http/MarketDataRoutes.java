@@ -6,6 +6,7 @@ import io.gavel.gateway.book.BookOrder;
 import io.gavel.gateway.book.DayStatistics;
 import io.gavel.gateway.book.InstrumentState;
 import io.gavel.gateway.book.Market;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Quote;
 import io.gavel.gateway.book.Succession;
 import io.gavel.gateway.book.Trade;
@@ -13,9 +14,11 @@ import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.history.AverageWindow;
 import io.gavel.gateway.history.CandleInterval;
+import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.HistoryReader;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.gateway.republish.ConsolidatedJson;
 import io.gavel.gateway.republish.Json;
 import io.gavel.gateway.republish.MarketJson;
 import io.gavel.gateway.republish.Republisher;
@@ -119,6 +122,7 @@ final class MarketDataRoutes
         return List.of(
             Route.get("/v1/quotes/{symbol}", (request) -> quote(request.pathSymbol(), request)),
             Route.get("/v1/quotes", this::quotes),
+            Route.get("/v1/consolidated/{symbol}", this::consolidated),
             Route.get("/v1/instruments/{symbol}", this::instrument),
             Route.get("/v1/instruments", this::instruments),
             Route.get("/v1/marketdata/orderBook/L1", (request) -> quote(request.symbol(), request)),
@@ -137,8 +141,9 @@ final class MarketDataRoutes
     {
         final int limit = (int)request.number("limit", PAGE_MAX, 1, PAGE_MAX);
         final String cursor = request.text("cursor");
+        final boolean hasOutside = hasOutside(request);
         return republisher.ask((desk) ->
-            Page.of(desk.markets().all().stream().dropWhile((market) -> symbol(market).compareTo(cursor) <= 0)
+            Page.of(desk.all(hasOutside).stream().dropWhile((market) -> symbol(market).compareTo(cursor) <= 0)
                 .map((market) -> answer(desk, market, Market::state)), limit, (row) -> row.instrument().symbol()))
             .thenApplyAsync((page) -> Json.object((json) ->
             {
@@ -153,6 +158,24 @@ final class MarketDataRoutes
                 }
                 json.writeEndArray();
                 json.writeStringField("next", page.next());
+            }), request.eventLoop());
+    }
+
+    /** Whether a list has the outside and consolidated markets, in which nobody can trade here. */
+    private boolean hasOutside(final RestRequest request)
+    {
+        return 1 == request.number("outside", republisher.hasVenue() ? 0 : 1, 0, 1);
+    }
+
+    private CompletableFuture<String> consolidated(final RestRequest request)
+    {
+        final String symbol = request.pathSymbol();
+        return republisher.ask((desk) -> answer(desk, desk.consolidated(symbol), desk.outside()::quote))
+            .thenApplyAsync((answer) -> Json.object((json) ->
+            {
+                json.writeStringField("symbol", symbol);
+                ConsolidatedJson.quote(json, answer.what());
+                asOf(json, answer.eventSeq(), answer.timeNs(), answer.stale());
             }), request.eventLoop());
     }
 
@@ -174,7 +197,7 @@ final class MarketDataRoutes
     {
         return republisher.ask((desk) ->
         {
-            desk.requireFresh(settings.staleMaxMs());
+            desk.requireFresh(symbol, settings.staleMaxMs());
             return answer(desk, desk.market(symbol), question);
         })
             .thenApplyAsync((answer) -> Json.object((json) -> fields.write(json, answer)), request.eventLoop());
@@ -187,6 +210,10 @@ final class MarketDataRoutes
         json.writeStringField("quote", instrument.quote().symbol());
         Json.decimal(json, "tickSize", instrument.tick());
         Json.decimal(json, "lotSize", instrument.lot());
+        if (OutsideMarkets.isOutside(instrument.symbol()))
+        {
+            json.writeStringField("venue", instrument.symbol().split(":")[0]);
+        }
     }
 
     private record Terms(InstrumentState state, boolean isDelisted)
@@ -232,7 +259,7 @@ final class MarketDataRoutes
     {
         return republisher.ask((desk) ->
         {
-            desk.requireFresh(settings.staleMaxMs());
+            desk.requireFresh(symbol, settings.staleMaxMs());
             return desk.quote(symbol);
         }).thenApplyAsync((answer) -> Json.object((json) -> quote(json, answer)), request.eventLoop());
     }
@@ -243,11 +270,16 @@ final class MarketDataRoutes
         final String cursor = request.text("cursor");
         final List<String> symbols = request.symbols();
         final boolean hasDay = 1 == request.number("statistics", 0, 0, 1);
+        final boolean hasOutside = hasOutside(request);
         return republisher.ask((desk) ->
         {
-            desk.requireFresh(settings.staleMaxMs());
+            symbols.forEach((symbol) -> desk.requireFresh(symbol, settings.staleMaxMs()));
+            if (symbols.isEmpty() && !hasOutside)
+            {
+                desk.requireFresh(settings.staleMaxMs());
+            }
             final Stream<String> asked = symbols.isEmpty() ?
-                desk.markets().all().stream().map(MarketDataRoutes::symbol) : symbols.stream().distinct().sorted();
+                desk.all(hasOutside).stream().map(MarketDataRoutes::symbol) : symbols.stream().distinct().sorted();
             return Page.of(asked.dropWhile((symbol) -> symbol.compareTo(cursor) <= 0).map((symbol) -> new QuoteRow(
                 desk.quote(symbol), hasDay ? answer(desk, desk.market(symbol), Market::statistics) : null)),
                 limit, (row) -> row.quote().symbol());
@@ -367,12 +399,12 @@ final class MarketDataRoutes
         final Times times = times(request);
         return republisher.ask(desk ->
         {
-            desk.requireFresh(settings.staleMaxMs());
+            desk.requireFresh(symbol, settings.staleMaxMs());
             return answer(desk, desk.market(symbol), NewestTrades::of);
         }).thenCompose(newest ->
         {
             final CompletableFuture<Kept<Page<Trade>>> found = after < 0 ? newest(newest, cursor, times, limit) :
-                askHistory(newest.eventSeq(), reader -> page(reader.of(newest.what().succession()).tradesAfter(
+                askHistory(newest, reader -> page(reader.of(newest.what().succession()).tradesAfter(
                 newest.instrument().instrumentId(), times.fromSeconds(), times.toSeconds(), after, limit + 1), limit));
             return found.thenApplyAsync(kept -> Json.object(json ->
             {
@@ -414,12 +446,12 @@ final class MarketDataRoutes
         final int instrumentId = newest.instrument().instrumentId();
         final List<Trade> kept = newest.what().trades();
         final long oldestId = kept.isEmpty() ? Long.MAX_VALUE : kept.get(kept.size() - 1).matchId();
-        return askHistory(newest.eventSeq(), history ->
+        return askHistory(newest, history ->
         {
             final HistoryReader reader = history.of(newest.what().succession());
             final List<Trade> last = reader.trades(instrumentId, 0, TIME_MAX, Long.MAX_VALUE, 1);
             // What lies between the history's last trade and the oldest here would be missing without a word.
-            final boolean isBehind = republisher.history().eventSeq() < newest.eventSeq() &&
+            final boolean isBehind = history(newest).eventSeq() < newest.eventSeq() &&
                 (last.isEmpty() || last.get(0).matchId() < oldestId);
             return isBehind ? null : reader.trades(instrumentId, times.fromSeconds(), times.toSeconds(),
                 Math.min(cursor, oldestId), limit + 1 - found.size());
@@ -549,10 +581,10 @@ final class MarketDataRoutes
         final long cursor = request.number("cursor", isForward ? times.fromSeconds() : times.toSeconds(), 0, TIME_MAX);
         return republisher.ask(desk ->
         {
-            desk.requireFresh(settings.staleMaxMs());
+            desk.requireFresh(symbol, settings.staleMaxMs());
             return answer(desk, desk.market(symbol),
-                market -> new Now(market.succession(), desk.candles().timeSeconds()));
-        }).thenCompose(now -> askHistory(now.eventSeq(), reader ->
+                market -> new Now(market.succession(), desk.candles(market).timeSeconds()));
+        }).thenCompose(now -> askHistory(now, reader ->
             question.apply(reader.of(now.what().succession()),
                 new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
                 Math.min(isForward ? times.toSeconds() : cursor, now.what().seconds() + aheadSeconds + 1), limit)))
@@ -561,7 +593,7 @@ final class MarketDataRoutes
                 final HistoryReader.Page<T> page = kept.found();
                 json.writeStringField("symbol", symbol);
                 head.write(json);
-                json.writeBooleanField("stale", now.stale() || republisher.history().eventSeq() < now.eventSeq());
+                json.writeBooleanField("stale", now.stale() || history(now).eventSeq() < now.eventSeq());
                 Json.rows(json, name, now.what().succession().units(), page.rows(), row);
                 json.writeStringField("next", 0 == page.olderSeconds() ? null : Long.toString(page.olderSeconds()));
                 // Candles of a day are never deleted.
@@ -584,11 +616,16 @@ final class MarketDataRoutes
         }
     }
 
-    /** Asks the history as soon as it has an event, or after a second what there is. */
-    private <T> CompletableFuture<Kept<T>> askHistory(final long eventSeq, final Function<HistoryReader, T> question)
+    private History history(final Answer<?> of)
     {
-        return republisher.history()
-            .ask(eventSeq, HISTORY_WAIT_NS, reader -> new Kept<>(question.apply(reader), reader.completeSeconds()))
+        return republisher.history(of.instrument().symbol());
+    }
+
+    /** Asks the history as soon as it has a market's last event, or after a second what there is. */
+    private <T> CompletableFuture<Kept<T>> askHistory(final Answer<?> of, final Function<HistoryReader, T> question)
+    {
+        return history(of)
+            .ask(of.eventSeq(), HISTORY_WAIT_NS, reader -> new Kept<>(question.apply(reader), reader.completeSeconds()))
             .orTimeout(HISTORY_TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(MarketDataRoutes::unanswered);
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.republish.ApiException;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -82,16 +83,22 @@ public final class RestRequest
         return text.isEmpty() ? List.of() : List.of(text.split(",", -1)).stream().map(RestRequest::symbol).toList();
     }
 
+    /** A symbol of another venue has that one's name in front. */
+    static int symbolLengthMax(final String symbol)
+    {
+        return OutsideMarkets.isOutside(symbol) ? OutsideMarkets.SYMBOL_LENGTH_MAX : SYMBOL_LENGTH_MAX;
+    }
+
     private static String symbol(final String text)
     {
         if (text.isEmpty())
         {
             throw ApiException.invalidParameter("symbol is missing: name one of GET /v1/instruments");
         }
-        if (text.length() > SYMBOL_LENGTH_MAX)
+        if (text.length() > symbolLengthMax(text))
         {
             throw ApiException.invalidParameter(
-                "symbol of " + text.length() + " characters: expected at most " + SYMBOL_LENGTH_MAX);
+                "symbol of " + text.length() + " characters: expected at most " + symbolLengthMax(text));
         }
         return text;
     }

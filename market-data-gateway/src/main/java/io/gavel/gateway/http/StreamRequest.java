@@ -84,10 +84,10 @@ record StreamRequest(
 
     private static String symbol(final String text)
     {
-        if (text.isEmpty() || text.length() > RestRequest.SYMBOL_LENGTH_MAX)
+        if (text.isEmpty() || text.length() > RestRequest.symbolLengthMax(text))
         {
             throw ApiException.invalidParameter("symbol of " + text.length() + " characters: expected 1 to " +
-                RestRequest.SYMBOL_LENGTH_MAX);
+                RestRequest.symbolLengthMax(text));
         }
         return text;
     }

@@ -51,7 +51,7 @@ final class JsonMessages implements StreamMessages
         return frame.text("}").finish();
     }
 
-    private byte[] document(final Head head, final Json.Fields fields)
+    byte[] document(final Head head, final Json.Fields fields)
     {
         beginTimed(head);
         frame.text(Json.moreFields(fields));

@@ -5,6 +5,9 @@ import io.gavel.gateway.book.InconsistentBookException;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.MarketListener;
 import io.gavel.gateway.book.Markets;
+import io.gavel.gateway.book.OutsideListings;
+import io.gavel.gateway.book.OutsideMarket;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Quote;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
@@ -15,6 +18,8 @@ import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.LiveCandles;
+import io.gavel.gateway.history.OutsideHistory;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.MarketDataType;
 import io.gavel.venue.Sleeper;
 import org.agrona.DirectBuffer;
@@ -24,10 +29,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Turns the events into what clients get. Owns the books, and runs on the feed's thread alone: other threads post a
@@ -39,9 +47,13 @@ public final class Republisher implements EventListener, MarketListener
     private static final Logger LOGGER = System.getLogger(Republisher.class.getName());
     private static final int QUESTIONS_MAX = 16 * 1024;
     private static final int QUESTIONS_PER_DUTY_CYCLE = 64;
+    private static final int OWN_SYMBOL_LENGTH_MAX = 16;
+    private static final long LATE_TRADE_MAX_MS = 5_000;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Markets markets = new Markets(this);
+    private final OutsideMarkets outside;
+    private final OutsideHistory outsideHistory;
     private final History history;
     private final Clock clock;
     private final LiveCandles candles;
@@ -50,13 +62,14 @@ public final class Republisher implements EventListener, MarketListener
     private final ManyToOneConcurrentArrayQueue<Question<?>> questions =
         new ManyToOneConcurrentArrayQueue<>(QUESTIONS_MAX);
     private final Sleeper sleeper = new Sleeper();
-    private FeedState state = FeedState.CATCHING_UP;
+    private volatile FeedState state = FeedState.CATCHING_UP;
     private int node = -1;
     private long eventSeq;
     // The markets are those of a checkpoint, and no node has said yet that they are its own.
     private boolean isUnproven;
     private boolean wasLive;
     private boolean isRestored;
+    private boolean hasVenue = true;
     private long staleSinceNs = System.nanoTime();
     private long nextSecondNs = System.nanoTime();
     private volatile boolean isClosed;
@@ -98,10 +111,37 @@ public final class Republisher implements EventListener, MarketListener
     /** The same with another clock than the system's. */
     public Republisher(final History history, final Clock clock)
     {
+        this(history, clock, new OutsideListings(), new OutsideHistory());
+    }
+
+    /** The same with what is kept of other venues, which its owner closes. */
+    public Republisher(
+        final History history, final Clock clock, final OutsideListings listings, final OutsideHistory outsideHistory)
+    {
         this.clock = clock;
         this.history = history;
         candles = new LiveCandles(history);
-        topics = new Topics(candles, clock);
+        this.outsideHistory = outsideHistory;
+        outside = new OutsideMarkets(this, markets, listings, clock);
+        topics = new Topics(this::candles, outside, clock);
+    }
+
+    /** Before the feed's thread begins: there is no venue of our own. It is live while an outside market is current. */
+    public void withoutVenue()
+    {
+        hasVenue = false;
+    }
+
+    /** Any thread: false where it has other venues alone. */
+    public boolean hasVenue()
+    {
+        return hasVenue;
+    }
+
+    /** Any thread: whether its venue is live, or without one any other. */
+    public boolean isLive()
+    {
+        return FeedState.LIVE == state;
     }
 
     /** Any thread: the time of day. */
@@ -159,11 +199,21 @@ public final class Republisher implements EventListener, MarketListener
     /** As {@link #doWork()}, at a time of {@link System#nanoTime()}. */
     public int doWork(final long nowNs)
     {
+        if (!hasVenue && outside.isAnyCurrent() != isLive())
+        {
+            onStateChange(outside.isAnyCurrent() ? FeedState.LIVE : FeedState.DISCONNECTED, -1);
+        }
         // Before the questions: a subscription begins with what was told last.
         int work = topics.tick(nowNs);
+        final boolean isNewSecond = nowNs - nextSecondNs >= 0;
+        if (isNewSecond)
+        {
+            outsideHistory.onTime(outside.nextId());
+        }
         work += questions.drain((question) -> question.run(this), QUESTIONS_PER_DUTY_CYCLE);
         work += candles.doWork(instrumentId -> topics.onChange(markets.market(instrumentId)));
-        if (nowNs - nextSecondNs >= 0)
+        work += outsideHistory.doWork(topics::onChange);
+        if (isNewSecond)
         {
             nextSecondNs = StreamInterval.nextTickNs(nowNs, SECOND_NS);
             topics.forget(nowNs);
@@ -196,6 +246,7 @@ public final class Republisher implements EventListener, MarketListener
         }
         wasLive = false;
         markets.read(snapshot);
+        outside.onHomeState(false);
     }
 
     /** Nothing is told until the books are the venue's again. Clients subscribe anew. */
@@ -230,6 +281,7 @@ public final class Republisher implements EventListener, MarketListener
         {
             markets.clear();
         }
+        outside.onHomeState(false);
         candles.begin(eventSeq, markets.all().stream().mapToLong(Market::timeNs).max().orElse(0));
     }
 
@@ -243,6 +295,10 @@ public final class Republisher implements EventListener, MarketListener
         try
         {
             markets.onEvent(templateId, buffer, offset, seq);
+            if (InstrumentDelistedDecoder.TEMPLATE_ID == templateId)
+            {
+                outside.onHomeState(isLive());
+            }
         }
         catch (final InconsistentBookException e)
         {
@@ -259,6 +315,8 @@ public final class Republisher implements EventListener, MarketListener
         state = newState;
         node = newNode;
         isUnproven &= newNode < 0;
+        outside.onHomeState(isLive());
+        topics.onFeedState();
         if (FeedState.LIVE == newState && !wasLive)
         {
             wasLive = true;
@@ -272,18 +330,32 @@ public final class Republisher implements EventListener, MarketListener
     public void onMarketChange(final Market market)
     {
         topics.onChange(market);
+        if (!market.isOutside())
+        {
+            outside.onHomeChange(market);
+        }
     }
 
     /** {@inheritDoc} */
     @Override
     public void onTrade(final Market market, final Trade trade)
     {
-        tradeListeners.forEach(listener -> listener.onTrade(market.instrument(), trade, eventSeq));
+        final long seq = market.isOutside() ? market.eventSeq() : eventSeq;
+        tradeListeners.forEach(listener -> listener.onTrade(market.instrument(), trade, seq));
         // Those of before this gateway's start are history, of which clients get the newest once it is live.
-        if (wasLive)
+        if (wasLive || market.isOutside())
         {
             topics.event(market, StreamChannel.TRADES, MarketDataType.TRADE,
                 (messages, head) -> messages.trade(head, trade));
+        }
+        if (market.isOutside())
+        {
+            outsideHistory.onTrade(market, trade);
+        }
+        else if (isLive() || wasLive && clock.millis() - trade.timeNs() / 1_000_000 < LATE_TRADE_MAX_MS)
+        {
+            // It gets the time of now there, so one that is caught up with much later would be a false last price.
+            outside.onHomeTrade(market, trade);
         }
     }
 
@@ -291,11 +363,19 @@ public final class Republisher implements EventListener, MarketListener
     @Override
     public void onTradeChange(final Market market, final TradeChange change)
     {
-        if (wasLive)
+        if (wasLive || market.isOutside())
         {
             topics.event(market, StreamChannel.TRADES,
                 change.isBust() ? MarketDataType.BUST : MarketDataType.CORRECTION,
                 (messages, head) -> messages.tradeChange(head, change));
+        }
+        if (market.isOutside())
+        {
+            outsideHistory.onTradeChange(market, change);
+        }
+        else if (wasLive)
+        {
+            outside.onHomeTradeChange(market, change);
         }
     }
 
@@ -322,6 +402,49 @@ public final class Republisher implements EventListener, MarketListener
     public void onRenamed(final Market market)
     {
         topics.handOver(market, null);
+        outside.onHomeState(isLive());
+    }
+
+    /** {@inheritDoc} */
+    @Override
+    public void onConsolidated(final Market own, final Market consolidated)
+    {
+        topics.onConsolidated(own, consolidated);
+    }
+
+    /** Any thread: the history that has a symbol; null where there is none. */
+    public History history(final String symbol)
+    {
+        return OutsideMarkets.isOutside(symbol) ? outsideHistory.history() : history;
+    }
+
+    /** The newest candles that have a market, for a question: live; feed's thread only. */
+    public LiveCandles candles(final Market market)
+    {
+        return market.isOutside() ? outsideHistory.candles(market) : candles;
+    }
+
+    /** The markets that are not delisted, with or without outside and consolidated ones: by symbol, a copy. */
+    public Collection<Market> all(final boolean hasOutside)
+    {
+        return !hasOutside ? markets.all() : Stream.concat(markets.all().stream(), outside.all().stream())
+            .sorted(Comparator.comparing(market -> market.instrument().symbol())).toList();
+    }
+
+    /**
+     * The market that has the consolidated quote of a symbol, for a question.
+     *
+     * @throws ApiException where no venue lists it.
+     */
+    public Market consolidated(final String symbol)
+    {
+        if (OutsideMarkets.isOutside(symbol))
+        {
+            throw ApiException.invalidParameter(
+                "a consolidated quote is over all venues: leave the venue and the colon out of '" + symbol + "'");
+        }
+        final Market market = outside.consolidated(symbol);
+        return null == market ? market(symbol) : market;
     }
 
     /** Any thread: all trades and candles of before; null where there is none. */
@@ -342,6 +465,12 @@ public final class Republisher implements EventListener, MarketListener
         return markets;
     }
 
+    /** The markets of other venues, for their feeds: on the feed's thread, or before that begins. */
+    public OutsideMarkets outside()
+    {
+        return outside;
+    }
+
     /**
      * A market by its symbol, for a question.
      *
@@ -350,7 +479,8 @@ public final class Republisher implements EventListener, MarketListener
      */
     public Market market(final String symbol)
     {
-        final Market market = markets.market(symbol);
+        final OutsideMarket other = OutsideMarkets.isOutside(symbol) ? outside.find(symbol) : null;
+        final Market market = null == other ? markets.market(symbol) : other.market();
         if (null == market)
         {
             throw unknownSymbol(symbol);
@@ -358,8 +488,25 @@ public final class Republisher implements EventListener, MarketListener
         return market;
     }
 
+    /** Whether only our own venue could list a symbol. */
+    private boolean isOwn(final String symbol)
+    {
+        return hasVenue && (outside.isEmpty() || !OutsideMarkets.isOutside(symbol));
+    }
+
     private ApiException unknownSymbol(final String symbol)
     {
+        if (outside.isEmpty() && hasVenue && OutsideMarkets.isOutside(symbol) &&
+            symbol.length() > OWN_SYMBOL_LENGTH_MAX)
+        {
+            return ApiException.invalidParameter(
+                "symbol of " + symbol.length() + " characters: expected at most " + OWN_SYMBOL_LENGTH_MAX);
+        }
+        if (!isOwn(symbol))
+        {
+            return new ApiException(404, "UNKNOWN_SYMBOL",
+                "no market '" + symbol + "' is known here: GET /v1/instruments?outside=1 lists those that are");
+        }
         if (!wasLive)
         {
             return new ApiException(503, "NOT_READY", "the gateway has not caught up with the venue, and does not " +
@@ -376,7 +523,8 @@ public final class Republisher implements EventListener, MarketListener
      */
     public boolean isStale(final Market market)
     {
-        return FeedState.LIVE != state || !market.isConsistent();
+        return market.isOutside() ? OutsideMarket.Condition.CURRENT != market.outside().condition() :
+            FeedState.LIVE != state || !market.isConsistent();
     }
 
     /**
@@ -391,6 +539,15 @@ public final class Republisher implements EventListener, MarketListener
         {
             throw new ApiException(503, "STALE", "the gateway has not caught up with the venue for " +
                 staleMs / 1_000 + " s: try again later, or ask another gateway");
+        }
+    }
+
+    /** As {@link #requireFresh(long)} for a symbol of our own venue. Others only say that they are stale. */
+    public void requireFresh(final String symbol, final long staleMaxMs)
+    {
+        if (isOwn(symbol))
+        {
+            requireFresh(staleMaxMs);
         }
     }
 
@@ -447,16 +604,37 @@ public final class Republisher implements EventListener, MarketListener
         final long epoch,
         final long seq)
     {
-        if (isUnproven)
+        final boolean isConsolidated = StreamChannel.CONSOLIDATED == channel;
+        if (isUnproven && (symbols.isEmpty() || !symbols.stream().allMatch(symbol ->
+            null != outside.find(isConsolidated ? OutsideMarkets.ALL + ":" + symbol : symbol))))
         {
             throw new ApiException(503, "NOT_READY", "the gateway has not reached the venue yet: try again later");
         }
+        final Collection<Market> asked = symbols.isEmpty() ? all(channel) :
+            symbols.stream().map(symbol -> market(channel, symbol)).toList();
+        if (StreamFormat.JSON != client.format() && (isConsolidated || asked.stream().anyMatch(Market::isOutside)))
+        {
+            throw ApiException.invalidParameter("other venues and consolidated quotes are not binary: use JSON");
+        }
         final List<StreamClient.Start> starts = new ArrayList<>();
-        for (final Market market : symbols.isEmpty() ? markets.all() : symbols.stream().map(this::market).toList())
+        for (final Market market : asked)
         {
             starts.add(topics.start(market, client.format(), channel, depth, intervalMs, epoch, seq));
         }
         client.loop().execute(() -> client.begin(starts));
+    }
+
+    private Market market(final StreamChannel channel, final String symbol)
+    {
+        return StreamChannel.CONSOLIDATED == channel ? consolidated(symbol) : market(symbol);
+    }
+
+    /** What "all" symbols are. */
+    private Collection<Market> all(final StreamChannel channel)
+    {
+        return StreamChannel.CONSOLIDATED != channel ? all(!hasVenue) : all(true).stream()
+            .map(market -> market.isOutside() ? market.outside().symbol() : market.instrument().symbol())
+            .distinct().map(outside::consolidated).toList();
     }
 
     /** Has a client go on with subscriptions of which it has missed something. */
@@ -470,7 +648,7 @@ public final class Republisher implements EventListener, MarketListener
     /** Ends subscriptions of a client: those to symbols, or all of the channel where there are none. */
     public void unsubscribe(final StreamClient client, final StreamChannel channel, final List<String> symbols)
     {
-        symbols.forEach(this::market);
+        symbols.forEach(symbol -> market(channel, symbol));
         client.loop().execute(() -> client.end(channel, symbols));
     }
 

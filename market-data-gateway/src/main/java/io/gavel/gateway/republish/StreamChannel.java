@@ -42,7 +42,10 @@ public enum StreamChannel
     /** Averages over the time up to now. */
     AVERAGE_MINUTE(AverageWindow.MINUTE),
     AVERAGE_FIVE_MINUTES(AverageWindow.FIVE_MINUTES),
-    AVERAGE_QUARTER_HOUR(AverageWindow.QUARTER_HOUR);
+    AVERAGE_QUARTER_HOUR(AverageWindow.QUARTER_HOUR),
+
+    /** The best bid and offer over all venues, in JSON only. */
+    CONSOLIDATED("consolidated", true);
 
     private final String text;
     private final boolean isConflated;

@@ -2,6 +2,7 @@ package io.gavel.gateway.republish;
 
 import io.gavel.gateway.book.AuctionHistory;
 import io.gavel.gateway.book.Market;
+import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.history.LiveCandles;
 import io.gavel.schema.MarketDataType;
 
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What the clients of the stream are told, and when: who asks for the same at the same interval shares a topic. For the
@@ -31,7 +33,8 @@ final class Topics
     private final Map<Market, List<Topic>> byMarket = new HashMap<>();
     private final List<Pace> paces = StreamInterval.ALL_MS.stream().map(Pace::new).toList();
     private final TextFrame frame = new TextFrame();
-    private final LiveCandles candles;
+    private final Function<Market, LiveCandles> candles;
+    private final OutsideMarkets outside;
     private long widenedIntervals;
     // Another one for each topic, also of another run, as long as none begins more than a thousand in a millisecond.
     private long epoch;
@@ -99,10 +102,11 @@ final class Topics
         }
     }
 
-    Topics(final LiveCandles candles, final Clock clock)
+    Topics(final Function<Market, LiveCandles> candles, final OutsideMarkets outside, final Clock clock)
     {
         epoch = clock.millis() * 1_000;
         this.candles = candles;
+        this.outside = outside;
     }
 
     void add(final StreamLoop loop)
@@ -135,6 +139,13 @@ final class Topics
                 onChange(topic);
             }
         }
+    }
+
+    /** Our own venue is live now, or no longer. */
+    void onFeedState()
+    {
+        byKey.values().stream().filter(topic -> StreamChannel.CONSOLIDATED == topic.key().channel())
+            .forEach(this::onChange);
     }
 
     /** Tells what is due; returns how many topics were looked at. */
@@ -201,16 +212,31 @@ final class Topics
      */
     void handOver(final Market delisted, final Market successor)
     {
-        for (final Topic old : Objects.requireNonNullElse(byMarket.remove(delisted), List.<Topic>of()))
+        Objects.requireNonNullElse(byMarket.remove(delisted), List.<Topic>of()).forEach(old -> replace(old, successor));
+    }
+
+    /** The consolidated quote of one of our own markets comes from a consolidated market from here on. */
+    void onConsolidated(final Market own, final Market consolidated)
+    {
+        for (final Topic old : List.copyOf(byMarket.getOrDefault(own, List.of())))
         {
-            final Topic.Key key = old.key();
-            byKey.remove(key);
-            paces.get(old.pace).changed.remove(old);
-            old.close();
-            final StreamClient.Start next = null == successor || StreamFormat.JSON != key.format() ? null :
-                start(successor, key.format(), key.channel(), key.depth(), key.intervalMs(), -1, -1);
-            loops.forEach(loop -> loop.replace(old, next));
+            if (StreamChannel.CONSOLIDATED == old.key().channel())
+            {
+                byMarket.get(own).remove(old);
+                replace(old, consolidated);
+            }
         }
+    }
+
+    private void replace(final Topic old, final Market successor)
+    {
+        final Topic.Key key = old.key();
+        byKey.remove(key);
+        paces.get(old.pace).changed.remove(old);
+        old.close();
+        final StreamClient.Start next = null == successor || StreamFormat.JSON != key.format() ? null :
+            start(successor, key.format(), key.channel(), key.depth(), key.intervalMs(), -1, -1);
+        loops.forEach(loop -> loop.replace(old, next));
     }
 
     /** Everything is told anew, as events were passed over. */
@@ -269,7 +295,9 @@ final class Topics
         final long fromEpoch,
         final long fromSeq)
     {
-        final Topic topic = byKey.computeIfAbsent(new Topic.Key(format, channel, market.instrument().symbol(),
+        final String symbol = StreamChannel.CONSOLIDATED == channel && market.isOutside() ?
+            market.outside().symbol() : market.instrument().symbol();
+        final Topic topic = byKey.computeIfAbsent(new Topic.Key(format, channel, symbol,
             StreamChannel.BOOK_L2 == channel ? depth : 0, channel.isConflated() ? intervalMs : 0), key ->
             {
                 final Topic made = make(market, key);
@@ -277,6 +305,17 @@ final class Topics
                 return made;
             });
         return new StreamClient.Start(topic, topic.start(System.nanoTime(), fromEpoch, fromSeq));
+    }
+
+    /** The heartbeat tells nothing of other venues, so the state of their markets has the condition too. */
+    private Topic outsideStatus(final Market market, final Topic.Key key, final JsonMessages messages)
+    {
+        return new DocumentTopic<>(market, key, epoch, messages, of -> Map.entry(of.state(), of.outside().condition()),
+            (head, status) -> messages.document(head, json ->
+            {
+                MarketJson.state(json, market.instrument(), status.getKey());
+                json.writeStringField("condition", status.getValue().name());
+            }));
     }
 
     private Topic make(final Market market, final Topic.Key key)
@@ -294,13 +333,16 @@ final class Topics
                 head -> messages.trades(head, market.trades().newest(NEWEST_TRADES)));
             case AUCTIONS -> new EventsTopic(market, key, epoch, messages,
                 head -> messages.auctions(head, market.auctions().newest(AuctionHistory.CAPACITY)));
-            case STATUS -> new DocumentTopic<>(market, key, epoch, messages, Market::state, messages::state);
+            case STATUS -> market.isOutside() ? outsideStatus(market, key, (JsonMessages)messages) :
+                new DocumentTopic<>(market, key, epoch, messages, Market::state, messages::state);
+            case CONSOLIDATED -> new DocumentTopic<>(market, key, epoch, messages, outside::quote,
+                (head, quote) -> ((JsonMessages)messages).document(head, json -> ConsolidatedJson.quote(json, quote)));
             case STATISTICS ->
                 new DocumentTopic<>(market, key, epoch, messages, Market::statistics, messages::statistics);
             default -> null != key.channel().interval() ?
-                new DocumentTopic<>(market, key, epoch, messages, of -> candles.newest(
+                new DocumentTopic<>(market, key, epoch, messages, of -> candles.apply(of).newest(
                     of.instrument().instrumentId(), key.channel().interval()), messages::candles) :
-                new DocumentTopic<>(market, key, epoch, messages, of -> candles.average(
+                new DocumentTopic<>(market, key, epoch, messages, of -> candles.apply(of).average(
                     of.instrument().instrumentId(), key.channel().window()), messages::average);
         };
     }

@@ -9,6 +9,10 @@ import com.networknt.schema.SpecVersion;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.feed.FeedCounters;
+import io.gavel.gateway.itch.ItchLine;
+import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.gateway.outside.Feeds;
+import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.Side;
@@ -16,6 +20,7 @@ import io.gavel.schema.TradingPhase;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -44,6 +49,8 @@ class OpenApiTest
         {
             server.routes().forEach((route) -> served.add(route.method() + " " + route.path()));
         }
+        served.add("GET " + new ItchLine(ItchSettings.of(new Properties()), directory).route().path());
+        served.add("GET " + new Feeds(FeedsFile.NONE, new Republisher()).route().path());
         assertEquals(documented, served);
     }
 

@@ -17,8 +17,10 @@ import io.gavel.schema.TradingPhase;
 import io.gavel.venue.EventStream;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.LocalDate;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Test;
 /** A client is told the same, under the same numbers, whichever format it takes. */
 class StreamFormatsTest
 {
+    private static final Set<StreamChannel> CHANNELS = EnumSet.complementOf(EnumSet.of(StreamChannel.CONSOLIDATED));
+
     private final EventEncoder events = new EventEncoder();
     private final Republisher republisher = new Republisher();
     private final EmbeddedChannel loop = new EmbeddedChannel();
@@ -53,7 +57,7 @@ class StreamFormatsTest
     {
         final EmbeddedStream client = new EmbeddedStream(
             republisher, new StreamLimits(HttpSettings.plain("", 0).limits()), fanout, format);
-        for (final StreamChannel channel : StreamChannel.values())
+        for (final StreamChannel channel : CHANNELS)
         {
             client.ask(StreamClient.subscribe(channel.text(), "AAPL"));
         }
@@ -79,12 +83,12 @@ class StreamFormatsTest
         final EmbeddedStream binary = connect(StreamFormat.SBE);
         tick();
         tick();
-        assertEquals(StreamChannel.values().length, messages(binary).size());
+        assertEquals(CHANNELS.size(), messages(binary).size());
 
         events.delisted(7)
             .instrument(8, "AAPL", EventEncoder.SHARE.assetId(), EventEncoder.USD.assetId(), 5 * EventEncoder.CENT, 1);
         publish();
-        assertEquals(StreamChannel.values().length, binary.messages().stream()
+        assertEquals(CHANNELS.size(), binary.messages().stream()
             .filter(message -> "INSTRUMENT_CHANGED".equals(message.path("error").asText())).count());
 
         events.added(8, 1, Side.SELL, 201, 2).executed(8, 1, Side.BUY, 201, 1, 1);
@@ -123,7 +127,7 @@ class StreamFormatsTest
 
         final Map<String, List<JsonNode>> expected = messages(text);
         assertEquals(expected, messages(binary));
-        assertEquals(StreamChannel.values().length, expected.size());
+        assertEquals(CHANNELS.size(), expected.size());
         assertTrue(expected.get("book.l3").size() > 1, expected::toString);
         assertEquals(List.of("snapshot", "trade", "correction", "bust"),
             expected.get("trades").stream().map(message -> message.get("type").asText()).toList());

@@ -3,13 +3,19 @@ package io.gavel.gateway.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.gateway.ServedOutside;
+import io.gavel.gateway.book.OutsideMarket;
+import io.gavel.gateway.projection.Retention;
+import io.gavel.schema.Side;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -50,7 +56,39 @@ class MarketPageTest extends PageFixture
         assertEquals("1", text("#connection-node"));
         until("1,007", () -> text("#connection-event"));
         assertEquals("false", attribute("body", "data-stale"));
+        assertEquals(0, displayed("#venues"));
         assertNothingFromElsewhereAndNoError();
+    }
+
+    @Test
+    void shouldShowTheBestPricesOfOtherVenues(@TempDir final Path directory) throws IOException
+    {
+        try (ServedOutside served = new ServedOutside(directory, "", Retention.DEFAULT))
+        {
+            served.update("EAST", "BTC/USD", 1, ServedOutside.quote(672_131, 672_140, 5));
+            served.update("NORTH", "BTC/USD", 1, ServedOutside.quote(672_100, 672_200, 12));
+            served.update("WEST", "BTC/USD", 2, ServedOutside.quote(6_721_305, 6_721_350, 1_200));
+            served.update("WEST", "BTC/USD", 2, market -> market.trade(1, 6_721_350, 3, Side.BUY));
+            browser().get(served.uri("http", "/#ALL:BTC/USD").toString());
+
+            until(List.of("All venues", "5", "67,213.10", "67,213.50", "1.2K", "VWAP 67,213.50"),
+                () -> texts("#venues-rows tr:first-child > *"));
+            until(List.of("Best bid", "", "Best ask"), () -> texts("#venues-rows tr + tr span"));
+            until("Live", () -> text("#connection-state"));
+            assertEquals("true", attribute("body", "data-outside"));
+
+            served.update("NORTH", "BTC/USD", 1, market -> market.condition(OutsideMarket.Condition.STALE));
+            until(List.of("Best bid", "Stale", "Best ask"), () -> texts("#venues-rows tr + tr span"));
+            picture("venues", 390, 1440);
+            served.update("EAST", "BTC/USD", 1, ServedOutside.quote(672_139, 672_140, 5));
+            until("Crossed", () -> text("#venues-rows span"));
+
+            browser().findElement(By.linkText("NORTH")).click();
+            until("NORTH:BTC/USD", () -> text("#instrument-symbol"));
+            until("Stale", () -> text("#connection-state"));
+            assertNothingFromElsewhereAndNoError();
+            leavePage();
+        }
     }
 
     @Test
@@ -161,7 +199,7 @@ class MarketPageTest extends PageFixture
         until(true, () -> attribute("[data-symbol=MSFT] polyline", "points").contains(" "));
 
         final List<String> asked = gateway().asked().stream()
-            .filter(path -> !path.matches("/v1/(status|instruments)")).toList();
+            .filter(path -> !path.matches("/v1/(status|instruments.*)")).toList();
         assertEquals(asked.stream().distinct().toList(), asked);
         // The candles of the chart, and the last day of each symbol.
         assertEquals(3, asked.size(), asked.toString());

@@ -12,6 +12,7 @@ public final class Examples
     private static final String CALLS = """
         demo
         demo --for 60s --symbols 3
+        demo --venues 3
         init venue
         init venue --hosts 10.0.0.1,10.0.0.2,10.0.0.3
         up venue
@@ -77,6 +78,9 @@ public final class Examples
         why --account 3 --from 2026-12-01T14:30:00Z
         book AAPL --live
         trades AAPL --from 2026-12-01T09:30:00-05:00
+        itch listen
+        itch listen AAPL --book --for 10s
+        itch listen --lines 239.1.1.1:31000,239.1.1.2:31000 --interface eth0 --request-servers 10.0.0.5:31001
         order new AAPL buy 100 320.14
         order new AAPL sell 100 320.14 --tif GTC --post-only REJECT
         order new AAPL sell 100 --trail 150bps
@@ -183,6 +187,7 @@ public final class Examples
         bench failover --rounds 20
         bench fanout
         bench fanout --clients 1000 --seconds 30
+        bench feeds
         bench gateway-restart --events 10000000
         bench growth
         bench observed --rounds 30
@@ -195,6 +200,7 @@ public final class Examples
         bench warmup
         bench idle --rounds 1
         bench ipc
+        bench itch
         bench cluster --rate 43000 --explain
         """;
 

@@ -14,6 +14,7 @@ import io.gavel.schema.Role;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class OverviewView implements View
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final VenueWatch watch;
+    private final URI marketData;
     private final Queue<Point> points = new ConcurrentLinkedQueue<>();
     private volatile Sample newest;
     private volatile long newestNs;
@@ -42,6 +44,7 @@ final class OverviewView implements View
     OverviewView(final VenueFile venue)
     {
         watch = new VenueWatch(venue);
+        marketData = venue.gateway();
     }
 
     /** Looks at the venue; about once a second. */
@@ -111,7 +114,7 @@ final class OverviewView implements View
     }
 
     @Override
-    public Page page(final Call call)
+    public Page page(final Call call) throws InterruptedException
     {
         final Sample sample = sample();
         final Page page = withVerdict(new Page(title(), 2), sample);
@@ -135,6 +138,11 @@ final class OverviewView implements View
             gateways.row(words(gateway.name()),
                 Cell.badge(words(gateway.state()), gateway.isStale() ? Tone.WARN : Tone.GOOD),
                 Units.count(gateway.eventSeq()), Units.count(gateway.lagEvents()), Units.span(gateway.lagMs()));
+        }
+        // A gateway that is down would keep the page waiting.
+        if (sample.status().gateway().isPresent())
+        {
+            NodeStatus.json(marketData.resolve("/v1/feeds")).ifPresent(answer -> FeedsPanel.add(page, answer));
         }
         return page;
     }

@@ -49,6 +49,7 @@ final class Demo implements AutoCloseable
     private final DemoMarket market;
     private final String userKey;
     private final LocalVenue venue;
+    private final DemoVenues others;
     private final List<DemoTrader> traders = new ArrayList<>();
     private final SplittableRandom random;
     private final Thread walk = new Thread(this::walk, "demo-walk");
@@ -60,8 +61,9 @@ final class Demo implements AutoCloseable
     private volatile boolean isEnding;
 
     private Demo(final long seed, final int symbols, final Consumer<String> progress, final String userKey,
-        final LocalVenue venue)
+        final LocalVenue venue, final DemoVenues others)
     {
+        this.others = others;
         this.userKey = userKey;
         this.seed = seed;
         this.progress = progress;
@@ -83,6 +85,18 @@ final class Demo implements AutoCloseable
         final VenueContext context,
         final Consumer<String> progress) throws IOException, InterruptedException
     {
+        return start(seed, symbols, rate, context, new DemoVenues(), progress);
+    }
+
+    /** The same beside other venues, which run already. It follows them, and has traders trade there too. */
+    static Demo start(
+        final long seed,
+        final int symbols,
+        final int rate,
+        final VenueContext context,
+        final DemoVenues others,
+        final Consumer<String> progress) throws IOException, InterruptedException
+    {
         final String userKey = Secrets.random();
         context.gatewayPreparation(directory ->
         {
@@ -90,12 +104,18 @@ final class Demo implements AutoCloseable
                 TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), symbols, new SplittableRandom(~seed)));
             context.gatewayProperty(GatewayContext.USERS, Files.writeString(
                 directory.resolve("users"), Users.line(DemoAccounts.PERSON, userKey)).toString());
+            if (!others.feeds().isEmpty())
+            {
+                context.gatewayProperty(GatewayContext.FEEDS,
+                    Files.writeString(directory.resolve("feeds.properties"), others.feeds()).toString());
+            }
         });
         final Demo demo = new Demo(seed, symbols, progress, userKey,
-            LocalVenue.start(context.withFix().withReporter().startTimeout(START_TIMEOUT).progress(progress)));
+            LocalVenue.start(context.withFix().withReporter().startTimeout(START_TIMEOUT).progress(progress)), others);
         try
         {
             demo.startTraders(rate);
+            others.trade(demo.market, demo.random, progress);
             demo.startConsole();
             return demo;
         }
@@ -128,9 +148,7 @@ final class Demo implements AutoCloseable
         final long takerPaceNs = paceNs(rate * (100 - MAKER_SHARE_PERCENT), TAKERS.size());
         for (final DemoAccounts.Funded each : funded)
         {
-            final GavelClient.Context context = new GavelClient.Context().members(venue.members().toString())
-                .participant(each.name()).password(each.password()).connectTimeout(Duration.ofSeconds(30))
-                .backPressureTimeout(Duration.ofSeconds(1));
+            final GavelClient.Context context = each.at(venue);
             traders.add(MAKERS.contains(each.name()) ?
                 new DemoMaker(context, setting, random.split(), makerPaceNs, each.accountId()) :
                 new DemoTaker(context, setting, random.split(), takerPaceNs, each.accountId()));
@@ -256,7 +274,8 @@ final class Demo implements AutoCloseable
         {
             return "more than " + RESTARTS_MAX + " restarts: see the logs in " + venue.directory();
         }
-        return traders.stream().map(DemoTrader::failure).filter(failure -> failure != null).findFirst().orElse(null);
+        return traders.stream().map(DemoTrader::failure).filter(failure -> failure != null).findFirst()
+            .orElseGet(others::failure);
     }
 
     /**
@@ -289,6 +308,8 @@ final class Demo implements AutoCloseable
         check(problems, hash.areEqual(), "the nodes' state hashes differ, or a node does not answer");
         check(problems, gateway.isPresent(), "the gateway does not answer");
         check(problems, awaitRecords(eventSeq), "the client gateway's records did not reach event " + eventSeq);
+        check(problems, others.areFollowedBy(venue.gatewayUri(), market, SETTLE_TIMEOUT),
+            "the gateway has no current quote of another venue");
         Optional.ofNullable(venue.reporter().awaitEvent(eventSeq, SETTLE_TIMEOUT)).ifPresent(problems::add);
         gateway.ifPresent(status ->
         {
@@ -327,7 +348,7 @@ final class Demo implements AutoCloseable
     public void close()
     {
         isEnding = true;
-        CloseHelper.closeAll(keeper, console);
+        CloseHelper.closeAll(keeper, console, others);
         traders.forEach(DemoTrader::close);
         venue.close();
     }

@@ -10,6 +10,7 @@ import io.gavel.ops.venue.LocalVenue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,12 @@ final class DemoAccounts
     /** A participant with one account. */
     record Funded(String name, char[] password, int participantId, long accountId)
     {
+        /** How a simulated trader logs on as this participant. */
+        GavelClient.Context at(final LocalVenue venue)
+        {
+            return new GavelClient.Context().members(venue.members().toString()).participant(name).password(password)
+                .connectTimeout(Duration.ofSeconds(30)).backPressureTimeout(Duration.ofSeconds(1));
+        }
     }
 
     /** Everybody pays fees but the simulated traders, who would run out of money in a long demo. */
@@ -60,7 +67,10 @@ final class DemoAccounts
         balances(PERSON, PERSON_CASH, PERSON_LOTS);
         line("feeAccount: house\nfees:\n  - {class: 0, maker: 10, taker: 20, auction: 10}");
         simulated.forEach(name -> line("  - {class: 0, participant: %s, maker: 0, taker: 0, auction: 0}", name));
-        line("fixSessions:\n  - {compId: %s, participant: %s, apiKeyOnly: true}", FIX_COMP_ID, PERSON);
+        if (venue.hasClientGateway())
+        {
+            line("fixSessions:\n  - {compId: %s, participant: %s, apiKeyOnly: true}", FIX_COMP_ID, PERSON);
+        }
         apply("market.yaml");
     }
 
@@ -110,7 +120,7 @@ final class DemoAccounts
     {
         final Path file = Files.writeString(venue.directory().resolve(fileName), yaml);
         yaml.setLength(0);
-        Plan.of(MarketFile.read(file), operator, secrets, venue.clientGateway().fixDirectory())
-            .run(operator.operator().because("demo"));
+        final Path fixDirectory = venue.hasClientGateway() ? venue.clientGateway().fixDirectory() : null;
+        Plan.of(MarketFile.read(file), operator, secrets, fixDirectory).run(operator.operator().because("demo"));
     }
 }

@@ -1,5 +1,6 @@
 package io.gavel.ops.demo;
 
+import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
@@ -44,6 +45,10 @@ public final class DemoCommand extends GavelCommand
         description = "Commands a second of all traders together, 1 to 20000 (default: ${DEFAULT-VALUE}).")
     private int rate;
 
+    @Option(names = "--venues", paramLabel = "N", defaultValue = "1",
+        description = "Venues, 1 to 5. The others have one node, and are followed by ITCH (default: ${DEFAULT-VALUE}).")
+    private int venues;
+
     @Option(names = "--seed", paramLabel = "N", description = "Of everything random (default: a new one, printed).")
     private Long seed;
 
@@ -56,6 +61,7 @@ public final class DemoCommand extends GavelCommand
     @Option(names = "--leave-dead-nodes", description = "Leave a node that dies for you to start in the console.")
     private boolean leavesDeadNodes;
 
+    private final DemoVenues others = new DemoVenues();
     private volatile boolean isInterrupted;
 
     @Override
@@ -63,11 +69,21 @@ public final class DemoCommand extends GavelCommand
     {
         output.checkRange("--symbols", symbols, 1, DemoMarket.symbolsMax());
         output.checkRange("--rate", rate, 1, RATE_MAX);
+        output.checkRange("--venues", venues, 1, 1 + DemoVenues.NAMES.size());
+        try (others)
+        {
+            others.start(venues - 1, isKept, this::progress);
+            return runDemo();
+        }
+    }
+
+    private int runDemo() throws IOException, InterruptedException
+    {
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
         output.progress("seed " + chosen + "; starting three nodes, two gateways and the reporter");
-        final VenueContext context = new VenueContext().keep(isKept)
+        final VenueContext context = new VenueContext().keep(isKept).withItch()
             .withClientGateway(isTls ? new String[]{ "--tls-self-signed" } : new String[0]);
-        try (Demo demo = Demo.start(chosen, symbols, rate, context, this::progress))
+        try (Demo demo = Demo.start(chosen, symbols, rate, context, others, this::progress))
         {
             if (leavesDeadNodes)
             {
@@ -80,7 +96,7 @@ public final class DemoCommand extends GavelCommand
             VenuePointer.write(pointer, demo.venue().venueFile());
             try
             {
-                introduce(demo);
+                introduce(demo, context);
                 run(demo);
                 return summarize(demo);
             }
@@ -128,7 +144,7 @@ public final class DemoCommand extends GavelCommand
         }
     }
 
-    private void introduce(final Demo demo)
+    private void introduce(final Demo demo, final VenueContext context)
     {
         final String page = demo.page();
         final DemoAccess access = demo.access();
@@ -146,6 +162,10 @@ public final class DemoCommand extends GavelCommand
             "FIX: " + access.fixAddress() + ", SenderCompID " + access.fixCompId() +
             ", TargetCompID GAVEL, the API key as Username, its secret as Password\n" +
             (isTls ? "SDK over TLS: " + gateway.sdkAddress() + "\n  trust      " + gateway.certificate() + "\n" : "") +
+            "ITCH: UDP to " + context.gatewayProperty(ItchSettings.DESTINATIONS) + ", retransmission on port " +
+            context.gatewayProperty(ItchSettings.REQUEST_PORT) + ", snapshots on port " +
+            context.gatewayProperty(ItchSettings.SNAPSHOT_PORT) + "\n" +
+            (venues > 1 ? "Other venues: " + access.url() + "/v1/consolidated/AAPL\n" + others.describe() : "") +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +

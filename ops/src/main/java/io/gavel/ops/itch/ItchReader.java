@@ -1,5 +1,8 @@
 package io.gavel.ops.itch;
 
+import io.gavel.itch.ItchDecoder;
+import io.gavel.itch.ItchField;
+import io.gavel.itch.MoldUdp64;
 import io.gavel.ops.itch.ItchMessage.AddOrder;
 import io.gavel.ops.itch.ItchMessage.Header;
 import io.gavel.ops.itch.ItchMessage.HiddenTrade;
@@ -10,6 +13,8 @@ import io.gavel.ops.itch.ItchMessage.OrderReplaced;
 import io.gavel.ops.itch.ItchMessage.Other;
 import io.gavel.ops.itch.ItchMessage.StockDirectory;
 import io.gavel.schema.Side;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -26,6 +31,8 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
+import static io.gavel.itch.ItchField.*;
+
 /**
  * Reads a file of NASDAQ TotalView-ITCH 5.0: a length in two bytes, big endian, and a message of that length, again
  * and again; a length of zero may end the file. A file whose name ends in {@code .gz} is unpacked on the way.
@@ -40,12 +47,12 @@ public final class ItchReader implements AutoCloseable
     public static final long SHARES_MAX = 1_000_000_000L;
 
     private static final long NANOS_PER_DAY = 86_400_000_000_000L;
-    private static final int STOCK_LENGTH = 8;
     private static final int BUFFER_LENGTH = 1 << 16;
 
     private final InputStream in;
     private final byte[] bytes = new byte[ItchMessageType.LENGTH_MAX];
-    private final ByteBuffer message = ByteBuffer.wrap(bytes);
+    private final DirectBuffer buffer = new UnsafeBuffer(bytes);
+    private final ItchDecoder message = new ItchDecoder();
     private final Map<Integer, String> stockByLocate = new HashMap<>();
     private final Map<String, Integer> locateByStock = new HashMap<>();
     private long nextOffset;
@@ -130,7 +137,7 @@ public final class ItchReader implements AutoCloseable
         {
             throw new ItchFormatException(offset, "the file ends within the two bytes of a message's length");
         }
-        final int length = Short.toUnsignedInt(message.getShort(0));
+        final int length = MoldUdp64.messageLength(buffer, 0);
         if (length == 0)
         {
             if (read(offset, 1) != 0)
@@ -140,8 +147,8 @@ public final class ItchReader implements AutoCloseable
             return null;
         }
         final ItchMessageType type = readBody(offset, length);
-        final Header header = new Header(
-            type, offset, Short.toUnsignedInt(message.getShort(1)), timestampNs(offset, type));
+        message.wrap(buffer, 0, length);
+        final Header header = new Header(type, offset, message.locate(), timestampNs(offset, type));
         final ItchMessage decoded = decode(header);
         messageCount++;
         nextOffset = offset + 2 + length;
@@ -200,7 +207,7 @@ public final class ItchReader implements AutoCloseable
 
     private long timestampNs(final long offset, final ItchMessageType type) throws ItchFormatException
     {
-        final long timestampNs = (long)Short.toUnsignedInt(message.getShort(5)) << 32 | unsignedInt(7);
+        final long timestampNs = message.timestampNs();
         if (timestampNs >= NANOS_PER_DAY)
         {
             throw new ItchFormatException(
@@ -219,19 +226,19 @@ public final class ItchReader implements AutoCloseable
     {
         return switch (header.type())
         {
-            case STOCK_DIRECTORY -> new StockDirectory(header, stock(header, 11));
-            case ADD_ORDER, ADD_ORDER_ATTRIBUTED -> new AddOrder(header, reference(header, 11), side(header, 19),
-                shares(header, 20), stock(header, 24), price(header, 32));
+            case STOCK_DIRECTORY -> new StockDirectory(header, stock(header));
+            case ADD_ORDER, ADD_ORDER_ATTRIBUTED -> new AddOrder(header, reference(header, REFERENCE), side(header),
+                shares(header), stock(header), price(header));
             case ORDER_EXECUTED ->
-                new OrderExecuted(header, knownReference(header), shares(header, 19), message.getLong(23), 0);
+                new OrderExecuted(header, knownReference(header), shares(header), message.number(MATCH_NUMBER), 0);
             case ORDER_EXECUTED_WITH_PRICE -> new OrderExecuted(
-                header, knownReference(header), shares(header, 19), message.getLong(23), price(header, 32));
-            case ORDER_CANCEL -> new OrderReduced(header, knownReference(header), shares(header, 19));
+                header, knownReference(header), shares(header), message.number(MATCH_NUMBER), price(header));
+            case ORDER_CANCEL -> new OrderReduced(header, knownReference(header), shares(header));
             case ORDER_DELETE -> new OrderDeleted(header, knownReference(header));
             case ORDER_REPLACE -> new OrderReplaced(
-                header, knownReference(header), reference(header, 19), shares(header, 27), price(header, 31));
-            case TRADE -> new HiddenTrade(header, side(header, 19), shares(header, 20), stock(header, 24),
-                price(header, 32), message.getLong(36));
+                header, knownReference(header), reference(header, NEW_REFERENCE), shares(header), price(header));
+            case TRADE -> new HiddenTrade(header, side(header), shares(header), stock(header),
+                price(header), message.number(MATCH_NUMBER));
             default -> new Other(header);
         };
     }
@@ -243,12 +250,12 @@ public final class ItchReader implements AutoCloseable
         {
             throw field(header, "locate " + header.locate(), "that of a stock which the file has named before");
         }
-        return reference(header, 11);
+        return reference(header, REFERENCE);
     }
 
-    private long reference(final Header header, final int at) throws ItchFormatException
+    private long reference(final Header header, final ItchField field) throws ItchFormatException
     {
-        final long reference = message.getLong(at);
+        final long reference = message.number(field);
         if (reference <= 0)
         {
             throw field(header, "order reference " + Long.toUnsignedString(reference), "1.." + Long.MAX_VALUE);
@@ -256,9 +263,9 @@ public final class ItchReader implements AutoCloseable
         return reference;
     }
 
-    private Side side(final Header header, final int at) throws ItchFormatException
+    private Side side(final Header header) throws ItchFormatException
     {
-        final int code = Byte.toUnsignedInt(bytes[at]);
+        final int code = message.letter(SIDE);
         if (code != 'B' && code != 'S')
         {
             throw field(header, "side " + printable(code), "'B' or 'S'");
@@ -266,9 +273,9 @@ public final class ItchReader implements AutoCloseable
         return code == 'B' ? Side.BUY : Side.SELL;
     }
 
-    private long shares(final Header header, final int at) throws ItchFormatException
+    private long shares(final Header header) throws ItchFormatException
     {
-        final long shares = unsignedInt(at);
+        final long shares = message.number(SHARES);
         if (shares == 0 || shares > SHARES_MAX)
         {
             throw field(header, shares + " shares", "1.." + SHARES_MAX);
@@ -276,9 +283,9 @@ public final class ItchReader implements AutoCloseable
         return shares;
     }
 
-    private long price(final Header header, final int at) throws ItchFormatException
+    private long price(final Header header) throws ItchFormatException
     {
-        final long priceMinor = unsignedInt(at);
+        final long priceMinor = message.number(PRICE);
         if (priceMinor == 0 || priceMinor > ItchMessage.PRICE_MINOR_MAX)
         {
             throw field(header, "price " + priceMinor, "1.." + ItchMessage.PRICE_MINOR_MAX + " (1/10,000 dollar)");
@@ -286,9 +293,10 @@ public final class ItchReader implements AutoCloseable
         return priceMinor;
     }
 
-    private String stock(final Header header, final int at) throws ItchFormatException
+    private String stock(final Header header) throws ItchFormatException
     {
-        final String padded = new String(bytes, at, STOCK_LENGTH, StandardCharsets.ISO_8859_1);
+        final byte[] letters = ByteBuffer.allocate(STOCK.length()).putLong(message.number(STOCK)).array();
+        final String padded = new String(letters, StandardCharsets.ISO_8859_1);
         final String stock = padded.replaceFirst(" +$", "");
         if (stock.isEmpty() || !stock.chars().allMatch((c) -> c > ' ' && c < 0x7f))
         {
@@ -305,11 +313,6 @@ public final class ItchReader implements AutoCloseable
             throw field(header, "locate " + header.locate(), knownLocate + ", as stock '" + stock + "' had it");
         }
         return stock;
-    }
-
-    private long unsignedInt(final int at)
-    {
-        return Integer.toUnsignedLong(message.getInt(at));
     }
 
     private static ItchFormatException field(final Header header, final String found, final String expected)

@@ -282,6 +282,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return ArchiveCredentials.ofFollower(configurations.followerKey());
     }
 
+    /** The same as text, for the environment of a process that is to follow the events. */
+    public String followerKey()
+    {
+        return configurations.followerKey();
+    }
+
     /** Where the venue lives: data, configurations and a log of each process. */
     public Path directory()
     {

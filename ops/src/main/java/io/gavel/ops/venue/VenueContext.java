@@ -1,5 +1,7 @@
 package io.gavel.ops.venue;
 
+import io.gavel.gateway.itch.ItchSettings;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,6 +161,21 @@ public final class VenueContext
     {
         gatewayProperties.put(key, value);
         return this;
+    }
+
+    /** Has the gateway send its ITCH feed to a port of the loopback address, with retransmission and snapshots. */
+    public VenueContext withItch()
+    {
+        final int base = FreePorts.blocks(1);
+        return gatewayProperty(ItchSettings.DESTINATIONS, "127.0.0.1:" + base)
+            .gatewayProperty(ItchSettings.REQUEST_PORT, Integer.toString(base + 1))
+            .gatewayProperty(ItchSettings.SNAPSHOT_PORT, Integer.toString(base + 2));
+    }
+
+    /** What {@link #gatewayProperty(String, String)} has set, or null. */
+    public String gatewayProperty(final String key)
+    {
+        return gatewayProperties.get(key);
     }
 
     /** Prepares the data directory of the gateway, while the nodes start and before the gateway does. */

@@ -78,8 +78,12 @@ class MonitoringTest
         final int base = FreePorts.blocks(1);
         List.of("gateway", "client-gateway", "drop-copy", "backup", "console", "reporter")
             .forEach(process -> PORTS.put(process, base + PORTS.size()));
+        // Nobody listens there, so the feed is stale, and has its metrics.
+        final Path feeds = Files.writeString(dir.resolve("feeds.properties"),
+            "away.kind=kraken\naway.symbols=*\naway.url=ws://127.0.0.1:" + (base + PORTS.size() + 2));
         venue = LocalVenue.start(new VenueContext().nodes(1).directoryIn(dir).startTimeout(BOUND)
             .gatewayProperty("gavel.gateway.metrics.port", PORTS.get("gateway").toString())
+            .gatewayProperty("gavel.gateway.feeds", feeds.toString())
             .withFix().withClientGateway("--metrics-port=" + PORTS.get("client-gateway"), "--tls-self-signed"));
         PORTS.put("node", venue.members().nodes().get(0).statusPort());
         serve("drop-copy", "serve");

@@ -52,6 +52,7 @@ public final class DrillCatalog
         PausedWriter.drill(),
         ReporterKill.drill(),
         ManyFeeds.drill(),
+        ItchFeed.drill(),
         new Drill("broker-kill",
             "kill -9 of a broker's process; it comes back with its journal, resolves all, and gets what it missed",
             1, KillDrills::broker),

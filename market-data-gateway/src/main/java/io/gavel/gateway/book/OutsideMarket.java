@@ -1,0 +1,221 @@
+package io.gavel.gateway.book;
+
+import io.gavel.schema.Side;
+import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Listing;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The port through which a feed changes one market of another venue. An update is any number of changes, and then
+ * {@link #commit(long)}. A feed never leaves an update half done when it gives the thread back, unless the market is
+ * stale or gapped. A market begins empty, stale and in continuous trading. For the gateway's feed thread.
+ *
+ * <p>A value out of range is refused with an {@link IllegalArgumentException}, and changes nothing.
+ */
+public final class OutsideMarket
+{
+    /** Levels of one side. Beyond it the worst level goes. */
+    public static final int LEVELS_MAX = 5_000;
+    /** The figures of a day count in 1/10,000 of a tick. */
+    public static final long PRICE_TICKS_MAX = (1L << 49) - 1;
+    /** Of a level or a trade. */
+    public static final long LOTS_MAX = (1L << 56) - 1;
+
+    /** Whether the book is the venue's. */
+    public enum Condition
+    {
+        CURRENT,
+        /** The feed is silent or down, or has not begun. */
+        STALE,
+        /** An update is missing or a checksum is wrong, and the book is fetched anew. */
+        GAPPED
+    }
+
+    // A month of such days adds up without an overflow.
+    private static final double DAY_WEIGHT_MAX = 0x1p58;
+
+    /** Null for a consolidated market itself, and for one that another has replaced. */
+    Consolidation consolidation;
+    private final OutsideMarkets owner;
+    private final String venue;
+    private final String symbol;
+    private final Market market;
+    private Condition condition = Condition.STALE;
+    private long date;
+    // The day's lots, or its price times lots in 2^32, whichever is more for each trade.
+    private double dayWeight;
+
+    OutsideMarket(final OutsideMarkets owner, final String venue, final String symbol, final Market market)
+    {
+        this.owner = owner;
+        this.venue = venue;
+        this.symbol = symbol;
+        this.market = market;
+        market.outside = this;
+        market.trades().beginLater();
+    }
+
+    /** Empties the book, as before a snapshot. */
+    public void clear()
+    {
+        truncate(0);
+    }
+
+    /** Sets what is offered at a price. 0 lots remove the level, also one that is not there. */
+    public void level(final Side side, final long priceTicks, final long lots)
+    {
+        check(priceTicks, lots, 0);
+        final OrderBook book = market.book();
+        final int before = book.orderCount();
+        final long id = priceTicks << 1 | (Side.BUY == side ? 0 : 1);
+        if (lots > 0 && !book.has(id))
+        {
+            owner.requireRoom();
+        }
+        book.set(id, side, priceTicks, lots);
+        book.truncate(side, LEVELS_MAX);
+        owner.onLevels(book.orderCount() - before);
+    }
+
+    /** Keeps so many of the best levels of each side. */
+    public void truncate(final int depth)
+    {
+        final OrderBook book = market.book();
+        final int before = book.orderCount();
+        book.truncate(Side.BUY, depth);
+        book.truncate(Side.SELL, depth);
+        owner.onLevels(book.orderCount() - before);
+    }
+
+    /**
+     * Copies the best levels of a side, best first, as many as the arrays hold.
+     *
+     * @return how many it copied.
+     */
+    public int best(final Side side, final long[] priceTicks, final long[] lots)
+    {
+        return market.book().copyLevels(side, priceTicks, lots);
+    }
+
+    /**
+     * A trade, which leaves the book as it is. It gets an id and a time of this gateway's, so that both only rise.
+     *
+     * @param tradeId       the venue's own, by which {@link #bust(long)} finds it.
+     * @param aggressorSide null in an auction.
+     */
+    public void trade(final long tradeId, final long priceTicks, final long lots, final Side aggressorSide)
+    {
+        trade(0, tradeId, priceTicks, lots, aggressorSide);
+    }
+
+    /** The same for a trade that another instrument has made. */
+    void trade(final int sourceId, final long tradeId, final long priceTicks, final long lots, final Side aggressorSide)
+    {
+        check(priceTicks, lots, 1);
+        final long id = owner.nextId();
+        final long timeNs = OutsideMarkets.timeNsOf(id);
+        if (TimeUnit.NANOSECONDS.toDays(timeNs) != date)
+        {
+            date = TimeUnit.NANOSECONDS.toDays(timeNs);
+            dayWeight = 0;
+            market.day().begin((int)date, false);
+        }
+        final double weight = lots * Math.max(1, priceTicks / 0x1p32);
+        if (dayWeight + weight > DAY_WEIGHT_MAX)
+        {
+            throw new IllegalArgumentException(
+                instrument().symbol() + ": the day's volume is too large for its lot: give it fewer decimals");
+        }
+        dayWeight += weight;
+        owner.onTrade(this, sourceId, tradeId, new Trade(id, priceTicks, lots, aggressorSide, timeNs));
+    }
+
+    /**
+     * The venue has declared a trade void.
+     *
+     * @return false where the trade is unknown, or too old to be found.
+     */
+    public boolean bust(final long tradeId)
+    {
+        return null != owner.onTradeChange(this, 0, tradeId, 0, 0);
+    }
+
+    /** Only a market in continuous trading counts for the consolidated quote. */
+    public void phase(final TradingPhase phase)
+    {
+        if (phase != market.state().phase())
+        {
+            market.onState(market.state().enter(phase, owner.nowNs(), 0, null));
+        }
+    }
+
+    /** Takes effect at once, without a commit. The book stays as it is. */
+    public void condition(final Condition newCondition)
+    {
+        if (newCondition != condition)
+        {
+            owner.onCurrent(Condition.CURRENT == newCondition ? 1 : Condition.CURRENT == condition ? -1 : 0);
+            condition = newCondition;
+            commit(market.timeNs());
+        }
+    }
+
+    /**
+     * Ends an update: clients and the consolidated quote get it.
+     *
+     * @param timeNs the venue's time of it, since 1970; 0 where it tells none.
+     */
+    public void commit(final long timeNs)
+    {
+        owner.onCommit(this, timeNs);
+    }
+
+    /** Another market has its symbol. */
+    void retire()
+    {
+        if (null != consolidation)
+        {
+            consolidation = null;
+            clear();
+        }
+        condition(Condition.STALE);
+    }
+
+    private void check(final long priceTicks, final long lots, final long lotsMin)
+    {
+        if (priceTicks < 1 || priceTicks > PRICE_TICKS_MAX || lots < lotsMin || lots > LOTS_MAX)
+        {
+            throw new IllegalArgumentException(instrument().symbol() + ": expected 1 to " + PRICE_TICKS_MAX +
+                " ticks and " + lotsMin + " to " + LOTS_MAX + " lots, actual " + priceTicks + " and " + lots);
+        }
+    }
+
+    public Condition condition()
+    {
+        return condition;
+    }
+
+    /** As {@code KRAKEN}. */
+    public String venue()
+    {
+        return venue;
+    }
+
+    /** Our symbol, without the venue: {@code BTC/USD}. */
+    public String symbol()
+    {
+        return symbol;
+    }
+
+    /** Tick, lot, and the market's own symbol: {@code KRAKEN:BTC/USD}. */
+    public Listing instrument()
+    {
+        return market.instrument();
+    }
+
+    /** To read from. */
+    public Market market()
+    {
+        return market;
+    }
+}

@@ -1,0 +1,384 @@
+package io.gavel.gateway.outside;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.gateway.book.OutsideMarket;
+import io.gavel.gateway.book.OutsideMarket.Condition;
+import io.gavel.gateway.book.OutsideMarkets;
+import io.gavel.schema.Side;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Binance's spot streams. A book is subscribed to, and its updates are kept until its snapshot has come by REST. Then
+ * each update must go on where the last one ended; where it does not, that book gets another snapshot.
+ */
+final class BinanceHandler implements FeedHandler
+{
+    // The venue allows a connection 1,024 streams, and five messages a second with the pongs.
+    private static final int SYMBOLS_MAX = 512;
+    private static final int REQUEST_INTERVAL_MS = 500;
+    private static final int SYMBOLS_PER_REQUEST = 50;
+    // Levels of a book's kept updates, before its snapshot is asked for and after.
+    private static final int KEPT_WAITING_MAX = 1_000;
+    private static final int KEPT_FETCHING_MAX = 50_000;
+    // Both sides together are cut back to their depth when they have so many times that.
+    private static final int DEPTHS_PER_BOOK_MAX = 3;
+
+    private final Feed feed;
+    private final BinanceSnapshots snapshots;
+    private final WebSocketLine<BinanceMessage> line;
+    private final Requests<Book> unsubscribed;
+    private final Requests<Book> unfetched;
+    private final Map<String, Book> books = new HashMap<>();
+    private final List<Book> fetching = new ArrayList<>();
+    private long requestId;
+    private long quietSinceNs;
+    private boolean wasRefused;
+
+    private static final class Book extends FollowedBook
+    {
+        private final ArrayDeque<BinanceMessage> kept = new ArrayDeque<>();
+        private int keptLevels;
+        // Of the subscription that has had no answer yet; else 0.
+        private long requestId;
+        // Invariant: not null exactly while the book is among those that are fetching.
+        private CompletableFuture<BinanceSnapshots.Answer> snapshot;
+        private long lastUpdateId;
+        // The worst prices of sides that were cut at the depth, else 0. What lies behind them is not known.
+        private long knownBidTicks;
+        private long knownAskTicks;
+
+        Book(final String venueSymbol, final OutsideMarket market)
+        {
+            super(venueSymbol, market);
+        }
+
+        @Override
+        boolean isFollowed(final Side side, final long priceTicks)
+        {
+            return Side.BUY == side ? priceTicks >= knownBidTicks : 0 == knownAskTicks || priceTicks <= knownAskTicks;
+        }
+
+        void keep(final BinanceMessage update)
+        {
+            kept.add(update);
+            keptLevels += weight(update);
+            while (keptLevels > (null == snapshot ? KEPT_WAITING_MAX : KEPT_FETCHING_MAX))
+            {
+                keptLevels -= weight(kept.remove());
+            }
+        }
+
+        List<BinanceMessage> takeKept()
+        {
+            final List<BinanceMessage> taken = List.copyOf(kept);
+            kept.clear();
+            keptLevels = 0;
+            return taken;
+        }
+
+        private static int weight(final BinanceMessage update)
+        {
+            return 1 + update.bids.size() + update.asks.size();
+        }
+    }
+
+    private BinanceHandler(final Feed feed, final URI url, final BinanceSnapshots snapshots)
+    {
+        this.feed = feed;
+        this.snapshots = snapshots;
+        unsubscribed = new Requests<>(feed, REQUEST_INTERVAL_MS);
+        unfetched = new Requests<>(feed, snapshots.intervalMs());
+        for (final FeedSymbols.Entry entry : feed.symbols().named())
+        {
+            final OutsideMarket market = feed.list(entry.venueSymbol(),
+                BigDecimal.valueOf(1, entry.priceDecimals()), BigDecimal.valueOf(1, entry.quantityDecimals()));
+            if (null != market)
+            {
+                books.put(entry.venueSymbol(), new Book(entry.venueSymbol(), market));
+                unsubscribed.add(books.get(entry.venueSymbol()));
+            }
+        }
+        quietSinceNs = feed.nowNs();
+        line = new WebSocketLine<>(feed, url, BinanceMessage::parse, this::onMessage);
+    }
+
+    static Connector configure(final FeedSettings settings, final FeedSymbols symbols)
+    {
+        final URI url = settings.url("url", "wss", "ws");
+        final BinanceSnapshots snapshots = new BinanceSnapshots(settings);
+        if (symbols.named().size() > SYMBOLS_MAX)
+        {
+            throw settings.problem("symbols", "has " + symbols.named().size() + " symbols, but the venue allows a " +
+                "connection " + SYMBOLS_MAX + ": follow the others under a second name");
+        }
+        final int depthMax = OutsideMarkets.LEVELS_MAX / DEPTHS_PER_BOOK_MAX / symbols.named().size();
+        if (snapshots.depth() > depthMax)
+        {
+            throw settings.problem("depth", "is " + snapshots.depth() + ", but the gateway has no room for so many " +
+                "levels of " + symbols.named().size() + " symbols: expected at most " + depthMax);
+        }
+        for (final FeedSymbols.Entry entry : symbols.named())
+        {
+            if (!entry.venueSymbol().matches("[A-Z0-9._-]+"))
+            {
+                throw settings.problem("symbols", "has " + entry.venueSymbol() +
+                    ", but the venue's symbols have capitals and no slash: write both names, as BTCUSDT=BTC/USDT");
+            }
+        }
+        return feed -> new BinanceHandler(feed, url, snapshots);
+    }
+
+    @Override
+    public int doWork(final long nowNs) throws IOException
+    {
+        int work = line.poll();
+        quietSinceNs = work > 0 ? nowNs : quietSinceNs;
+        if (line.isReady())
+        {
+            sendRequest(nowNs);
+        }
+        for (int i = fetching.size() - 1; i >= 0; i--)
+        {
+            if (fetching.get(i).snapshot.isDone())
+            {
+                onSnapshot(fetching.remove(i));
+                work++;
+            }
+        }
+        final List<Book> due = snapshots.isPaused(nowNs) ? List.of() : unfetched.takeDue(1);
+        if (!due.isEmpty())
+        {
+            fetch(due.get(0));
+        }
+        return work;
+    }
+
+    @Override
+    public void close()
+    {
+        fetching.forEach(book -> book.snapshot.cancel(true));
+        line.close();
+    }
+
+    private void sendRequest(final long nowNs)
+    {
+        // One symbol spoils a whole request, so each has its own after a refusal.
+        final List<Book> due = unsubscribed.takeDue(wasRefused ? 1 : SYMBOLS_PER_REQUEST);
+        if (!due.isEmpty())
+        {
+            final ObjectNode request = request("SUBSCRIBE");
+            final ArrayNode streams = request.putArray("params");
+            for (final Book book : due)
+            {
+                final String name = book.venueSymbol.toLowerCase(Locale.ROOT);
+                streams.add(name + "@depth@100ms").add(name + "@aggTrade");
+                book.requestId = requestId;
+            }
+            line.send(request.toString());
+        }
+        else if (nowNs - quietSinceNs > feed.silenceNs() / 2)
+        {
+            // The venue has no heartbeat, and a quiet market is not a dead one.
+            quietSinceNs = nowNs;
+            line.send(request("LIST_SUBSCRIPTIONS").toString());
+        }
+    }
+
+    private ObjectNode request(final String method)
+    {
+        return JsonNodeFactory.instance.objectNode().put("method", method).put("id", ++requestId);
+    }
+
+    private void onMessage(final BinanceMessage message)
+    {
+        final Book book = books.get(message.symbol);
+        if (message.requestId > 0)
+        {
+            onAnswer(message);
+        }
+        else if (null != message.error)
+        {
+            feed.tell("the venue refused a request: " + message.error);
+        }
+        else if (null != book && "depthUpdate".equals(message.event))
+        {
+            onUpdate(book, message);
+        }
+        else if (null != book && "aggTrade".equals(message.event))
+        {
+            book.trade(feed, message.tradeId, message.trade, message.aggressorSide, message.timeNs);
+        }
+    }
+
+    private void onAnswer(final BinanceMessage answer)
+    {
+        for (final FeedSymbols.Entry entry : feed.symbols().named())
+        {
+            final Book book = books.get(entry.venueSymbol());
+            if (null == book || answer.requestId != book.requestId)
+            {
+                continue;
+            }
+            book.requestId = 0;
+            if (null == answer.error)
+            {
+                unsubscribed.remove(book);
+                unfetched.add(book);
+            }
+            else
+            {
+                wasRefused = true;
+                unsubscribed.retry(book, "the venue refused it: " + answer.error);
+            }
+        }
+    }
+
+    private void fetch(final Book book)
+    {
+        if (null == book.snapshot)
+        {
+            fetching.add(book);
+        }
+        else
+        {
+            book.snapshot.cancel(true);
+        }
+        book.snapshot = snapshots.fetch(feed, book.venueSymbol);
+    }
+
+    private void onSnapshot(final Book book)
+    {
+        final BinanceSnapshots.Answer answer = book.snapshot.join();
+        book.snapshot = null;
+        snapshots.onAnswer(answer, feed.nowNs());
+        if (null == answer.book())
+        {
+            unfetched.retry(book, answer.problem());
+            return;
+        }
+        final BinanceMessage snapshot = answer.book();
+        book.market.clear();
+        book.knownBidTicks = 0;
+        book.knownAskTicks = 0;
+        if (!apply(book, snapshot))
+        {
+            return;
+        }
+        final int last = snapshots.depth() - 1;
+        book.knownBidTicks = snapshot.bids.size() > last ? snapshot.bids.ticks(last, book.priceDecimals) : 0;
+        book.knownAskTicks = snapshot.asks.size() > last ? snapshot.asks.ticks(last, book.priceDecimals) : 0;
+        feed.commit(book.market, 0);
+
+        // The book is not current until it has all that came meanwhile.
+        boolean isWhole = true;
+        for (final BinanceMessage update : book.takeKept())
+        {
+            isWhole = isWhole && advance(book, update);
+            if (!isWhole)
+            {
+                book.keep(update);
+            }
+        }
+        if (isWhole)
+        {
+            unfetched.remove(book);
+            book.market.condition(Condition.CURRENT);
+        }
+    }
+
+    private void onUpdate(final Book book, final BinanceMessage update)
+    {
+        if (update.firstUpdateId < 0 || update.lastUpdateId < update.firstUpdateId)
+        {
+            feed.onUnfit("an update of " + book.market.symbol() + " is left out: its ids are missing or wrong");
+            if (book.isCurrent())
+            {
+                unfetched.retry(book, "an update has no ids");
+            }
+        }
+        else if (!book.isCurrent() || !advance(book, update))
+        {
+            book.keep(update);
+        }
+    }
+
+    /** Applies an update, unless the snapshot had it. False where the book has to be fetched anew. */
+    private boolean advance(final Book book, final BinanceMessage update)
+    {
+        if (update.lastUpdateId <= book.lastUpdateId)
+        {
+            return true;
+        }
+        if (update.firstUpdateId - 1 > book.lastUpdateId)
+        {
+            unfetched.retry(book, "expected update " + (book.lastUpdateId + 1) + ", actual " + update.firstUpdateId);
+            return false;
+        }
+        if (!apply(book, update))
+        {
+            return false;
+        }
+        if (isUsedUp(book, Side.BUY, book.knownBidTicks) || isUsedUp(book, Side.SELL, book.knownAskTicks))
+        {
+            unfetched.retry(book, "the price has left the depth of its snapshot");
+            return false;
+        }
+        trim(book);
+        feed.commit(book.market, update.timeNs);
+        return true;
+    }
+
+    private boolean apply(final Book book, final BinanceMessage message)
+    {
+        try
+        {
+            book.apply(message.bids, message.asks);
+            book.lastUpdateId = message.lastUpdateId;
+            return true;
+        }
+        catch (final IllegalArgumentException e)
+        {
+            feed.onUnfit(e.getMessage());
+            unfetched.retry(book, e.getMessage());
+            return false;
+        }
+    }
+
+    /** Whether a side has lost all levels that are known, while the venue may have more. */
+    private static boolean isUsedUp(final Book book, final Side side, final long knownTicks)
+    {
+        return 0 != knownTicks && null == book.market.market().book().bestLevel(side);
+    }
+
+    /** Updates add levels as the price moves, and all venues share the room for those. */
+    private void trim(final Book book)
+    {
+        final int depth = snapshots.depth();
+        if (book.market.market().book().orderCount() > DEPTHS_PER_BOOK_MAX * depth)
+        {
+            final long[] ticks = new long[depth];
+            final long[] lots = new long[depth];
+            if (depth == book.market.best(Side.BUY, ticks, lots))
+            {
+                book.knownBidTicks = ticks[depth - 1];
+            }
+            if (depth == book.market.best(Side.SELL, ticks, lots))
+            {
+                book.knownAskTicks = ticks[depth - 1];
+            }
+            book.market.truncate(depth);
+        }
+    }
+}

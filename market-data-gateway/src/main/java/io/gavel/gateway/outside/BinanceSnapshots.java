@@ -1,0 +1,115 @@
+package io.gavel.gateway.outside;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Fetches books from Binance's REST API, and knows how often that may be done. It outlasts connections, as the venue
+ * counts by address, and bans one that asks again too early.
+ */
+final class BinanceSnapshots
+{
+    // The venue allows a weight of 6,000 a minute. Half of it is left to others at the same address.
+    private static final int MS_PER_WEIGHT = 20;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int BANNED = 418;
+    private static final int PAUSE_DEFAULT_SECONDS = 60;
+
+    /** A book, or why there is none and for how long the venue wants no request. */
+    record Answer(BinanceMessage book, String problem, long pauseSeconds)
+    {
+    }
+
+    private final URI url;
+    private final int depth;
+    private long pausedUntilNs = System.nanoTime();
+
+    BinanceSnapshots(final FeedSettings settings)
+    {
+        url = settings.url("snapshot.url", "https", "http");
+        if (null != url.getRawQuery())
+        {
+            throw settings.wrong("snapshot.url", "an address without a query, such as https://HOST/api/v3/depth");
+        }
+        depth = settings.number("depth", 1_000, 5, 5_000);
+    }
+
+    /** Levels of each side that are asked for. */
+    int depth()
+    {
+        return depth;
+    }
+
+    /** The least time between two requests. */
+    int intervalMs()
+    {
+        return MS_PER_WEIGHT * (depth <= 100 ? 5 : depth <= 500 ? 25 : depth <= 1_000 ? 50 : 250);
+    }
+
+    boolean isPaused(final long nowNs)
+    {
+        return nowNs - pausedUntilNs < 0;
+    }
+
+    /** Takes note of the pause that an answer asks for. */
+    void onAnswer(final Answer answer, final long nowNs)
+    {
+        final long untilNs = nowNs + TimeUnit.SECONDS.toNanos(answer.pauseSeconds());
+        pausedUntilNs = untilNs - pausedUntilNs > 0 ? untilNs : pausedUntilNs;
+    }
+
+    /** Once the feed has had a connection. The answer wakes the feed; cancelling it ends the request. */
+    CompletableFuture<Answer> fetch(final Feed feed, final String symbol)
+    {
+        final HttpRequest request = HttpRequest.newBuilder(URI.create(
+            url + "?symbol=" + URLEncoder.encode(symbol, StandardCharsets.UTF_8) + "&limit=" + depth)).build();
+        final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        final CompletableFuture<Answer> answer = feed.http().join()
+            .sendAsync(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes ->
+                body.write(bytes, 0, Math.min(bytes.length, WebSocketLine.MESSAGE_LENGTH_MAX + 1 - body.size())))))
+            .handleAsync((response, error) -> null == error ? read(response, body) :
+                new Answer(null, "the request for its snapshot failed (" + kind(error) + ")", 0), WebSocketLine.POOL);
+        answer.thenRun(feed::wake);
+        return answer;
+    }
+
+    /** An error's message may name addresses, which are not for the public. */
+    private static String kind(final Throwable error)
+    {
+        return (null == error.getCause() ? error : error.getCause()).getClass().getSimpleName();
+    }
+
+    private static Answer read(final HttpResponse<?> response, final ByteArrayOutputStream body)
+    {
+        final int status = response.statusCode();
+        if (200 != status)
+        {
+            final long pauseSeconds = TOO_MANY_REQUESTS != status && BANNED != status ? 0 :
+                response.headers().firstValue("Retry-After").filter(text -> text.matches("[0-9]{1,6}"))
+                    .map(Integer::parseInt).orElse(PAUSE_DEFAULT_SECONDS);
+            return new Answer(null, "the venue refused its snapshot with status " + status, pauseSeconds);
+        }
+        if (body.size() > WebSocketLine.MESSAGE_LENGTH_MAX)
+        {
+            return new Answer(null, "its snapshot has over " + WebSocketLine.MESSAGE_LENGTH_MAX + " bytes", 0);
+        }
+        try
+        {
+            final char[] text = body.toString(StandardCharsets.UTF_8).toCharArray();
+            final BinanceMessage book = WebSocketLine.parse(BinanceMessage::parse, text, text.length);
+            return book.lastUpdateId < 0 ? new Answer(null, "its snapshot has no lastUpdateId", 0) :
+                new Answer(book, null, 0);
+        }
+        catch (final IOException e)
+        {
+            return new Answer(null, "its snapshot cannot be read: " + WebSocketLine.reason(e), 0);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.gavel.gateway.outside;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+
+/**
+ * Reads times such as {@code 2023-07-30T15:29:58.343415Z}. The JDK takes longer for one than Jackson for a whole
+ * message, so it reads only the first time of each second.
+ */
+final class Timestamps
+{
+    private static final int PREFIX_LENGTH = "2023-07-30T15:29:58.".length();
+    private static final long SECOND_NS = 1_000_000_000;
+
+    private char[] prefix = {};
+    private long secondNs;
+
+    /** The parser's current value in nanoseconds since 1970; negative where it is no such time. */
+    long read(final JsonParser json) throws IOException
+    {
+        if (!json.hasToken(JsonToken.VALUE_STRING))
+        {
+            return -1;
+        }
+        final char[] text = json.getTextCharacters();
+        final int from = json.getTextOffset();
+        final long fractionNs = fractionNs(text, from + PREFIX_LENGTH, from + json.getTextLength() - 1);
+        if (fractionNs >= 0 && Arrays.equals(text, from, from + PREFIX_LENGTH, prefix, 0, prefix.length))
+        {
+            return secondNs + fractionNs;
+        }
+        try
+        {
+            final long timeNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(json.getText()));
+            if (fractionNs >= 0 && '.' == text[from + PREFIX_LENGTH - 1])
+            {
+                prefix = Arrays.copyOfRange(text, from, from + PREFIX_LENGTH);
+                secondNs = timeNs - fractionNs;
+            }
+            return timeNs;
+        }
+        catch (final DateTimeException | ArithmeticException e)
+        {
+            return -1;
+        }
+    }
+
+    /** Of one to nine digits before a Z; else -1. */
+    private static long fractionNs(final char[] text, final int from, final int last)
+    {
+        if (last <= from || 'Z' != text[last])
+        {
+            return -1;
+        }
+        long fractionNs = 0;
+        long unitNs = SECOND_NS;
+        for (int i = from; i < last; i++)
+        {
+            unitNs /= 10;
+            if (text[i] < '0' || text[i] > '9' || 0 == unitNs)
+            {
+                return -1;
+            }
+            fractionNs += unitNs * (text[i] - '0');
+        }
+        return fractionNs;
+    }
+}

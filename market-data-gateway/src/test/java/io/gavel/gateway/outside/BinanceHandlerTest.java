@@ -1,0 +1,331 @@
+package io.gavel.gateway.outside;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.gateway.GatewayRig;
+import io.gavel.gateway.book.Trade;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.*;
+
+class BinanceHandlerTest
+{
+    private static final String RECORDING = "binance-depth-20211012/BINANCE.";
+    private static final String SNAPSHOT = "{'lastUpdateId':10,'bids':[['5.00','1']],'asks':[['6.00','2']]}";
+    private static final String TRADE = "{'e':'aggTrade','E':1,'s':'A','a':7,'p':'5.00','q':'0.5','T':1,'m':true}";
+
+    @TempDir
+    private Path directory;
+    private FeedRig rig;
+    private int tops;
+    private int recoveries;
+
+    @AfterEach
+    void close()
+    {
+        if (null != rig)
+        {
+            rig.close();
+        }
+    }
+
+    @Test
+    void shouldAgreeWithEveryRecordedTopOfBook() throws IOException
+    {
+        playRecording(() -> false);
+
+        System.out.println("binance: " + tops + " tops of book agree");
+        assertEquals(159, tops);
+        final FeedStatus status = rig.status();
+        // Four snapshots, the updates that are newer, and two trades.
+        assertEquals(List.of(4 + 172 + 2L, 0L, 0L), List.of(status.updates(), status.resyncs(), status.unfit()));
+        final Trade trade = rig.market("NKN/USDT").market().lastTrade();
+        assertEquals(List.of(35_280_000L, 58_0000_0000L, Side.BUY),
+            List.of(trade.priceTicks(), trade.lots(), trade.aggressorSide()));
+    }
+
+    @Test
+    void shouldNoticeRemovedFramesAndRecoverThatSymbolAlone() throws IOException
+    {
+        final Random random = new Random(FeedRig.SEED);
+        playRecording(() -> 0 == random.nextInt(10));
+
+        assertTrue(recoveries > 3 && tops > 100, recoveries + " recoveries, " + tops + " tops");
+        assertEquals(recoveries, rig.status().resyncs());
+        assertEquals(1, rig.server.handshakes.get());
+    }
+
+    @Test
+    void shouldApplyWhatCameBeforeTheSnapshotAndRefuseOneThatIsTooOld() throws IOException
+    {
+        subscribe("symbols=A");
+        final VenueServer.Get first = rig.get();
+        assertEquals("/depth?symbol=A&limit=1000", first.uri());
+        rig.play(update(13, 14, "5.10", "3"), update(15, 16, "5.20", "4"));
+        answer(first, SNAPSHOT);
+        rig.await(() -> "GAPPED".equals(rig.market("A").condition().name()));
+        assertEquals("A is fetched anew: expected update 11, actual 13", rig.status().problem());
+
+        rig.pass(1_000);
+        answer(rig.get(), SNAPSHOT.replace("10", "15"));
+        rig.await(() -> rig.isCurrent("A"));
+        assertEquals("5.2 4 6 2", rig.top("A"));
+    }
+
+    @Test
+    void shouldPaceSnapshotsAndWaitAsLongAsTheVenueSays() throws IOException
+    {
+        subscribe("symbols=A,B");
+        final VenueServer.Get first = rig.get();
+        rig.pass(900);
+        rig.play();
+        assertNull(rig.server.gets.peek());
+
+        first.answer(429, "");
+        rig.await(() -> "GAPPED".equals(rig.market("A").condition().name()));
+        rig.pass(19_000);
+        rig.play();
+        assertNull(rig.server.gets.peek());
+
+        rig.pass(1_000);
+        assertEquals("/depth?symbol=B&limit=1000", rig.get().uri());
+    }
+
+    @Test
+    void shouldSubscribeOneByOneAfterARefusal() throws IOException
+    {
+        rig = rig("symbols=A,B");
+        assertEquals(4, rig.request().get("params").size());
+        rig.play("{'error':{'code':2,'msg':'Invalid request'},'id':1}");
+        rig.pass(500);
+        assertEquals("[\"a@depth@100ms\",\"a@aggTrade\"]", rig.request().get("params").toString());
+        rig.play("{'code':2,'msg':'Invalid request','id':2}");
+        rig.pass(500);
+        rig.play("{'result':null,'id':" + rig.request().get("id") + "}");
+
+        assertEquals("/depth?symbol=B&limit=1000", rig.get().uri());
+    }
+
+    @Test
+    void shouldFetchAnewWhenThePriceLeavesTheSnapshot() throws IOException
+    {
+        subscribe("symbols=A", "depth=5");
+        answer(rig.get(), SNAPSHOT.replace("['5.00','1']", "['5','1'],['4','1'],['3','1'],['2','1'],['1','1']"));
+        rig.await(() -> rig.isCurrent("A"));
+        rig.play(update(11, 11, "0.5", "1"), update(12, 12, "5", "0"), update(13, 13, "4", "0"),
+            update(14, 14, "3", "0"), update(15, 15, "2", "0"));
+        assertTrue(rig.isCurrent("A"));
+
+        rig.play(update(16, 16, "1", "0"));
+        assertFalse(rig.isCurrent("A"));
+    }
+
+    @Test
+    void shouldKeepABookToItsDepthAndLeaveOutWhatLiesBehind() throws IOException
+    {
+        subscribe("symbols=A", "depth=5");
+        answer(rig.get(), SNAPSHOT);
+        rig.await(() -> rig.isCurrent("A"));
+        for (int i = 11; i <= 24; i++)
+        {
+            rig.play(update(i, i, "5." + i, "1"));
+        }
+        rig.play(update(25, 25, "5.19", "1"));
+
+        assertEquals(5 + 1, rig.market("A").market().book().orderCount());
+        assertEquals("5.24 1 6 2", rig.top("A"));
+
+        rig.play(update(27, 26, "5.5", "1"));
+        assertFalse(rig.isCurrent("A"));
+    }
+
+    @Test
+    void shouldAskAQuietVenueWhetherItIsThere() throws IOException
+    {
+        subscribe("symbols=A");
+        rig.pass(2_000_000);
+
+        assertEquals("LIST_SUBSCRIPTIONS", rig.request().path("method").asText());
+    }
+
+    @Test
+    void shouldKeepTheConnectionWhateverComes() throws IOException
+    {
+        final Random random = new Random(FeedRig.SEED);
+        subscribe("symbols=A", "depth=5");
+        final List<String> samples = List.of(update(11, 11, "5.1", "1"), update(12, 12, "5", "0"), TRADE);
+        for (int i = 0; i < 30; i++)
+        {
+            answer(rig.get(), SNAPSHOT);
+            rig.await(() -> rig.isCurrent("A"));
+            rig.play(Mutations.of(random, samples, 100));
+            assertEquals(FeedStatus.State.LIVE, rig.state(), "seed " + FeedRig.SEED);
+
+            // A new connection forgets the ids that were made up.
+            rig.server.client.close();
+            rig.await(() -> FeedStatus.State.STALE == rig.state());
+            rig.pass(30_000);
+            acknowledge();
+        }
+
+        assertTrue(rig.status().unfit() > 1_000);
+    }
+
+    /** Each update that is current must give the top of the newest ticker that is not newer than it. */
+    private void playRecording(final BooleanSupplier isRemoved) throws IOException
+    {
+        final Map<String, NaiveBook> venue = new HashMap<>();
+        for (final String line : lines("http.0.0"))
+        {
+            venue.put(line.replaceAll(".*symbol=(\\w+).*", "$1"), new NaiveBook(json(line)));
+        }
+        final List<JsonNode> frames = lines("ws.1.0").stream().map(BinanceHandlerTest::json).toList();
+        subscribe("symbols=NKNUSDT=NKN/USDT, BLZETH, LRCBTC, RUNEEUR");
+        for (int i = 0; i < venue.size(); i++)
+        {
+            recover(venue);
+        }
+        for (final JsonNode frame : frames)
+        {
+            final JsonNode data = frame.get("data");
+            final String symbol = data.get("s").asText();
+            final boolean isNews = "depthUpdate".equals(data.path("e").asText()) && venue.get(symbol).apply(data);
+            if (isNews && isRemoved.getAsBoolean())
+            {
+                continue;
+            }
+            rig.play(frame.toString());
+            if (!rig.isCurrent(ours(symbol)))
+            {
+                assertEquals(3, venue.keySet().stream().filter(each -> rig.isCurrent(ours(each))).count());
+                rig.pass(30_000);
+                recover(venue);
+                recoveries++;
+            }
+            frames.stream().map(each -> each.get("data"))
+                .filter(ticker -> isNews && ticker.has("B") && symbol.equals(ticker.get("s").asText()) &&
+                    ticker.get("u").asLong() <= data.get("u").asLong())
+                .max(Comparator.comparingLong(ticker -> ticker.get("u").asLong())).ifPresent(this::assertTop);
+        }
+    }
+
+    private void assertTop(final JsonNode ticker)
+    {
+        assertEquals(FeedRig.plain(Stream.of("b", "B", "a", "A").map(name -> new BigDecimal(ticker.get(name).asText()))
+            .toArray(BigDecimal[]::new)), rig.top(ours(ticker.get("s").asText())), "seed " + FeedRig.SEED);
+        tops++;
+    }
+
+    private void recover(final Map<String, NaiveBook> venue)
+    {
+        final VenueServer.Get get = rig.get();
+        final String symbol = get.uri().replaceAll(".*symbol=(\\w+).*", "$1");
+        answer(get, venue.get(symbol).snapshot());
+        rig.await(() -> rig.isCurrent(ours(symbol)));
+        rig.pass(1_000);
+    }
+
+    private FeedRig rig(final String... keys) throws IOException
+    {
+        return new FeedRig(directory, Stream.concat(Stream.of(keys),
+            Stream.of("kind=binance", "snapshot.url=http://HOST/depth", "silence.seconds=3600"))
+            .toArray(String[]::new));
+    }
+
+    private void subscribe(final String... keys) throws IOException
+    {
+        rig = rig(keys);
+        acknowledge();
+    }
+
+    private void acknowledge()
+    {
+        rig.play("{'result':null,'id':" + rig.request().get("id") + "}");
+    }
+
+    private static void answer(final VenueServer.Get get, final String snapshot)
+    {
+        get.answer(200, snapshot.replace('\'', '"'));
+    }
+
+    private static String update(final long firstId, final long lastId, final String bid, final String quantity)
+    {
+        return "{'e':'depthUpdate','E':1,'s':'A','U':" + firstId + ",'u':" + lastId + ",'b':[['" + bid + "','" +
+            quantity + "']],'a':[]}";
+    }
+
+    private static String ours(final String symbol)
+    {
+        return symbol.replace("NKNUSDT", "NKN/USDT");
+    }
+
+    private static List<String> lines(final String file) throws IOException
+    {
+        return Files.readAllLines(FeedRig.recordingOrSkip(RECORDING + file)).stream()
+            .filter(line -> line.contains(": {")).toList();
+    }
+
+    private static JsonNode json(final String line)
+    {
+        return GatewayRig.parse(line.substring(line.indexOf('{')));
+    }
+
+    /** The venue's own book, from which it makes snapshots. */
+    private static final class NaiveBook
+    {
+        private final TreeMap<BigDecimal, String> bids = new TreeMap<>(Comparator.reverseOrder());
+        private final TreeMap<BigDecimal, String> asks = new TreeMap<>();
+        private long lastUpdateId;
+
+        NaiveBook(final JsonNode snapshot)
+        {
+            apply(snapshot.get("lastUpdateId"), snapshot.get("bids"), snapshot.get("asks"));
+        }
+
+        /** False where the book had it already. */
+        boolean apply(final JsonNode update)
+        {
+            final boolean isNews = update.get("u").asLong() > lastUpdateId;
+            if (isNews)
+            {
+                apply(update.get("u"), update.get("b"), update.get("a"));
+            }
+            return isNews;
+        }
+
+        String snapshot()
+        {
+            return "{'lastUpdateId':" + lastUpdateId + ",'bids':" + json(bids) + ",'asks':" + json(asks) + "}";
+        }
+
+        private void apply(final JsonNode id, final JsonNode newBids, final JsonNode newAsks)
+        {
+            lastUpdateId = id.asLong();
+            newBids.forEach(level -> bids.put(new BigDecimal(level.get(0).asText()), level.get(1).asText()));
+            newAsks.forEach(level -> asks.put(new BigDecimal(level.get(0).asText()), level.get(1).asText()));
+        }
+
+        private static String json(final TreeMap<BigDecimal, String> side)
+        {
+            return side.entrySet().stream().filter(level -> new BigDecimal(level.getValue()).signum() > 0)
+                .map(level -> "['" + level.getKey().toPlainString() + "','" + level.getValue() + "']")
+                .collect(Collectors.joining(",", "[", "]"));
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.gavel.ops.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
+import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.Patience;
+import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.venue.VenueKeeper;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
+/** The demo's other venues. Each has one node, a gateway that sends ITCH, a market maker and a taker. */
+final class DemoVenues implements AutoCloseable
+{
+    static final List<String> NAMES = List.of("EAST", "WEST", "NORTH", "SOUTH");
+
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final long MAKER_PACE_NS = TimeUnit.MILLISECONDS.toNanos(15);
+    private static final long TAKER_PACE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    // A signal closes them from another thread.
+    private final List<LocalVenue> venues = new CopyOnWriteArrayList<>();
+    private final List<VenueKeeper> keepers = new CopyOnWriteArrayList<>();
+    private final List<DemoTrader> traders = new CopyOnWriteArrayList<>();
+    private final StringBuilder feeds = new StringBuilder();
+
+    /** Starts so many venues, which have no instruments yet. Where that fails, the caller closes this. */
+    void start(final int count, final boolean isKept, final Consumer<String> progress)
+        throws IOException, InterruptedException
+    {
+        for (final String name : NAMES.subList(0, count))
+        {
+            progress.accept("starting the venue " + name);
+            final VenueContext context =
+                new VenueContext().nodes(1).nodeHeap("256m").keep(isKept).startTimeout(START_TIMEOUT).withItch();
+            venues.add(LocalVenue.start(context));
+            feeds.append("""
+                %1$s.kind=itch
+                %1$s.symbols=*
+                %1$s.lines=%2$s
+                %1$s.request.servers=127.0.0.1:%3$s
+                %1$s.snapshot.servers=127.0.0.1:%4$s
+                """.formatted(name, context.gatewayProperty(ItchSettings.DESTINATIONS),
+                context.gatewayProperty(ItchSettings.REQUEST_PORT),
+                context.gatewayProperty(ItchSettings.SNAPSHOT_PORT)));
+        }
+    }
+
+    /** The feeds file of a gateway that follows them; empty where there are none. */
+    String feeds()
+    {
+        return feeds.toString();
+    }
+
+    /** Lists the market's instruments at each, and has traders trade there who believe in the same prices. */
+    void trade(final DemoMarket market, final SplittableRandom random, final Consumer<String> progress)
+        throws IOException, InterruptedException
+    {
+        for (final LocalVenue venue : venues)
+        {
+            final String name = NAMES.get(venues.indexOf(venue));
+            final Consumer<String> named = line -> progress.accept(name + ": " + line);
+            final DemoTrader.Setting setting = new DemoTrader.Setting(market, new DemoTotals(), named);
+            try (GavelClient operator = venue.connectOperator())
+            {
+                final DemoAccounts accounts = new DemoAccounts(venue, market, operator);
+                accounts.setUp(List.of("maker", "taker"));
+                final DemoAccounts.Funded maker = accounts.funded("maker");
+                final DemoAccounts.Funded taker = accounts.funded("taker");
+                traders.add(new DemoMaker(maker.at(venue), setting, random.split(), MAKER_PACE_NS, maker.accountId()));
+                traders.add(new DemoTaker(taker.at(venue), setting, random.split(), TAKER_PACE_NS, taker.accountId()));
+            }
+            keepers.add(venue.keeper(named));
+        }
+        traders.forEach(DemoTrader::start);
+    }
+
+    /** A line for each, with its directory. */
+    String describe()
+    {
+        final StringBuilder text = new StringBuilder();
+        for (int i = 0; i < venues.size(); i++)
+        {
+            text.append(String.format("  %-10s %s\n", NAMES.get(i), venues.get(i).directory()));
+        }
+        return text.toString();
+    }
+
+    /** Why a trader no longer trades; null where all do. */
+    String failure()
+    {
+        return traders.stream().map(DemoTrader::failure).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /** Whether a gateway comes to have a current bid of each for the first instrument. */
+    boolean areFollowedBy(final URI gateway, final DemoMarket market, final Duration timeout)
+        throws InterruptedException
+    {
+        final List<URI> missing = new ArrayList<>(NAMES.subList(0, venues.size()).stream()
+            .map(name -> gateway.resolve("/v1/quotes/" + name + ":" + market.listings().get(0).symbol())).toList());
+        return new Patience(timeout, 50).await(() ->
+        {
+            while (!missing.isEmpty() && NodeStatus.json(missing.get(0)).filter(DemoVenues::isCurrent).isPresent())
+            {
+                missing.remove(0);
+            }
+            return missing.isEmpty();
+        });
+    }
+
+    private static boolean isCurrent(final JsonNode quote)
+    {
+        return quote.hasNonNull("bid") && !quote.path("stale").asBoolean(true);
+    }
+
+    /** May be called more than once. */
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(keepers);
+        CloseHelper.closeAll(traders);
+        CloseHelper.closeAll(venues);
+    }
+}
