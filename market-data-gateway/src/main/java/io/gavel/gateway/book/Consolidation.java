@@ -79,8 +79,8 @@ final class Consolidation
             tops.sort(Comparator.comparing(each -> each.venue));
             refine(market.instrument());
         }
-        all.market().book().truncate(Side.BUY, 0);
-        all.market().book().truncate(Side.SELL, 0);
+        all.book.truncate(Side.BUY, 0);
+        all.book.truncate(Side.SELL, 0);
         tops.forEach(this::place);
         commit(0);
     }
@@ -136,7 +136,7 @@ final class Consolidation
     {
         final Listing from = top.market.instrument();
         final long priceTicks = null == top.exclusion ? ticks(from, best.priceTicks) : 0;
-        all.market().book().set(orderId, side, priceTicks, 0 == priceTicks ? 0 : lots(from, best.lots));
+        all.book.move(orderId, side, priceTicks, 0 == priceTicks ? 0 : lots(from, best.lots));
     }
 
     private void commit(final long timeNs)

@@ -38,8 +38,13 @@ public final class Market
      */
     Market(final Listing instrument, final long eventSeq, final long timeNs)
     {
+        this(instrument, new OrderBook(instrument), eventSeq, timeNs);
+    }
+
+    Market(final Listing instrument, final OrderBook book, final long eventSeq, final long timeNs)
+    {
         this.instrument = instrument;
-        this.book = new OrderBook(instrument);
+        this.book = book;
         this.state = InstrumentState.added(timeNs);
         this.eventSeq = eventSeq;
         this.timeNs = timeNs;
@@ -228,8 +233,8 @@ public final class Market
      */
     public Quote quote()
     {
-        final PriceLevel bid = book.best(Side.BUY);
-        final PriceLevel ask = book.best(Side.SELL);
+        final BookLevel bid = book.bestLevel(Side.BUY);
+        final BookLevel ask = book.bestLevel(Side.SELL);
         Market traded = this;
         while (null == traded.lastTrade() && null != traded.predecessor)
         {
@@ -237,10 +242,10 @@ public final class Market
         }
         final Trade last = traded.lastTrade();
         return new Quote(
-            null == bid ? null : instrument.price(bid.priceTicks),
-            instrument.quantity(null == bid ? 0 : bid.lots),
-            null == ask ? null : instrument.price(ask.priceTicks),
-            instrument.quantity(null == ask ? 0 : ask.lots),
+            null == bid ? null : instrument.price(bid.priceTicks()),
+            instrument.quantity(null == bid ? 0 : bid.lots()),
+            null == ask ? null : instrument.price(ask.priceTicks()),
+            instrument.quantity(null == ask ? 0 : ask.lots()),
             null == last ? null : traded.instrument.price(last.priceTicks()),
             null == last ? instrument.quantity(0) : traded.instrument.quantity(last.lots()),
             eventSeq,

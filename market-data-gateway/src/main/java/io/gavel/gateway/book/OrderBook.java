@@ -16,7 +16,7 @@ import org.agrona.collections.LongHashSet;
  * sorted best first, a level's orders are in priority. While an auction collects orders, bids may be above asks. For
  * one thread.
  */
-public final class OrderBook
+public sealed class OrderBook permits ArrayBook
 {
     private final Listing instrument;
     private final Long2ObjectHashMap<RestingOrder> orders = new Long2ObjectHashMap<>();
@@ -50,9 +50,14 @@ public final class OrderBook
 
     private void tell(final RestingOrder order, final long lots)
     {
+        tell(order.level.side, order.orderId, order.level.priceTicks, lots);
+    }
+
+    final void tell(final Side side, final long orderId, final long priceTicks, final long lots)
+    {
         for (final BiConsumer<Side, BookOrder> follower : followers)
         {
-            follower.accept(order.level.side, new BookOrder(order.level.priceTicks, lots, order.orderId));
+            follower.accept(side, new BookOrder(priceTicks, lots, orderId));
         }
     }
 
@@ -65,11 +70,6 @@ public final class OrderBook
     {
         check(!orders.containsKey(orderId), orderId, "is added twice");
         check(priceTicks > 0 && lots > 0, orderId, "is added with price " + priceTicks + " and quantity " + lots);
-        rest(orderId, side, priceTicks, lots);
-    }
-
-    private void rest(final long orderId, final Side side, final long priceTicks, final long lots)
-    {
         final PriceLevel level = levels(side).computeIfAbsent(priceTicks, (price) -> new PriceLevel(side, price));
         final RestingOrder order = new RestingOrder(orderId, level, lots);
         level.append(order);
@@ -133,60 +133,6 @@ public final class OrderBook
         reduce(orderId, order.leavesLots - leavesLots, leavesLots);
     }
 
-    boolean has(final long orderId)
-    {
-        return orders.containsKey(orderId);
-    }
-
-    /** Adds an order, gives it another quantity in its place or another price, or removes it by 0 lots. */
-    void set(final long orderId, final Side side, final long priceTicks, final long lots)
-    {
-        final RestingOrder order = orders.get(orderId);
-        if (null == order || 0 == lots || priceTicks != order.level.priceTicks)
-        {
-            if (null != order)
-            {
-                remove(order);
-            }
-            if (lots > 0)
-            {
-                rest(orderId, side, priceTicks, lots);
-            }
-        }
-        else if (lots != order.leavesLots)
-        {
-            order.level.lots += lots - order.leavesLots;
-            order.leavesLots = lots;
-            tell(order, lots);
-        }
-    }
-
-    /** Removes the orders behind so many levels. */
-    void truncate(final Side side, final int depth)
-    {
-        final TreeMap<Long, PriceLevel> levels = levels(side);
-        while (levels.size() > depth)
-        {
-            remove(levels.lastEntry().getValue().tail);
-        }
-    }
-
-    /** Copies the best levels, as many as the arrays hold, and returns how many. */
-    int copyLevels(final Side side, final long[] priceTicks, final long[] lots)
-    {
-        int count = 0;
-        for (final PriceLevel level : levels(side).values())
-        {
-            if (count == priceTicks.length)
-            {
-                break;
-            }
-            priceTicks[count] = level.priceTicks;
-            lots[count++] = level.lots;
-        }
-        return count;
-    }
-
     /** The auction is over: what is gone from the book is gone. */
     void endAuction()
     {
@@ -224,7 +170,7 @@ public final class OrderBook
     /** The side's best level: a copy, or null where the side is empty. */
     public BookLevel bestLevel(final Side side)
     {
-        final PriceLevel best = best(side);
+        final PriceLevel best = Side.BUY == side ? bestBid : bestAsk;
         return null == best ? null : new BookLevel(best.priceTicks, best.lots, best.orders);
     }
 
@@ -308,16 +254,6 @@ public final class OrderBook
         {
             goneInAuction.add(from.readLong());
         }
-    }
-
-    /**
-     * The best level of a side.
-     *
-     * @return the level, or null where the side is empty.
-     */
-    PriceLevel best(final Side side)
-    {
-        return Side.BUY == side ? bestBid : bestAsk;
     }
 
     private TreeMap<Long, PriceLevel> levels(final Side side)

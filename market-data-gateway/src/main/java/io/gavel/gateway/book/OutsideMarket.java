@@ -36,6 +36,8 @@ public final class OutsideMarket
 
     /** Null for a consolidated market itself, and for one that another has replaced. */
     Consolidation consolidation;
+    final ArrayBook book;
+
     private final OutsideMarkets owner;
     private final String venue;
     private final String symbol;
@@ -51,6 +53,7 @@ public final class OutsideMarket
         this.venue = venue;
         this.symbol = symbol;
         this.market = market;
+        book = (ArrayBook)market.book();
         market.outside = this;
         market.trades().beginLater();
     }
@@ -65,10 +68,9 @@ public final class OutsideMarket
     public void level(final Side side, final long priceTicks, final long lots)
     {
         check(priceTicks, lots, 0);
-        final OrderBook book = market.book();
         final int before = book.orderCount();
         final long id = priceTicks << 1 | (Side.BUY == side ? 0 : 1);
-        if (lots > 0 && !book.has(id))
+        if (lots > 0 && owner.isFull() && 0 == book.level(side, priceTicks).lots())
         {
             owner.requireRoom();
         }
@@ -80,7 +82,6 @@ public final class OutsideMarket
     /** Keeps so many of the best levels of each side. */
     public void truncate(final int depth)
     {
-        final OrderBook book = market.book();
         final int before = book.orderCount();
         book.truncate(Side.BUY, depth);
         book.truncate(Side.SELL, depth);
@@ -94,7 +95,7 @@ public final class OutsideMarket
      */
     public int best(final Side side, final long[] priceTicks, final long[] lots)
     {
-        return market.book().copyLevels(side, priceTicks, lots);
+        return book.copy(side, priceTicks, lots);
     }
 
     /**

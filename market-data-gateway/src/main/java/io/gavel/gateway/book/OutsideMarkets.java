@@ -25,7 +25,7 @@ public final class OutsideMarkets
     public static final String HOME = "HOME";
     public static final int MARKETS_MAX = 20_000;
     /** Levels of all books together. */
-    public static final int LEVELS_MAX = 1_000_000;
+    public static final int LEVELS_MAX = 2_000_000;
     /** Characters of a venue's name, the colon and a symbol. */
     public static final int SYMBOL_LENGTH_MAX = 12 + 1 + 16;
 
@@ -176,7 +176,7 @@ public final class OutsideMarkets
         for (final Listing listing : listings.of(name))
         {
             final Market predecessor = market;
-            market = new Market(listing, 0, nowNs());
+            market = new Market(listing, new ArrayBook(listing), 0, nowNs());
             market.predecessor = predecessor;
         }
         final OutsideMarket opened = new OutsideMarket(this, venue, symbol, market);
@@ -309,9 +309,14 @@ public final class OutsideMarkets
         return TimeUnit.MICROSECONDS.toNanos(id);
     }
 
+    boolean isFull()
+    {
+        return levels >= LEVELS_MAX;
+    }
+
     void requireRoom()
     {
-        if (levels >= LEVELS_MAX)
+        if (isFull())
         {
             throw new IllegalArgumentException(
                 "the books of other venues have " + LEVELS_MAX + " levels: follow fewer symbols, or less depth");

@@ -25,10 +25,10 @@ final class VenueTop
         long lots;
         private long timeNs;
 
-        private boolean update(final PriceLevel level, final long nowNs)
+        private boolean update(final BookLevel level, final long nowNs)
         {
-            final long newTicks = null == level ? 0 : level.priceTicks;
-            final long newLots = null == level ? 0 : level.lots;
+            final long newTicks = null == level ? 0 : level.priceTicks();
+            final long newLots = null == level ? 0 : level.lots();
             if (newTicks == priceTicks && newLots == lots)
             {
                 return false;
@@ -58,8 +58,8 @@ final class VenueTop
             case GAPPED -> Exclusion.GAPPED;
             case CURRENT -> market.isDelisted() ? Exclusion.CLOSED : exclusion(market.state().phase());
         };
-        final boolean isNewBid = bid.update(market.book().best(Side.BUY), market.timeNs());
-        final boolean isNewAsk = ask.update(market.book().best(Side.SELL), market.timeNs());
+        final boolean isNewBid = bid.update(market.book().bestLevel(Side.BUY), market.timeNs());
+        final boolean isNewAsk = ask.update(market.book().bestLevel(Side.SELL), market.timeNs());
         return isNewBid || isNewAsk || before != exclusion;
     }
 

@@ -16,6 +16,7 @@ import io.gavel.itch.ItchType;
 import io.gavel.schema.*;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import io.gavel.venue.EventStream;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -86,7 +87,10 @@ final class EventTranslator
             beginSession(timeNs, DAY_VARIANT);
         }
         state.timestampNs = Math.max(state.timestampNs, timeNs - state.midnightNs);
-        events.onMessage(buffer, offset);
+        if (templateId < EventStream.PRIVATE_TEMPLATE_ID_MIN || EpochBeganDecoder.TEMPLATE_ID == templateId)
+        {
+            events.onMessage(buffer, offset);
+        }
     }
 
     /** Fills an empty state. The snapshot does not know the numbers of its day's session, so another one begins. */

@@ -164,7 +164,8 @@ record ItchCheckpoint(Checkpoint place, SessionState state)
 
     private static void writeOrders(final DataOutputStream out, final OrderTable orders) throws IOException
     {
-        final int[] slots = orders.slots();
+        // In the order of the slots they would pile up in the table that reads them.
+        final int[] slots = orders.slotsByReference();
         out.writeInt(slots.length);
         for (final int slot : slots)
         {

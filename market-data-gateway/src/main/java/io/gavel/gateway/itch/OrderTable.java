@@ -1,13 +1,13 @@
 package io.gavel.gateway.itch;
 
-import org.agrona.collections.IntArrayList;
-import org.agrona.collections.Long2LongHashMap;
-
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
-/** The orders that the feed shows, in the slots of one array, so that a copy is quick. For one thread. */
+/**
+ * The orders that the feed shows, by id. They lie in the slots of the hash table itself, so that an event waits for
+ * memory once, and a copy is quick. For one thread.
+ */
 final class OrderTable
 {
     /** What {@link #find} returns for an order that is not shown. */
@@ -24,22 +24,27 @@ final class OrderTable
     private static final int LOCATE_SHIFT = SIDE_SHIFT + 1;
     // A venue has at most 2^24 orders.
     private static final int RANK_BITS = 25;
+    private static final int SLOTS_INITIAL = 16;
+    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-    private final Long2LongHashMap slotByOrderId = new Long2LongHashMap(NONE);
-    private final IntArrayList freeSlots = new IntArrayList();
-    private long[] words = {};
-    private int slots;
+    // Invariant: at most half of the slots are used, and none is free between an order and its home. A copy is full.
+    private long[] words = new long[SLOTS_INITIAL * WORDS];
+    private int size;
 
     /** A copy to read by its slots. It finds no order by id. */
     OrderTable copy()
     {
         final OrderTable copy = new OrderTable();
-        copy.words = Arrays.copyOf(words, slots * WORDS);
-        copy.slots = slots;
+        copy.words = new long[size * WORDS];
+        for (int slot = 0; copy.size < size; slot++)
+        {
+            copy.put(copy.size, words, slot);
+            copy.size += isFree(slot) ? 0 : 1;
+        }
         return copy;
     }
 
-    /** Returns the order's slot. The reference is above 0. */
+    /** Adds an order that is not here, and returns its slot. The reference is above 0. */
     int add(
         final long orderId,
         final long reference,
@@ -48,28 +53,29 @@ final class OrderTable
         final long priceField,
         final long shares)
     {
-        final int slot = freeSlots.isEmpty() ? slots++ : freeSlots.popInt();
-        if (slots * WORDS > words.length)
+        if (2 * ++size > capacity())
         {
-            words = Arrays.copyOf(words, (slots + slots / 2) * WORDS);
+            grow();
         }
+        final int slot = search(orderId);
         words[slot * WORDS + ORDER_ID] = orderId;
         words[slot * WORDS + LEVEL] = (long)locate << LOCATE_SHIFT | (isBuy ? 1L : 0L) << SIDE_SHIFT | priceField;
         words[slot * WORDS + SHARES] = shares;
         reference(slot, reference);
-        slotByOrderId.put(orderId, slot);
         return slot;
     }
 
     /** The heap that a copy takes, with the arrays that sort it. */
     long copyBytes()
     {
-        return (long)slots * (WORDS + 2) * Long.BYTES;
+        return (long)size * (WORDS + 2) * Long.BYTES;
     }
 
+    /** An order's slot, which holds until an order comes or goes. */
     int find(final long orderId)
     {
-        return (int)slotByOrderId.get(orderId);
+        final int slot = search(orderId);
+        return isFree(slot) ? NONE : slot;
     }
 
     /** Sets what is left of an order, which goes if that is 0. */
@@ -78,10 +84,69 @@ final class OrderTable
         words[slot * WORDS + SHARES] = shares;
         if (0 == shares)
         {
-            slotByOrderId.remove(orderId(slot));
-            reference(slot, 0);
-            freeSlots.pushInt(slot);
+            remove(slot);
         }
+    }
+
+    // Each order behind the gap moves into it, unless that is before its home.
+    private void remove(final int slot)
+    {
+        final int mask = capacity() - 1;
+        int gap = slot;
+        for (int next = slot + 1 & mask; !isFree(next); next = next + 1 & mask)
+        {
+            if ((next - home(orderId(next)) & mask) >= (next - gap & mask))
+            {
+                put(gap, words, next);
+                gap = next;
+            }
+        }
+        reference(gap, 0);
+        size--;
+    }
+
+    /** The slot that has the order, or the free one that would get it. */
+    private int search(final long orderId)
+    {
+        int slot = home(orderId);
+        while (!isFree(slot) && orderId(slot) != orderId)
+        {
+            slot = slot + 1 & capacity() - 1;
+        }
+        return slot;
+    }
+
+    private void grow()
+    {
+        final long[] before = words;
+        words = new long[2 * before.length];
+        for (int slot = 0; slot < before.length / WORDS; slot++)
+        {
+            if (0 != before[slot * WORDS + REFERENCE])
+            {
+                put(search(before[slot * WORDS + ORDER_ID]), before, slot);
+            }
+        }
+    }
+
+    private void put(final int slot, final long[] from, final int fromSlot)
+    {
+        System.arraycopy(from, fromSlot * WORDS, words, slot * WORDS, WORDS);
+    }
+
+    private int home(final long orderId)
+    {
+        return (int)(orderId * GOLDEN_RATIO >>> Long.numberOfLeadingZeros(capacity() - 1));
+    }
+
+    private int capacity()
+    {
+        return words.length / WORDS;
+    }
+
+    private boolean isFree(final int slot)
+    {
+        return 0 == reference(slot);
     }
 
     long orderId(final int slot)
@@ -119,16 +184,10 @@ final class OrderTable
         return words[slot * WORDS + SHARES];
     }
 
-    /** The slots of all orders, in no order. */
-    int[] slots()
-    {
-        return IntStream.range(0, slots).filter((slot) -> 0 != reference(slot)).toArray();
-    }
-
     /** The oldest order first, which keeps the queue of each level. */
     int[] slotsByReference()
     {
-        return sorted(slots(), this::reference);
+        return sorted(IntStream.range(0, capacity()).filter((slot) -> !isFree(slot)).toArray(), this::reference);
     }
 
     /** By locate and side, the worst price first, then by queue: the same for the same books. */

@@ -9,6 +9,7 @@ import io.gavel.schema.MarketDataType;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class Topics
 
     private final List<StreamLoop> loops = new ArrayList<>();
     private final Map<Topic.Key, Topic> byKey = new HashMap<>();
-    private final Map<Market, List<Topic>> byMarket = new HashMap<>();
+    private final Map<Market, List<Topic>> byMarket = new IdentityHashMap<>();
     private final List<Pace> paces = StreamInterval.ALL_MS.stream().map(Pace::new).toList();
     private final TextFrame frame = new TextFrame();
     private final Function<Market, LiveCandles> candles;

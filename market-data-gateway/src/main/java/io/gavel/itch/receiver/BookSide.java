@@ -25,6 +25,7 @@ final class BookSide
         Level level;
         Order previous;
         Order next;
+        Order nextInBucket;
     }
 
     static final class Level

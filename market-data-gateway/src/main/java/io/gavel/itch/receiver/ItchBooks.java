@@ -6,7 +6,6 @@ import io.gavel.itch.receiver.BookSide.Level;
 import io.gavel.itch.receiver.BookSide.Order;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
-import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,10 +23,9 @@ public final class ItchBooks
 
     private final ItchBook[] byLocate = new ItchBook[LOCATES];
     private final List<ItchBook> all = new ArrayList<>();
-    private final Long2ObjectHashMap<Order> orders = new Long2ObjectHashMap<>();
+    private final OrderIndex orders = new OrderIndex();
     private final ItchListener listener;
     private final int ordersMax;
-    private Order unused;
 
     /** Empty books, for a program that has its own source of messages. An {@link ItchReceiver} makes its own. */
     public ItchBooks(final ItchListener listener, final int ordersMax)
@@ -96,7 +94,6 @@ public final class ItchBooks
         Arrays.fill(byLocate, null);
         all.clear();
         orders.clear();
-        unused = null;
         listener.onReset(session);
     }
 
@@ -136,7 +133,7 @@ public final class ItchBooks
         final Side side = side(message);
         final long reference = message.number(REFERENCE);
         final long shares = message.number(SHARES);
-        if (null == side || 0 == shares || orders.size() >= ordersMax || orders.containsKey(reference))
+        if (null == side || 0 == shares || orders.size() >= ordersMax || null != orders.find(reference))
         {
             return false;
         }
@@ -148,7 +145,7 @@ public final class ItchBooks
     {
         final long reference = message.number(NEW_REFERENCE);
         final long shares = message.number(SHARES);
-        if (null == order || 0 == shares || orders.containsKey(reference))
+        if (null == order || 0 == shares || null != orders.find(reference))
         {
             return false;
         }
@@ -160,11 +157,7 @@ public final class ItchBooks
 
     private void rest(final BookSide side, final long reference, final long price, final long shares)
     {
-        final Order order = null == unused ? new Order() : unused;
-        unused = order.next;
-        order.reference = reference;
-        order.shares = shares;
-        orders.put(reference, order);
+        final Order order = orders.add(reference, shares);
         side.append(order, price);
         listener.onLevel(side.book, side.side, price, order.level.shares);
     }
@@ -201,9 +194,7 @@ public final class ItchBooks
         level.owner.reduce(order, shares);
         if (0 == order.shares)
         {
-            orders.remove(order.reference);
-            order.next = unused;
-            unused = order;
+            orders.remove(order);
         }
         listener.onLevel(level.owner.book, level.owner.side, level.price, level.shares);
         return true;
@@ -222,7 +213,7 @@ public final class ItchBooks
     /** The order that a message names; null if that book has none. */
     private Order order(final ItchBook book, final ItchDecoder message)
     {
-        final Order order = orders.get(message.number(REFERENCE));
+        final Order order = orders.find(message.number(REFERENCE));
         return null != order && order.level.owner.book == book ? order : null;
     }
 
