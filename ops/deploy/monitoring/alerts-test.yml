@@ -70,3 +70,17 @@ tests:
           - {labels: '{alertname="GavelOutsideFeedStale", feed="K"}', value: 1}
           - {labels: '{alertname="GavelOutsideSymbolsStale", feed="B"}', value: 1}
           - {labels: '{alertname="GavelOutsideFeedLagging", feed="B"}', value: 1}
+  - name: ITCH line a is too slow, b is silent, and c is off
+    interval: 1m
+    input_series:
+      - {series: 'gavel_itch_unsent_bytes{instance="a"}', values: 131100+0x5}
+      - {series: 'gavel_itch_live{instance="b"}', values: 0+0x5}
+      - {series: 'gavel_itch_next_sequence{instance="b"}', values: 7+0x5}
+      - {series: 'gavel_itch_live{instance="c"}', values: 0+0x5}
+      - {series: 'gavel_itch_next_sequence{instance="c"}', values: 0+0x5}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GavelItchFeedBehind", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelItchFeedBehind", instance="b"}', value: 1}

@@ -134,6 +134,14 @@ groups:
           summary: Process {{ $labels.instance }} gets its events more than two seconds late.
           action: Look at its CPU and its clock, or add a gateway.
 
+      - alert: GavelItchFeedBehind
+        expr: gavel_itch_unsent_bytes > 100000 or gavel_itch_live == 0 and gavel_itch_next_sequence > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The ITCH line of gateway {{ $labels.instance }} is silent, or sends late.
+          action: Read the gateway's log. If gavel_itch_unsent_bytes is high, raise the feed's rate.
+
       - alert: GavelOutsideFeedStale
         expr: avg_over_time(gavel_outside_live[2m]) < 0.5
         for: 1m

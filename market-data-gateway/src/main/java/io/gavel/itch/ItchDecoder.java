@@ -37,7 +37,7 @@ public final class ItchDecoder
     /** The stock's number; 0 in a message about no stock. */
     public int locate()
     {
-        return Short.toUnsignedInt(buffer.getShort(indexOf(ItchField.LOCATE), BIG_ENDIAN));
+        return Short.toUnsignedInt(buffer.getShort(offset + Byte.BYTES, BIG_ENDIAN));
     }
 
     /** Since midnight. */

@@ -29,18 +29,24 @@ public final class ItchEncoder
         buffer = newBuffer;
         offset = newOffset;
         type = newType;
-        buffer.setMemory(offset, type.length(), (byte)0);
+        requireRoom(ItchField.LOCATE, locate);
+        requireRoom(ItchField.TIMESTAMP, timestampNs);
+        // The last word that is cleared may reach into the header, which comes later.
+        for (int end = type.length(); end > ItchType.HEADER_LENGTH; end -= Long.BYTES)
+        {
+            buffer.putLong(offset + end - Long.BYTES, 0);
+        }
         buffer.putByte(offset, (byte)type.code());
-        return put(ItchField.LOCATE, locate).put(ItchField.TIMESTAMP, timestampNs);
+        buffer.putShort(offset + Byte.BYTES, (short)locate, BIG_ENDIAN);
+        // Its two highest bytes are the tracking number.
+        buffer.putLong(offset + ItchType.HEADER_LENGTH - Long.BYTES, timestampNs, BIG_ENDIAN);
+        return this;
     }
 
     /** Puts an unsigned number, or a letter. */
     public ItchEncoder put(final ItchField field, final long value)
     {
-        if (!field.holds(value))
-        {
-            throw new IllegalArgumentException(value + " does not fit the " + field.length() + " bytes of " + field);
-        }
+        requireRoom(field, value);
         final int index = offset + type.offsetOf(field);
         switch (field.length())
         {
@@ -62,5 +68,13 @@ public final class ItchEncoder
     {
         Alpha.putLeft(buffer, offset + type.offsetOf(field), field.length(), text);
         return this;
+    }
+
+    private static void requireRoom(final ItchField field, final long value)
+    {
+        if (!field.holds(value))
+        {
+            throw new IllegalArgumentException(value + " does not fit the " + field.length() + " bytes of " + field);
+        }
     }
 }

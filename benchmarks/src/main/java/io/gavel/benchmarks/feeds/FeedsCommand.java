@@ -80,7 +80,7 @@ public final class FeedsCommand extends Benchmark
         loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
         venue = new MadeVenue(loop, symbols);
         client = new QuoteClient(symbols, intervalMs);
-        try (ServerJvm gateway = new ServerJvm(FeedsServer.class, "1g", false, List.of(configure(directory))))
+        try (ServerJvm gateway = new ServerJvm(FeedsServer.class, "1g", true, List.of(configure(directory))))
         {
             progress.onProgress("subscribing", 0, 3);
             final URI url = URI.create(gateway.readLine().replaceFirst(".* ", ""));

@@ -111,7 +111,8 @@ final class BinanceHandler implements FeedHandler
             }
         }
         quietSinceNs = feed.nowNs();
-        line = new WebSocketLine<>(feed, url, BinanceMessage::parse, this::onMessage);
+        line = new WebSocketLine<>(feed, url, BinanceMessage::parse, this::onMessage,
+            symbol -> unfetched.onLoss(books.get(symbol)));
     }
 
     static Connector configure(final FeedSettings settings, final FeedSymbols symbols)

@@ -203,6 +203,12 @@ final class ItchHandler implements FeedHandler, ItchListener
         if (null != each && each.isLoaded)
         {
             setLevel(each, side, price, shares);
+            final int last = OutsideMarket.LEVELS_MAX - 1;
+            if (0 == shares && book.levels(side) > last)
+            {
+                // It may have been beyond the market's depth until now.
+                setLevel(each, side, book.price(side, last), book.shares(side, last));
+            }
         }
     }
 

@@ -61,7 +61,8 @@ final class KrakenHandler implements FeedHandler
         this.depth = depth;
         instrumentsDueNs = feed.nowNs() + INSTRUMENTS_TIMEOUT_NS;
         subscriptions = new Requests<>(feed, REQUEST_INTERVAL_MS);
-        line = new WebSocketLine<>(feed, url, KrakenMessage.parser(), this::onMessage);
+        line = new WebSocketLine<>(feed, url, KrakenMessage.parser(), this::onMessage,
+            symbol -> subscriptions.onLoss(books.get(symbol)));
         line.send("{\"method\":\"subscribe\",\"params\":{\"channel\":\"instrument\"}}");
     }
 

@@ -41,6 +41,15 @@ final class Requests<B extends FollowedBook>
         schedule(book, book.backoff.onFailure(feed.nowNs()));
     }
 
+    /** A message of a book, which may be null, cannot be read. A quiet book would not show the gap for long. */
+    void onLoss(final B book)
+    {
+        if (null != book && book.isCurrent())
+        {
+            retry(book, "one of its messages cannot be read");
+        }
+    }
+
     /** Its request is answered, or of no more use. */
     void remove(final B book)
     {

@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * One WebSocket to a venue that speaks JSON. Its messages are parsed on the threads of the HTTP client, and wait in a
@@ -46,6 +47,8 @@ final class WebSocketLine<M> implements AutoCloseable
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(15);
     private static final int MESSAGES_PER_DUTY_CYCLE = 256;
     private static final int USUAL_LENGTH_MAX = 64 << 10;
+    private static final int BEGINNING_LENGTH = 256;
+    private static final Pattern SYMBOL = Pattern.compile("\"(?:s|symbol)\"\\s*:\\s*\"([^\"]+)\"");
 
     /** Reads an object, from its opening brace to its closing one. Never on the feed thread. */
     interface Parser<M>
@@ -53,14 +56,15 @@ final class WebSocketLine<M> implements AutoCloseable
         M parse(JsonParser json) throws IOException;
     }
 
-    /** A message, or why it is left out. */
-    private record Received<M>(M message, String problem, int length)
+    /** A message, or why it is left out and how it begins. */
+    private record Received<M>(M message, String problem, String beginning, int length)
     {
     }
 
     private final Feed feed;
     private final Parser<M> parser;
     private final Consumer<M> handler;
+    private final Consumer<String> lossHandler;
     private final OneToOneConcurrentArrayQueue<Received<M>> queue = new OneToOneConcurrentArrayQueue<>(QUEUED_MAX);
     private final Consumer<Received<M>> applier = this::apply;
     private final AtomicLong receivedLength = new AtomicLong();
@@ -70,12 +74,23 @@ final class WebSocketLine<M> implements AutoCloseable
     private CompletableFuture<WebSocket> sent;
     private volatile WebSocket paused;
 
-    /** Begins to connect. The handler gets each message, on the feed thread. */
-    WebSocketLine(final Feed feed, final URI url, final Parser<M> parser, final Consumer<M> handler)
+    /**
+     * Begins to connect.
+     *
+     * @param handler     gets each message, on the feed thread.
+     * @param lossHandler gets the symbol that a message begins with, where the message cannot be read.
+     */
+    WebSocketLine(
+        final Feed feed,
+        final URI url,
+        final Parser<M> parser,
+        final Consumer<M> handler,
+        final Consumer<String> lossHandler)
     {
         this.feed = feed;
         this.parser = parser;
         this.handler = handler;
+        this.lossHandler = lossHandler;
         opened = feed.http().thenComposeAsync(client -> connect(client, url), POOL);
         sent = opened.whenComplete((socket, error) -> onEnded("cannot connect", error));
     }
@@ -157,6 +172,7 @@ final class WebSocketLine<M> implements AutoCloseable
         appliedLength.lazySet(appliedLength.get() + received.length());
         if (null == received.message())
         {
+            SYMBOL.matcher(received.beginning()).results().forEach(found -> lossHandler.accept(found.group(1)));
             feed.onUnfit("a message is left out: " + received.problem());
             return;
         }
@@ -215,7 +231,7 @@ final class WebSocketLine<M> implements AutoCloseable
         {
             if (isLast)
             {
-                offer(socket, new Received<>(null, "it is binary", 0));
+                offer(socket, new Received<>(null, "it is binary", "", 0));
             }
             else
             {
@@ -256,12 +272,12 @@ final class WebSocketLine<M> implements AutoCloseable
         {
             try
             {
-                return isTooLong ? new Received<>(null, "it has over " + MESSAGE_LENGTH_MAX + " characters", 0) :
-                    new Received<>(parse(parser, text, length), null, length);
+                return isTooLong ? leftOut("it has over " + MESSAGE_LENGTH_MAX + " characters") :
+                    new Received<>(parse(parser, text, length), null, null, length);
             }
             catch (final IOException e)
             {
-                return new Received<>(null, reason(e), 0);
+                return leftOut(reason(e));
             }
             finally
             {
@@ -269,6 +285,11 @@ final class WebSocketLine<M> implements AutoCloseable
                 length = 0;
                 isTooLong = false;
             }
+        }
+
+        private Received<M> leftOut(final String problem)
+        {
+            return new Received<>(null, problem, new String(text, 0, Math.min(length, BEGINNING_LENGTH)), 0);
         }
 
         // Invariant: a message is requested only while the queue has room for it.

@@ -133,11 +133,11 @@ public final class ItchReceiver implements AutoCloseable
             }
         }
         sequencer.update(nowNs);
-        if (sequencer.isStalled(nowNs) && null == counters.problem())
+        work += snapshots.poll(nowNs);
+        if (sequencer.isStalled(nowNs) && !snapshots.isUnderWay() && null == counters.problem())
         {
             counters.problem("message " + sequencer.next() + " is missing, and no request server has sent it");
         }
-        work += snapshots.poll(nowNs);
         if (!snapshots.isUnderWay() || !sequencer.prefersSnapshot(nowNs))
         {
             work += retransmission.poll(nowNs);

@@ -156,6 +156,18 @@ class BinanceHandlerTest
     }
 
     @Test
+    void shouldFetchABookAnewWhoseUpdateCannotBeRead() throws IOException
+    {
+        subscribe("symbols=A");
+        answer(rig.get(), SNAPSHOT);
+        rig.await(() -> rig.isCurrent("A"));
+
+        rig.play(update(11, 11, "5.00", "3") + "}");
+
+        assertEquals(List.of("A"), rig.status().stale());
+    }
+
+    @Test
     void shouldAskAQuietVenueWhetherItIsThere() throws IOException
     {
         subscribe("symbols=A");

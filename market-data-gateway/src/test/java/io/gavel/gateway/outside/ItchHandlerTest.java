@@ -96,6 +96,26 @@ class ItchHandlerTest
     }
 
     @Test
+    void shouldShowALevelAgainThatWasBeyondTheDepth() throws IOException
+    {
+        long best = 0;
+        for (int ticks = 1; ticks <= OutsideMarket.LEVELS_MAX + 1; ticks++)
+        {
+            best = venue.add(1, 'B', 100L * ticks, 1);
+            if (1 == ticks % 1_000)
+            {
+                final String top = ticks + "x1";
+                send(() -> null != market("AAPL") && levels("AAPL", Side.BUY).contains(top));
+            }
+        }
+
+        venue.append(ItchType.ORDER_DELETE, 1).put(REFERENCE, best);
+        send(() -> levels("AAPL", Side.BUY).get(0).equals(OutsideMarket.LEVELS_MAX + "x1"));
+
+        assertEquals(1, market("AAPL").market().book().level(Side.BUY, 1).lots());
+    }
+
+    @Test
     void shouldFollowARenameAndANewListingOfTheSymbol() throws IOException
     {
         venue.add(1, 'B', 100, 5);

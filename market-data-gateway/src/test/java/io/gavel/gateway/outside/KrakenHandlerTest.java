@@ -136,6 +136,16 @@ class KrakenHandlerTest
     }
 
     @Test
+    void shouldFetchABookAnewWhoseUpdateCannotBeRead()
+    {
+        rig.play(DOGE_BOOK.replace("snapshot", "update").replace("'asks':", "'asks'"));
+
+        assertEquals(Condition.GAPPED, rig.market("DOGE/USD").condition());
+        rig.pass(250);
+        assertRequest("unsubscribe book [\"XDG/USD\"]");
+    }
+
+    @Test
     void shouldAskAgainForARefusedSymbolAndKeepTheOthers()
     {
         rig.play("{'error':'Not now\\n','method':'subscribe','success':false,'symbol':'BTC/USD'}");
