@@ -35,6 +35,7 @@ class FrozenFilesTest
         "cluster-node/" + FROZEN + "/a01094dd",
         "cluster-node/" + FROZEN + "/c9960e7b",
         "market-data-gateway/" + FROZEN + "/113992e2",
+        "market-data-gateway/" + FROZEN + "/853b9c3b",
         "ops/" + FROZEN + "/113992e2",
         "ops/" + FROZEN + "/b0dbf227",
         "schema/" + FROZEN);
