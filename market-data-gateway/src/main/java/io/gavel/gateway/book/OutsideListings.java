@@ -77,6 +77,13 @@ public final class OutsideListings
         return bySymbol.getOrDefault(symbol, List.of());
     }
 
+    /** The symbols of a venue, without its name, and sorted. */
+    List<String> symbolsOf(final String venue)
+    {
+        return bySymbol.keySet().stream().filter(name -> name.startsWith(venue + ":"))
+            .map(name -> name.substring(venue.length() + 1)).sorted().toList();
+    }
+
     /** Sees to it that the newest instrument of a symbol has these steps, in 1/10^12. */
     void list(final String symbol, final long tickSize, final long lotSize)
     {

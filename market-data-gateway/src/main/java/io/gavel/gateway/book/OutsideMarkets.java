@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -130,6 +131,23 @@ public final class OutsideMarkets
             consolidation.join(venue, listed.market(), listed.condition());
         }
         return listed;
+    }
+
+    /**
+     * Lists the wanted markets that a venue had before this process, so that their history and alerts don't wait for
+     * the venue. They are stale. They take half of the room at most, as the venue may have dropped them long ago.
+     */
+    public void listStored(final String venue, final Predicate<String> isWanted)
+    {
+        for (final String symbol : listings.symbolsOf(venue))
+        {
+            if (isWanted.test(symbol) && bySymbol.size() - consolidations.size() < MARKETS_MAX / 2)
+            {
+                final List<Listing> stored = listings.of(venue + ":" + symbol);
+                final Listing newest = stored.get(stored.size() - 1);
+                list(venue, symbol, newest.tick(), newest.lot());
+            }
+        }
     }
 
     private static long stepSize(final BigDecimal step, final String what)

@@ -32,7 +32,11 @@ record DirectoryJson(
         json.writeArrayFieldStart("destinations");
         for (final InetSocketAddress destination : settings.destinations)
         {
-            json.writeString(NetUtil.toSocketAddressString(destination));
+            // Who gets the feed by unicast is not public.
+            if (destination.getAddress().isMulticastAddress() || destination.getAddress().isLoopbackAddress())
+            {
+                json.writeString(NetUtil.toSocketAddressString(destination));
+            }
         }
         json.writeEndArray();
         json.writeStringField("host", NetUtil.toAddressString(settings.host));

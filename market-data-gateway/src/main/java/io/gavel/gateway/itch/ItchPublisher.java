@@ -47,6 +47,8 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     private EventTranslator translator;
     private FeedState feedState = FeedState.CATCHING_UP;
     private boolean hasCaughtUp;
+    // Whether receivers may know its session. An outage does not change that.
+    private boolean hasBeenLive;
     // When the events last stopped being live.
     private long liveNs;
     private long eventSeq;
@@ -94,6 +96,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
         translator = new EventTranslator(state, store, counters);
         eventSeq = lastEventSeq;
         hasCaughtUp = false;
+        hasBeenLive = false;
         feedState = FeedState.CATCHING_UP;
     }
 
@@ -137,7 +140,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     @Override
     public void onLost(final LostEvents lost)
     {
-        if (hasCaughtUp)
+        if (hasBeenLive)
         {
             sender.sendEndOfSession(clock.nanoTime());
         }
@@ -159,6 +162,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
         liveNs = FeedState.LIVE == feedState ? clock.nanoTime() : liveNs;
         feedState = state;
         hasCaughtUp |= FeedState.LIVE == state;
+        hasBeenLive |= hasCaughtUp;
     }
 
     /** Sends what the rate allows, and answers what has been asked. It never waits. */

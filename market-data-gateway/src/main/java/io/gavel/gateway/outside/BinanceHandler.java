@@ -112,7 +112,7 @@ final class BinanceHandler implements FeedHandler
         }
         quietSinceNs = feed.nowNs();
         line = new WebSocketLine<>(feed, url, BinanceMessage::parse, this::onMessage,
-            symbol -> unfetched.onLoss(books.get(symbol)));
+            symbol -> onLoss(books.get(symbol)));
     }
 
     static Connector configure(final FeedSettings settings, final FeedSymbols symbols)
@@ -304,15 +304,25 @@ final class BinanceHandler implements FeedHandler
         if (update.firstUpdateId < 0 || update.lastUpdateId < update.firstUpdateId)
         {
             feed.onUnfit("an update of " + book.market.symbol() + " is left out: its ids are missing or wrong");
-            if (book.isCurrent())
-            {
-                unfetched.retry(book, "an update has no ids");
-            }
+            onLoss(book);
         }
         else if (!book.isCurrent() || !advance(book, update))
         {
             book.keep(update);
         }
+    }
+
+    /** An update of a book, which may be null, is lost. A snapshot that is under way may be older. */
+    private void onLoss(final Book book)
+    {
+        if (null != book && null != book.snapshot)
+        {
+            book.snapshot.cancel(true);
+            book.snapshot = null;
+            fetching.remove(book);
+            unfetched.retry(book, "an update was lost while its snapshot was under way");
+        }
+        unfetched.onLoss(book);
     }
 
     /** Applies an update, unless the snapshot had it. False where the book has to be fetched anew. */

@@ -74,6 +74,7 @@ final class Feed implements AutoCloseable
         this.clock = clock;
         this.waker = waker;
         config.symbols().named().forEach(entry -> markets.put(entry.venueSymbol(), null));
+        outside.listStored(venue(), config.symbols()::isOurs);
         nowNs = System.nanoTime();
         retryNs = nowNs;
         logDueNs = nowNs;
@@ -116,6 +117,8 @@ final class Feed implements AutoCloseable
             state = State.CONNECTING;
             heardNs = nowNs;
             leastLagMs = Long.MAX_VALUE;
+            // The venue may have dropped them meanwhile.
+            markets.keySet().removeIf(venueSymbol -> !config.symbols().isNamed(venueSymbol));
             handler = config.connector().connect(this);
         }
         final int work = handler.doWork(nowNs);
@@ -207,6 +210,16 @@ final class Feed implements AutoCloseable
                 markets.get(venueSymbol).condition(Condition.STALE);
             }
             return null;
+        }
+    }
+
+    /** The venue has a market no more, unless it lists it again. Only one that the configuration names is missed. */
+    void unlist(final OutsideMarket market)
+    {
+        market.condition(Condition.STALE);
+        if (!config.symbols().isNamed(market.symbol()))
+        {
+            markets.remove(market.symbol(), market);
         }
     }
 

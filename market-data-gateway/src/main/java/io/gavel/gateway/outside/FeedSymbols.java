@@ -74,7 +74,18 @@ final class FeedSymbols
 
     boolean isWanted(final String venueSymbol)
     {
-        return isAll || byVenueSymbol.containsKey(venueSymbol);
+        return isAll || isNamed(venueSymbol);
+    }
+
+    /** Whether it may be our symbol for a wanted one. */
+    boolean isOurs(final String symbol)
+    {
+        return isAll || ours.contains(symbol);
+    }
+
+    boolean isNamed(final String venueSymbol)
+    {
+        return byVenueSymbol.containsKey(venueSymbol);
     }
 
     /** Our symbol for a wanted one; an {@link IllegalArgumentException} where {@code *} meets a name in use. */

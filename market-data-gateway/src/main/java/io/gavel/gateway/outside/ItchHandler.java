@@ -6,6 +6,7 @@ import io.gavel.itch.ItchDecoder;
 import io.gavel.itch.ItchField;
 import io.gavel.itch.ItchSession;
 import io.gavel.itch.ItchStock;
+import io.gavel.itch.ItchType;
 import io.gavel.itch.receiver.ItchBook;
 import io.gavel.itch.receiver.ItchCounters.Counter;
 import io.gavel.itch.receiver.ItchListener;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,8 @@ final class ItchHandler implements FeedHandler, ItchListener
 
     private final Map<ItchBook, Followed> followed = new IdentityHashMap<>();
     private final Map<OutsideMarket, ItchBook> bookOfMarket = new IdentityHashMap<>();
+    // The newest book of each symbol, until the receiver is live: an opening also has those of former ticks.
+    private final Map<String, ItchBook> unlisted = new LinkedHashMap<>();
     private final List<Followed> changed = new ArrayList<>();
     private final Feed feed;
     private final ItchReceiver receiver;
@@ -153,6 +157,10 @@ final class ItchHandler implements FeedHandler, ItchListener
     @Override
     public void onState(final State state)
     {
+        if (State.LIVE == state)
+        {
+            listAll();
+        }
         for (final Followed each : followed.values())
         {
             if (State.RECOVERING == state && each.isLoaded)
@@ -163,7 +171,7 @@ final class ItchHandler implements FeedHandler, ItchListener
             {
                 each.market.condition(Condition.STALE);
             }
-            each.isLoaded = false;
+            each.isLoaded &= State.LIVE == state;
             load(each);
         }
     }
@@ -171,7 +179,8 @@ final class ItchHandler implements FeedHandler, ItchListener
     @Override
     public void onReset(final String session)
     {
-        followed.values().forEach(each -> each.market.condition(Condition.STALE));
+        followed.values().forEach(each -> feed.unlist(each.market));
+        unlisted.clear();
         followed.clear();
         bookOfMarket.clear();
         midnightNs = ItchSession.date(session).map(date -> TimeUnit.DAYS.toNanos(date.toEpochDay())).orElse(0L);
@@ -180,10 +189,14 @@ final class ItchHandler implements FeedHandler, ItchListener
     @Override
     public void onMessage(final long sequence, final ItchDecoder message, final ItchBook book)
     {
+        if (ItchType.BROKEN_TRADE == message.type() && isNews())
+        {
+            listAll();
+        }
         final Followed each = followed.get(book);
         switch (message.type())
         {
-            case STOCK_DIRECTORY -> list(book);
+            case STOCK_DIRECTORY -> onDirectory(book);
             case STOCK_TRADING_ACTION -> change(each, () -> each.market.phase(book.phase()));
             case BROKEN_TRADE -> change(each, () -> bust(each, message.number(ItchField.MATCH_NUMBER)));
             default ->
@@ -217,6 +230,10 @@ final class ItchHandler implements FeedHandler, ItchListener
     public void onTrade(
         final ItchBook book, final long matchNumber, final long price, final long shares, final Side aggressorSide)
     {
+        if (isNews())
+        {
+            listAll();
+        }
         final Followed each = followed.get(book);
         if (null != each && isNews() && matchNumber != unknownBust)
         {
@@ -247,6 +264,24 @@ final class ItchHandler implements FeedHandler, ItchListener
         return receiver.nextSequence() >= receiver.joinSequence();
     }
 
+    private void onDirectory(final ItchBook book)
+    {
+        unlisted.put(book.stock().stock(), book);
+        if (State.LIVE == receiver.state())
+        {
+            listAll();
+        }
+    }
+
+    private void listAll()
+    {
+        if (!unlisted.isEmpty())
+        {
+            unlisted.values().forEach(this::list);
+            unlisted.clear();
+        }
+    }
+
     /** A book that is renamed leaves its market, and a symbol that is listed again leaves its book. */
     private void list(final ItchBook book)
     {
@@ -256,7 +291,7 @@ final class ItchHandler implements FeedHandler, ItchListener
         if (null != before)
         {
             bookOfMarket.remove(before.market);
-            before.market.condition(Condition.STALE);
+            feed.unlist(before.market);
         }
         final ItchStock stock = book.stock();
         final OutsideMarket market = feed.list(

@@ -96,6 +96,18 @@ class ItchPublisherTest
     }
 
     @Test
+    void shouldEndASessionWhoseEventsAreLostInALongOutage() throws IOException
+    {
+        startLive("snapshot.port=0");
+        publisher.onStateChange(FeedState.DISCONNECTED, -1);
+        after(60 * SECOND_NS);
+
+        publisher.onLost(new LostEvents(1, 4, 1, Checkpoint.BEGINNING));
+
+        assertEquals(List.of("5+65535", "5+65535", "5+65535"), after(0));
+    }
+
+    @Test
     void shouldKeepToItsRateAndHoldEventsBack() throws IOException
     {
         startLive("rate=1000");

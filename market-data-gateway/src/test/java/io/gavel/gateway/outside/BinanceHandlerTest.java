@@ -168,6 +168,19 @@ class BinanceHandlerTest
     }
 
     @Test
+    void shouldNotTrustASnapshotThatWasUnderWayWhenAnUpdateWasLost() throws IOException
+    {
+        subscribe("symbols=A");
+        final VenueServer.Get get = rig.get();
+        rig.play(update(11, 11, "5.00", "3") + "}");
+
+        answer(get, SNAPSHOT);
+
+        rig.await(() -> rig.isCurrent("A") || rig.status().resyncs() > 0);
+        assertEquals(List.of("A"), rig.status().stale());
+    }
+
+    @Test
     void shouldAskAQuietVenueWhetherItIsThere() throws IOException
     {
         subscribe("symbols=A");

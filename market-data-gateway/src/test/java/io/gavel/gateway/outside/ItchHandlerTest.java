@@ -2,9 +2,12 @@ package io.gavel.gateway.outside;
 
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.book.BookLevel;
+import io.gavel.gateway.book.Markets;
+import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.book.OutsideMarket;
 import io.gavel.gateway.book.OutsideMarket.Condition;
 import io.gavel.gateway.book.OutsideMarkets;
+import io.gavel.itch.ItchStock;
 import io.gavel.itch.ItchType;
 import io.gavel.itch.receiver.ScriptedFeed;
 import io.gavel.schema.Side;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -130,6 +134,49 @@ class ItchHandlerTest
         venue.add(3, 'S', 300, 7);
         send(() -> !levels("PEAR", Side.SELL).isEmpty());
         assertEquals(List.of(), levels("PEAR", Side.BUY));
+    }
+
+    @Test
+    void shouldNotCountARenamedSymbolAsStale() throws IOException
+    {
+        send(() -> null != market("AAPL") && Condition.CURRENT == market("AAPL").condition());
+        venue.list(1, "PEAR");
+        send(() -> null != market("PEAR"));
+
+        feed.doWork(System.nanoTime() + Duration.ofSeconds(1).toNanos());
+        assertEquals(List.of(), feed.status().stale());
+    }
+
+    @Test
+    void shouldKeepItsMarketWhereAnOpeningAlsoListsAFormerTick() throws IOException
+    {
+        final OutsideMarket known = outside.list("NORTH", "AAPL", new BigDecimal("0.05"), BigDecimal.ONE);
+        new ItchStock(3, "AAPL", 4, 500, 0, 1).encode(venue.append(ItchType.STOCK_DIRECTORY, 3));
+
+        send(() -> Condition.CURRENT == market("AAPL").condition());
+
+        assertSame(known, market("AAPL"));
+    }
+
+    @Test
+    void shouldServeTheMarketsOfBeforeARestartUntilTheVenueIsHeard() throws IOException
+    {
+        final OutsideMarkets before = stored();
+        before.list("NORTH", "AAPL", 2, 0);
+        before.list("NORTH", "AAPL", 3, 0);
+        before.list("SOUTH", "MSFT", 2, 0);
+
+        final OutsideMarkets after = stored();
+        new Feed(read("lines=" + HOST + ":" + port).venues().get(0), after, Clock.systemUTC(), () -> {}).close();
+
+        assertEquals(List.of("ALL:AAPL 0.001 STALE", "NORTH:AAPL 0.001 STALE"), after.all().stream()
+            .map(each -> each.instrument().symbol() + " " + each.instrument().tick() + " " + each.outside().condition())
+            .toList());
+    }
+
+    private OutsideMarkets stored() throws IOException
+    {
+        return new OutsideMarkets(null, new Markets(null), new OutsideListings(directory), Clock.systemUTC());
     }
 
     @Test

@@ -114,6 +114,11 @@ final class ListenCommand extends VenueCommand
         }
         final List<String> destinations = new ArrayList<>();
         directory.path("destinations").forEach(destination -> destinations.add(destination.asText()));
+        if (destinations.isEmpty() && directory.path("enabled").asBoolean())
+        {
+            throw new CommandFailure("the gateway at " + gateway + " sends ITCH to single receivers: " +
+                "name your address by --lines");
+        }
         if (destinations.isEmpty())
         {
             throw new CommandFailure("the gateway at " + gateway + " has no ITCH feed: set " +

@@ -7,6 +7,8 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Finds ports of the loopback address that nobody uses, in blocks as nodes take them. */
@@ -16,6 +18,10 @@ public final class FreePorts
     private static final int FIRST = 20_000;
     private static final int LAST = 32_000;
     private static final int TRIES = 400;
+    private static final int REMEMBERED_BLOCKS = 100;
+
+    // The first ports of the newest blocks that were found. Their processes may not have bound them yet.
+    private static final Deque<Integer> GIVEN = new ArrayDeque<>();
 
     private FreePorts()
     {
@@ -28,20 +34,33 @@ public final class FreePorts
      * @return the first port of the first one.
      * @throws IllegalStateException where none was found.
      */
-    public static int blocks(final int count)
+    public static synchronized int blocks(final int count)
     {
         final int ports = count * Members.PORTS_PER_NODE;
         final int starts = (LAST - FIRST - ports) / Members.PORTS_PER_NODE;
         for (int i = 0; i < TRIES; i++)
         {
             final int base = FIRST + ThreadLocalRandom.current().nextInt(starts) * Members.PORTS_PER_NODE;
-            if (isFree(base, ports))
+            if (GIVEN.stream().noneMatch(given -> given >= base && given < base + ports) && isFree(base, ports))
             {
+                remember(base, count);
                 return base;
             }
         }
         throw new IllegalStateException("no " + ports + " neighbouring free ports between " + FIRST + " and " + LAST +
             " on the loopback address: end what uses them");
+    }
+
+    private static void remember(final int base, final int count)
+    {
+        for (int block = 0; block < count; block++)
+        {
+            GIVEN.add(base + block * Members.PORTS_PER_NODE);
+            if (GIVEN.size() > REMEMBERED_BLOCKS)
+            {
+                GIVEN.remove();
+            }
+        }
     }
 
     /**
