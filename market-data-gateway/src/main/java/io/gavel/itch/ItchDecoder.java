@@ -56,6 +56,30 @@ public final class ItchDecoder
         return word >>> Byte.SIZE * (Long.BYTES - field.length());
     }
 
+    /** As {@link #number} of {@link ItchField#REFERENCE}, and quicker. The message must have that field. */
+    public long reference()
+    {
+        return buffer.getLong(offset + ItchEncoder.REFERENCE_OFFSET, BIG_ENDIAN);
+    }
+
+    /** As {@link #letter} of {@link ItchField#SIDE}, and quicker. The message must add an order. */
+    public char addedSide()
+    {
+        return (char)Byte.toUnsignedInt(buffer.getByte(offset + ItchEncoder.ADD_SIDE_OFFSET));
+    }
+
+    /** Likewise for {@link ItchField#SHARES}. */
+    public long addedShares()
+    {
+        return Integer.toUnsignedLong(buffer.getInt(offset + ItchEncoder.ADD_SHARES_OFFSET, BIG_ENDIAN));
+    }
+
+    /** Likewise for {@link ItchField#PRICE}. */
+    public long addedPrice()
+    {
+        return Integer.toUnsignedLong(buffer.getInt(offset + ItchEncoder.ADD_PRICE_OFFSET, BIG_ENDIAN));
+    }
+
     /** A field of one byte. */
     public char letter(final ItchField field)
     {

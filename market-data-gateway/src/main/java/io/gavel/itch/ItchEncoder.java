@@ -10,6 +10,13 @@ import static java.nio.ByteOrder.BIG_ENDIAN;
  */
 public final class ItchEncoder
 {
+    // The compiler takes these for constants, and no field of an enum.
+    static final int REFERENCE_OFFSET = ItchType.ADD_ORDER.offsetOf(ItchField.REFERENCE);
+    static final int ADD_SIDE_OFFSET = ItchType.ADD_ORDER.offsetOf(ItchField.SIDE);
+    static final int ADD_SHARES_OFFSET = ItchType.ADD_ORDER.offsetOf(ItchField.SHARES);
+    static final int ADD_STOCK_OFFSET = ItchType.ADD_ORDER.offsetOf(ItchField.STOCK);
+    static final int ADD_PRICE_OFFSET = ItchType.ADD_ORDER.offsetOf(ItchField.PRICE);
+
     private MutableDirectBuffer buffer;
     private int offset;
     private ItchType type;
@@ -61,6 +68,21 @@ public final class ItchEncoder
             }
         }
         return this;
+    }
+
+    /** Puts all fields of an {@link ItchType#ADD_ORDER}, quicker than one by one. The stock is its eight bytes. */
+    public void putAddOrder(
+        final long reference, final char side, final long shares, final long stock, final long price)
+    {
+        if (ItchType.ADD_ORDER != type || 0 != (shares | price) >>> Integer.SIZE)
+        {
+            throw new IllegalArgumentException(type + " cannot hold an order of " + shares + " at " + price);
+        }
+        buffer.putLong(offset + REFERENCE_OFFSET, reference, BIG_ENDIAN);
+        buffer.putByte(offset + ADD_SIDE_OFFSET, (byte)side);
+        buffer.putInt(offset + ADD_SHARES_OFFSET, (int)shares, BIG_ENDIAN);
+        buffer.putLong(offset + ADD_STOCK_OFFSET, stock, BIG_ENDIAN);
+        buffer.putInt(offset + ADD_PRICE_OFFSET, (int)price, BIG_ENDIAN);
     }
 
     /** Puts text, padded with spaces. */

@@ -45,6 +45,11 @@ final class EventTranslator
     private final MessageStore store;
     private final ItchCounters counters;
     private final MessageSink sink = this::append;
+    // Nearly all public events are these three, so they go without a table and its indirect calls.
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OrderAddedDecoder added = new OrderAddedDecoder();
+    private final OrderExecutedDecoder executed = new OrderExecutedDecoder();
+    private final OrderDeletedDecoder deleted = new OrderDeletedDecoder();
     private final TypedEvents events = new TypedEvents()
         .on(new AssetAddedDecoder(), this::onAssetAdded)
         .on(new AssetRenamedDecoder(), this::onAssetRenamed)
@@ -52,10 +57,7 @@ final class EventTranslator
         .on(new InstrumentRenamedDecoder(), this::onInstrumentRenamed)
         .on(new InstrumentDelistedDecoder(), this::onInstrumentDelisted)
         .on(new TradingPhaseChangedDecoder(), this::onPhaseChanged)
-        .on(new OrderAddedDecoder(), this::onOrderAdded)
-        .on(new OrderExecutedDecoder(), this::onOrderExecuted)
         .on(new OrderReducedDecoder(), this::onOrderReduced)
-        .on(new OrderDeletedDecoder(), this::onOrderDeleted)
         .on(new AuctionIndicativeDecoder(), this::onAuctionIndicative)
         .on(new AuctionExecutedDecoder(), this::onAuctionExecuted)
         .on(new AuctionUncrossedDecoder(), this::onAuctionUncrossed)
@@ -89,7 +91,19 @@ final class EventTranslator
         state.timestampNs = Math.max(state.timestampNs, timeNs - state.midnightNs);
         if (templateId < EventStream.PRIVATE_TEMPLATE_ID_MIN || EpochBeganDecoder.TEMPLATE_ID == templateId)
         {
-            events.onMessage(buffer, offset);
+            translate(templateId, buffer, offset);
+        }
+    }
+
+    private void translate(final int templateId, final DirectBuffer buffer, final int offset)
+    {
+        switch (templateId)
+        {
+            case OrderAddedDecoder.TEMPLATE_ID -> onOrderAdded(added.wrapAndApplyHeader(buffer, offset, header));
+            case OrderDeletedDecoder.TEMPLATE_ID -> onOrderDeleted(deleted.wrapAndApplyHeader(buffer, offset, header));
+            case OrderExecutedDecoder.TEMPLATE_ID ->
+                onOrderExecuted(executed.wrapAndApplyHeader(buffer, offset, header));
+            default -> events.onMessage(buffer, offset);
         }
     }
 
@@ -203,11 +217,12 @@ final class EventTranslator
 
     private void onOrderAdded(final OrderAddedDecoder event)
     {
-        final int slot = rest(state.stocks.get(event.instrumentId()), event.orderId(), state.nextSequence,
-            event.side(), event.priceTicks(), event.quantityLots());
+        final Stock stock = state.stocks.get(event.instrumentId());
+        final int slot =
+            rest(stock, event.orderId(), state.nextSequence, event.side(), event.priceTicks(), event.quantityLots());
         if (OrderTable.NONE != slot)
         {
-            state.writeOrder(sink, slot);
+            state.writeOrder(sink, stock, slot);
         }
     }
 

@@ -178,9 +178,14 @@ final class MessageStore implements MessageSink
         final int limit = Math.min(segment.length, from + MoldUdp64.PACKET_LENGTH_MAX - HEADER_LENGTH);
         int to = from;
         int count = 0;
-        for (; count < most && to < limit && behind(segment, to) <= limit; count++)
+        for (; count < most && to < limit; count++)
         {
-            to = behind(segment, to);
+            final int behind = behind(segment, to);
+            if (behind > limit)
+            {
+                break;
+            }
+            to = behind;
         }
         MoldUdp64.putHeader(packet, segment.session, sequence, count);
         packet.putBytes(HEADER_LENGTH, segment.bytes, from, to - from);

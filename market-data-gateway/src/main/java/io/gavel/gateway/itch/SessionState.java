@@ -65,9 +65,12 @@ final class SessionState
 
     void writeOrder(final MessageSink sink, final int slot)
     {
-        final int locate = orders.locate(slot);
-        sink.append(ItchType.ADD_ORDER, locate, timestampNs).put(REFERENCE, orders.reference(slot))
-            .put(SIDE, orders.isBuy(slot) ? 'B' : 'S').put(SHARES, orders.shares(slot))
-            .put(STOCK, stocks.get(locate).stockField()).put(PRICE, orders.priceField(slot));
+        writeOrder(sink, stocks.get(orders.locate(slot)), slot);
+    }
+
+    void writeOrder(final MessageSink sink, final Stock stock, final int slot)
+    {
+        sink.append(ItchType.ADD_ORDER, stock.locate(), timestampNs).putAddOrder(orders.reference(slot),
+            orders.isBuy(slot) ? 'B' : 'S', orders.shares(slot), stock.stockField(), orders.priceField(slot));
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.itch.receiver;
 
 import io.gavel.itch.ItchDecoder;
 import io.gavel.itch.ItchStock;
+import io.gavel.itch.ItchType;
 import io.gavel.itch.receiver.BookSide.Level;
 import io.gavel.itch.receiver.BookSide.Order;
 import io.gavel.schema.Side;
@@ -68,25 +69,31 @@ public final class ItchBooks
     {
         final int locate = message.locate();
         final ItchBook book = byLocate[locate];
-        final boolean fits = switch (message.type())
-        {
-            case STOCK_DIRECTORY -> list(book, ItchStock.decode(message));
-            case STOCK_TRADING_ACTION -> null != book && changePhase(book, message);
-            case ADD_ORDER, ADD_ORDER_ATTRIBUTED -> null != book && add(book, message);
-            case ORDER_EXECUTED -> execute(order(book, message), message, false);
-            case ORDER_EXECUTED_WITH_PRICE -> execute(order(book, message), message, true);
-            case ORDER_CANCEL -> reduce(order(book, message), message.number(SHARES));
-            case ORDER_DELETE -> delete(order(book, message));
-            case ORDER_REPLACE -> replace(order(book, message), message);
-            case TRADE -> null != book && trade(book, message, message.number(SHARES));
-            case CROSS_TRADE -> null != book && trade(book, message, message.number(CROSS_SHARES));
-            default -> true;
-        };
+        // Two plain comparisons tell nine messages in ten apart, and sooner than a table.
+        final boolean fits = ItchType.ADD_ORDER == message.type() ? null != book && add(book, message) :
+            ItchType.ORDER_DELETE == message.type() ? delete(order(book, message)) : applyOther(book, message);
         if (fits)
         {
             listener.onMessage(sequence, message, byLocate[locate]);
         }
         return fits;
+    }
+
+    private boolean applyOther(final ItchBook book, final ItchDecoder message)
+    {
+        return switch (message.type())
+        {
+            case STOCK_DIRECTORY -> list(book, ItchStock.decode(message));
+            case STOCK_TRADING_ACTION -> null != book && changePhase(book, message);
+            case ADD_ORDER_ATTRIBUTED -> null != book && add(book, message);
+            case ORDER_EXECUTED -> execute(order(book, message), message, false);
+            case ORDER_EXECUTED_WITH_PRICE -> execute(order(book, message), message, true);
+            case ORDER_CANCEL -> reduce(order(book, message), message.number(SHARES));
+            case ORDER_REPLACE -> replace(order(book, message), message);
+            case TRADE -> null != book && trade(book, message, message.number(SHARES));
+            case CROSS_TRADE -> null != book && trade(book, message, message.number(CROSS_SHARES));
+            default -> true;
+        };
     }
 
     void reset(final String session)
@@ -131,13 +138,13 @@ public final class ItchBooks
     private boolean add(final ItchBook book, final ItchDecoder message)
     {
         final Side side = side(message);
-        final long reference = message.number(REFERENCE);
-        final long shares = message.number(SHARES);
-        if (null == side || 0 == shares || orders.size() >= ordersMax || null != orders.find(reference))
+        final long reference = message.reference();
+        final long shares = message.addedShares();
+        if (null == side || 0 == shares || orders.size() >= ordersMax || orders.has(reference))
         {
             return false;
         }
-        rest(book.side(side), reference, message.number(PRICE), shares);
+        rest(book.side(side), reference, message.addedPrice(), shares);
         return true;
     }
 
@@ -145,7 +152,7 @@ public final class ItchBooks
     {
         final long reference = message.number(NEW_REFERENCE);
         final long shares = message.number(SHARES);
-        if (null == order || 0 == shares || null != orders.find(reference))
+        if (null == order || 0 == shares || orders.has(reference))
         {
             return false;
         }
@@ -213,13 +220,13 @@ public final class ItchBooks
     /** The order that a message names; null if that book has none. */
     private Order order(final ItchBook book, final ItchDecoder message)
     {
-        final Order order = orders.find(message.number(REFERENCE));
+        final Order order = orders.find(message.reference());
         return null != order && order.level.owner.book == book ? order : null;
     }
 
     private static Side side(final ItchDecoder message)
     {
-        final char letter = message.letter(SIDE);
+        final char letter = message.addedSide();
         return 'B' == letter ? Side.BUY : 'S' == letter ? Side.SELL : null;
     }
 

@@ -18,10 +18,17 @@ final class OrderIndex
     private Order[] buckets = new Order[BUCKETS_INITIAL];
     private Order unused;
     private int size;
+    private long highestReference;
 
     int size()
     {
         return size;
+    }
+
+    /** Whether an order has it. For a new reference that takes no look-up. */
+    boolean has(final long reference)
+    {
+        return reference <= highestReference && null != find(reference);
     }
 
     /** Null if no order has it. */
@@ -46,6 +53,7 @@ final class OrderIndex
         unused = order.nextInBucket;
         order.reference = reference;
         order.shares = shares;
+        highestReference = Math.max(highestReference, reference);
         link(order);
         return order;
     }
@@ -76,6 +84,7 @@ final class OrderIndex
         Arrays.fill(buckets, null);
         unused = null;
         size = 0;
+        highestReference = 0;
     }
 
     private void link(final Order order)

@@ -222,11 +222,12 @@ final class Sequencer
 
     private void apply(final long sequence, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (length > 0 && null == ItchType.of(buffer.getByte(offset)))
+        final ItchType type = decoder.wrap(buffer, offset, length);
+        if (null == type && length > 0 && null == ItchType.of(buffer.getByte(offset)))
         {
             counters.add(UNKNOWN_MESSAGES, 1);
         }
-        else if (null == decoder.wrap(buffer, offset, length) || !books.apply(sequence, decoder))
+        else if (null == type || !books.apply(sequence, decoder))
         {
             isDamaged = true;
             counters.add(REFUSED_MESSAGES, 1);
@@ -234,7 +235,7 @@ final class Sequencer
                 " is malformed, contradicts the books, or is an order too many");
             enter(State.RECOVERING);
         }
-        else if (ItchType.SYSTEM_EVENT == decoder.type())
+        else if (ItchType.SYSTEM_EVENT == type)
         {
             isOpening = 0 != sequence && 'O' == decoder.letter(ItchField.EVENT_CODE);
         }

@@ -24,6 +24,7 @@ class OrderIndexTest
         {
             final long reference = stride * random.nextInt(10_000);
             assertSame(expected.get(reference), index.find(reference));
+            assertEquals(expected.containsKey(reference), index.has(reference));
             if (expected.containsKey(reference))
             {
                 index.remove(expected.remove(reference));
