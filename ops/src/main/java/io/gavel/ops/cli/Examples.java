@@ -80,7 +80,7 @@ public final class Examples
         trades AAPL --from 2026-12-01T09:30:00-05:00
         itch listen
         itch listen AAPL --book --for 10s
-        itch listen --lines 239.1.1.1:31000,239.1.1.2:31000 --interface eth0 --request-servers 10.0.0.5:31001
+        itch listen --lines 239.1.1.1:31000,239.1.1.2:31000 --interface eth0
         order new AAPL buy 100 320.14
         order new AAPL sell 100 320.14 --tif GTC --post-only REJECT
         order new AAPL sell 100 --trail 150bps
