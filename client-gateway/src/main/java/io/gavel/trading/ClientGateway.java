@@ -9,6 +9,7 @@ import io.gavel.monitoring.Monitored;
 import io.gavel.trading.alpaca.AlpacaDialect;
 import io.gavel.trading.binance.BinanceDialect;
 import io.gavel.trading.fix.FixAcceptor;
+import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.records.Records;
@@ -19,7 +20,9 @@ import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -63,6 +66,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public Integer sdkPort;
         /** Null to serve no reports. */
         public TraderReports reports;
+        /** Null where the venue is a cluster. */
+        public EmbeddedVenue embedded;
     }
 
     private ClientGateway(
@@ -117,8 +122,14 @@ public final class ClientGateway implements Monitored, AutoCloseable
             final WebServer server = new WebServer(settings, service.keys()::find, requests ->
             {
                 final AlpacaDialect alpaca = new AlpacaDialect(service, requests);
-                return List.of(new TradingRoutes(service, requests, settings.reports), alpaca,
-                    new BinanceDialect(service, requests, settings.marketData, alpaca::onStream));
+                final List<Dialect> dialects = new ArrayList<>(List.of(
+                    new TradingRoutes(service, requests, settings.reports), alpaca,
+                    new BinanceDialect(service, requests, settings.marketData, alpaca::onStream)));
+                if (settings.embedded != null)
+                {
+                    dialects.addAll(settings.embedded.dialects(requests));
+                }
+                return dialects;
             });
             return new ClientGateway(directory, service, fix, relay, server);
         }
@@ -151,6 +162,27 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public CompletionStage<UnknownFormatException> refusal()
     {
         return service.refusal();
+    }
+
+    /** Cuts every WebSocket and FIX connection without a goodbye, as a failing network does. */
+    public void dropStreams()
+    {
+        server.dropWebSockets();
+        if (fix != null)
+        {
+            fix.dropConnections();
+        }
+    }
+
+    /**
+     * Ends all but one HTTP connection, and frees the ports for a successor. {@link #close} ends that one too.
+     *
+     * @param client the far end of the connection that stays, as it still waits for an answer.
+     */
+    public void closeExcept(final SocketAddress client)
+    {
+        server.closeExcept(client);
+        CloseHelper.closeAll(relay, fix, service);
     }
 
     public TradingService service()

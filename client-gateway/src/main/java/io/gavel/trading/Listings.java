@@ -88,10 +88,16 @@ final class Listings
     {
         instruments = null;
         assets = List.of();
+        expire();
+        states.get();
+    }
+
+    /** The next questions go to the venue. */
+    void expire()
+    {
         hours.clear();
         states.forget();
         groups.forget();
-        states.get();
     }
 
     private CompletableFuture<TradingStates> askStates()

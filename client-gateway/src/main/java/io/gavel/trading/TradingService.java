@@ -19,9 +19,8 @@ import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VenueRestore;
+import io.gavel.events.EventSource;
 import io.gavel.format.UnknownFormatException;
-import io.gavel.gateway.feed.Checkpoint;
-import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.Retention;
@@ -65,8 +64,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -100,6 +99,8 @@ public final class TradingService implements AutoCloseable
     private final Turns turns = new Turns();
     private final long patienceNs;
     private final Clock clock;
+    // Null where the venue is a cluster.
+    private final EmbeddedVenue embedded;
     private GavelClient client;
     private VenueLink link;
     private Listings listings;
@@ -120,21 +121,21 @@ public final class TradingService implements AutoCloseable
     {
         patienceNs = settings.patience.toNanos();
         clock = settings.clock;
+        embedded = settings.embedded;
         try
         {
             logOn(settings);
             listings = new Listings(client, settings.patience);
             keys = new Keys(client, settings.masterKey, clock);
-            driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
-            final BiFunction<Checkpoint, EventListener, Projection.Stream> streams = streams(settings);
-            final Retention kept = new Retention(settings.recordsDays, settings.recordsBytes);
-            records = settings.recordsUrl == null ?
-                Records.launch(settings.directory, kept, listings::instrument, listings::asset, streams) :
-                Records.launch(settings.recordsUrl, kept, listings::instrument, listings::asset, streams);
-            driver.feeds(records.sleeper());
-            consumer = NamedConsumer.ofEvents(driver.aeron(), Members.parse(settings.logon.members()),
-                settings.logon.archiveCredentials(),
-                ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory), records::position);
+            if (embedded == null)
+            {
+                followNodes(settings);
+            }
+            else
+            {
+                openRecords(settings, embedded.events());
+                embedded.events().wakes(records.sleeper());
+            }
             updates = new Updates(records, this::onAccessChanged);
             records.expectEpoch(link.epochs().current());
             atStart(keys.refreshAll());
@@ -151,27 +152,41 @@ public final class TradingService implements AutoCloseable
         }
     }
 
-    private BiFunction<Checkpoint, EventListener, Projection.Stream> streams(final ClientGateway.Settings settings)
+    private void followNodes(final ClientGateway.Settings settings) throws IOException
     {
         final Members members = Members.parse(settings.logon.members());
         final ArchiveCredentials credentials = settings.logon.archiveCredentials();
-        return (from, listener) -> (settings.replaysAll && from.eventSeq() == 0 ?
+        driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
+        openRecords(settings, (from, listener) -> (settings.replaysAll && from.eventSeq() == 0 ?
             Projection.Stream.of(driver.aeron(), members, credentials) :
-            Projection.Stream.of(driver.aeron(), members, credentials, settings.replayMaxBytes)).apply(from, listener);
+            Projection.Stream.of(driver.aeron(), members, credentials, settings.replayMaxBytes)).apply(from, listener));
+        driver.feeds(records.sleeper());
+        consumer = NamedConsumer.ofEvents(driver.aeron(), members, credentials,
+            ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory), records::position);
+    }
+
+    private void openRecords(final ClientGateway.Settings settings, final EventSource events) throws IOException
+    {
+        final Retention kept = new Retention(settings.recordsDays, settings.recordsBytes);
+        records = settings.recordsUrl == null ?
+            Records.launch(settings.directory, kept, listings::instrument, listings::asset, events) :
+            Records.launch(settings.recordsUrl, kept, listings::instrument, listings::asset, events);
     }
 
     private void logOn(final ClientGateway.Settings settings) throws IOException
     {
         Files.createDirectories(settings.directory);
-        // What a killed process had not sent is dropped: another gateway may have said since that it was not placed.
+        if (embedded == null)
+        {
+            // What a killed process had not sent is dropped: another gateway may have said that it was not placed.
+            settings.logon.journal(settings.directory.resolve("journal")).recovery(Recovery.WITHDRAW);
+        }
         client = GavelClient.connect(settings.logon
             .backPressure(BackPressure.FAIL)
-            .journal(settings.directory.resolve("journal"))
-            .recovery(Recovery.WITHDRAW)
             .restoreListener(this::onRestore)
             .recoveredCommandListener(command -> LOGGER.log(System.Logger.Level.INFO, "under way at the last end: " +
                 command.kind() + " " + command.clOrdId() + ", " + command.outcome())));
-        link = new VenueLink(client, settings.patience, clock, this::onEpoch);
+        link = new VenueLink(client, settings.patience, new VenueClock(clock, embedded == null), this::onEpoch);
         final Identity self = atStart(link.self());
         if (self.role() != Role.GATEWAY)
         {
@@ -378,6 +393,12 @@ public final class TradingService implements AutoCloseable
         return clock;
     }
 
+    /** The time of calendars, candles and reports. It is {@link #clock()}, unless the venue is embedded. */
+    public Clock marketClock()
+    {
+        return embedded == null ? clock : embedded.clock();
+    }
+
     /** How long a client waits for the venue. */
     public Duration patience()
     {
@@ -429,6 +450,18 @@ public final class TradingService implements AutoCloseable
     {
         // It names what is missing before anything is looked up.
         request.toNewOrder();
+        return newOrder(participantId, request.symbol, () -> send(participantId, request));
+    }
+
+    /** Every new order passes here, whatever its protocol, so that an embedded venue can step in. */
+    public <T> CompletableFuture<T> newOrder(
+        final int participantId, final String symbol, final Supplier<CompletableFuture<T>> placing)
+    {
+        return embedded == null ? placing.get() : embedded.onOrder(participantId, symbol, placing);
+    }
+
+    private CompletableFuture<Placed> send(final int participantId, final OrderRequest request)
+    {
         final Instant deadline = deadline(request.deadline);
         final CompletableFuture<?> listed =
             client.knownInstrument(request.symbol) != null ? completedFuture(null) : listings.tradingStates();
@@ -637,6 +670,14 @@ public final class TradingService implements AutoCloseable
     public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
     {
         return records.askBehind(0, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
+    }
+
+    /** Completes once the records have an event. Phases and calendars are then as new as that event, too. */
+    public CompletableFuture<?> reach(final long eventSeq)
+    {
+        listings.expire();
+        return records.askBehind(eventSeq, patienceNs, reader -> eventSeq)
+            .thenCombine(listings.tradingStates(), (reached, states) -> reached);
     }
 
     /** The newest event that the records have. */

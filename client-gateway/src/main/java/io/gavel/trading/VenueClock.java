@@ -12,13 +12,24 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class VenueClock
 {
+    private static final Instant LONG_AGO = Instant.ofEpochSecond(1);
+    private static final Instant NEVER = Instant.parse("2262-01-01T00:00:00Z");
+
     private final Clock own;
+    private final boolean isLogSteady;
     // Log time less System.nanoTime().
     private final AtomicLong offsetNs;
 
     VenueClock(final Clock own)
     {
+        this(own, true);
+    }
+
+    /** A log whose time is not steady stands still or jumps, as that of an embedded venue does. */
+    VenueClock(final Clock own, final boolean isLogSteady)
+    {
         this.own = own;
+        this.isLogSteady = isLogSteady;
         offsetNs = new AtomicLong(ChronoUnit.NANOS.between(Instant.EPOCH, own.instant()) - System.nanoTime());
     }
 
@@ -40,6 +51,11 @@ final class VenueClock
     /** The log's time at a time of this machine. */
     Instant toLogTime(final Instant time)
     {
+        if (!isLogSteady)
+        {
+            // Such a venue gets a command at once, so only this machine's clock decides whether that is too late.
+            return time.isBefore(own.instant()) ? LONG_AGO : NEVER;
+        }
         return Instant.EPOCH.plusNanos(System.nanoTime() + offsetNs.get()).plus(Duration.between(own.instant(), time));
     }
 }

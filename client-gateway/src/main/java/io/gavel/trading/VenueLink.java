@@ -6,7 +6,6 @@ import io.gavel.client.Report;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.SchemaVersion;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -28,9 +27,9 @@ final class VenueLink
     private volatile Epochs epochs = Epochs.NONE;
 
     /** The consumer gets each new epoch before anybody gets an answer that depends on it. */
-    VenueLink(final GavelClient client, final Duration patience, final Clock ownClock, final IntConsumer onEpoch)
+    VenueLink(final GavelClient client, final Duration patience, final VenueClock clock, final IntConsumer onEpoch)
     {
-        clock = new VenueClock(ownClock);
+        this.clock = clock;
         this.onEpoch = onEpoch;
         this.client = client;
         this.patience = patience;

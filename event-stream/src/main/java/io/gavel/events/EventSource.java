@@ -3,6 +3,7 @@ package io.gavel.events;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.projection.Projection;
+import io.gavel.venue.Sleeper;
 import java.util.function.BiFunction;
 
 /**
@@ -11,4 +12,8 @@ import java.util.function.BiFunction;
  */
 public interface EventSource extends BiFunction<Checkpoint, EventListener, Projection.Stream>
 {
+    /** Wakes a follower's thread whenever there are new events. By default the thread finds them at its next poll. */
+    default void wakes(final Sleeper follower)
+    {
+    }
 }

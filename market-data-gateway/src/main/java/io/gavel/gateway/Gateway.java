@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.events.EventSource;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
@@ -10,6 +11,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.history.History;
 import io.gavel.gateway.history.OutsideHistory;
 import io.gavel.gateway.http.HttpServer;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -61,6 +64,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private static final String LOCK_FILE_NAME = "gateway.lock";
     // In a second or two, and with trades, auctions and times that a snapshot does not have.
     private static final long REPLAY_MAX_BYTES = 64L * 1024 * 1024;
+    private static final long REACH_POLL_US = 100;
 
     private final GatewayContext context;
     private FileChannel lock;
@@ -113,8 +117,13 @@ public final class Gateway implements Monitored, AutoCloseable
         if (null != context.members())
         {
             driver = launchDriver();
-            history = openHistory();
+            history = openHistory(History.Stream.of(driver.aeron(), context.members(), context.credentials()));
             driver.feeds(history.sleeper());
+        }
+        else if (null != context.events())
+        {
+            history = openHistory(context.events());
+            context.events().wakes(history.sleeper());
         }
         republisher = new Republisher(history, context.clock(), listings, outsideHistory);
         alerts = context.openAlerts();
@@ -123,7 +132,8 @@ public final class Gateway implements Monitored, AutoCloseable
             republisher.add(alerts.desk());
         }
         feeds = new Feeds(context.feeds(), republisher);
-        final Agent agent = null == context.members() ? followOthersAlone() : followVenue();
+        final Agent agent = null != context.members() ? followVenue() :
+            null != context.events() ? followSource(context.events()) : followOthersAlone();
         runner = new AgentRunner(
             republisher.sleeper(), (error) -> LOGGER.log(Level.ERROR, "feed thread", error), null, agent);
         server = openServer(republisher);
@@ -149,6 +159,13 @@ public final class Gateway implements Monitored, AutoCloseable
             () -> Math.min(Math.min(checkpoints.position(), history.position()), itch.position()));
         driver.feeds(republisher.sleeper());
         return new FeedThread(feed, feeds, republisher, checkpoints, feed::checkpoint, alerts.desk());
+    }
+
+    private Agent followSource(final EventSource events)
+    {
+        counters = new FeedCounters();
+        events.wakes(republisher.sleeper());
+        return new SourceThread(events.apply(Checkpoint.BEGINNING, republisher), feeds, republisher);
     }
 
     private Agent followOthersAlone()
@@ -239,10 +256,8 @@ public final class Gateway implements Monitored, AutoCloseable
             directory + " is in use by another gateway: end that one, or name another directory");
     }
 
-    private History openHistory()
+    private History openHistory(final BiFunction<Checkpoint, EventListener, History.Stream> streams)
     {
-        final BiFunction<Checkpoint, EventListener, History.Stream> streams =
-            History.Stream.of(driver.aeron(), context.members(), context.credentials());
         try
         {
             return context.historyUrl().isEmpty() ?
@@ -351,6 +366,35 @@ public final class Gateway implements Monitored, AutoCloseable
         }
     }
 
+    /** The feed's thread of a gateway whose venue is in this process. */
+    private record SourceThread(History.Stream stream, Feeds feeds, Republisher republisher) implements Agent
+    {
+        @Override
+        public int doWork()
+        {
+            final int delivered = stream.poll();
+            if (0 == delivered && !republisher.isLive())
+            {
+                republisher.onStateChange(FeedState.LIVE, 0);
+            }
+            return delivered + feeds.doWork() + republisher.doWork();
+        }
+
+        @Override
+        public void onClose()
+        {
+            stream.close();
+            feeds.close();
+            republisher.onClose();
+        }
+
+        @Override
+        public String roleName()
+        {
+            return "event-feed";
+        }
+    }
+
     /** The feed's thread of a gateway that has no venue of its own. */
     private record OutsideThread(Feeds feeds, Republisher republisher) implements Agent
     {
@@ -387,6 +431,15 @@ public final class Gateway implements Monitored, AutoCloseable
         Stream.of(history, outsideHistory.history()).filter(Objects::nonNull)
             .forEach(each -> each.refusal().thenAccept(first::complete));
         return first;
+    }
+
+    /** Completes once it is live and its books have an event. It fails where the gateway closes first. */
+    public CompletableFuture<Void> reach(final long eventSeq)
+    {
+        return republisher.ask(Republisher::status).thenComposeAsync(status ->
+            FeedState.LIVE == status.state() && status.eventSeq() >= eventSeq ?
+                CompletableFuture.completedFuture(null) : reach(eventSeq),
+            CompletableFuture.delayedExecutor(REACH_POLL_US, TimeUnit.MICROSECONDS, Runnable::run));
     }
 
     /** What the feed has been through: counters that any thread may read. */

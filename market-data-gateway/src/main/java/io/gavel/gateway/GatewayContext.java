@@ -1,6 +1,7 @@
 package io.gavel.gateway;
 
 import io.aeron.CncFileDescriptor;
+import io.gavel.events.EventSource;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
 import io.gavel.gateway.alerts.Users;
@@ -132,6 +133,7 @@ public final class GatewayContext
     private String consumer;
     private String aeronDir;
     private Clock clock = Clock.systemUTC();
+    private EventSource events;
 
     /**
      * Reads a file, and the system properties over it.
@@ -206,7 +208,8 @@ public final class GatewayContext
         final String memberText = properties.getProperty(MEMBERS, "");
         try
         {
-            members = memberText.isBlank() && !text(FEEDS, "").isEmpty() ? null : Members.parse(memberText);
+            final boolean hasNoNodes = null != events || memberText.isBlank() && !text(FEEDS, "").isEmpty();
+            members = hasNoNodes ? null : Members.parse(memberText);
         }
         catch (final IllegalArgumentException e)
         {
@@ -555,5 +558,18 @@ public final class GatewayContext
     public Clock clock()
     {
         return clock;
+    }
+
+    /** Follows a venue in this process from its first event, in place of nodes. It needs a blank data directory. */
+    public GatewayContext events(final EventSource source)
+    {
+        events = source;
+        return this;
+    }
+
+    /** Null where the events come from nodes. */
+    EventSource events()
+    {
+        return events;
     }
 }

@@ -73,9 +73,9 @@ public final class AlpacaDialect implements Dialect
         routes.get("/v2/assets/<symbol>", get(Assets::get));
         routes.get("/v2/clock",
             get((caller, url) -> MarketCalendar.of(service)
-                .thenApply(calendar -> calendar.clock(service.clock().instant()))));
+                .thenApply(calendar -> calendar.clock(service.marketClock().instant()))));
         routes.get("/v2/calendar", get((caller, url) ->
-            MarketCalendar.of(service).thenApplyAsync(calendar -> calendar.days(url, service.clock().instant())),
+            MarketCalendar.of(service).thenApplyAsync(calendar -> calendar.days(url, service.marketClock().instant())),
             "start", "end", "date_type"));
     }
 

@@ -176,7 +176,7 @@ final class ApiSession implements Consumer<String>
             {
                 if (update instanceof Execution execution && accountId == execution.report().accountId())
                 {
-                    TradingAnswers.executionReport(execution, service.clock().millis()).ifPresent(this::send);
+                    TradingAnswers.executionReport(execution, service.marketClock().millis()).ifPresent(this::send);
                 }
             }
         }
@@ -192,7 +192,7 @@ final class ApiSession implements Consumer<String>
         {
             if (accountId == account.accountId())
             {
-                send(TradingAnswers.accountPosition(account, service.clock().millis()));
+                send(TradingAnswers.accountPosition(account, service.marketClock().millis()));
             }
         }
 

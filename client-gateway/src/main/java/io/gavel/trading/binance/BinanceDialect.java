@@ -54,7 +54,7 @@ public final class BinanceDialect implements Dialect
         this.requests = requests;
         this.alpacaStream = alpacaStream;
         final Symbols symbols = new Symbols(service);
-        final MarketQueries market = new MarketQueries(marketData, symbols, service.clock());
+        final MarketQueries market = new MarketQueries(marketData, symbols, service.marketClock());
         endpoints = new Endpoints(service, requests, symbols, market);
         streams = new MarketStreams(market, symbols, marketData);
     }

@@ -58,7 +58,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         this.proof = proof;
         this.service = service;
         this.commands = commands;
-        reports = new Reports(link.version(), service.clock());
+        reports = new Reports(link.version(), service.marketClock());
         status = new TradingStatus(link, service);
         marketData = new MarketData(service, upstream, link::publish);
         owner = new OwnerWatch(service, link.definition().participantId);

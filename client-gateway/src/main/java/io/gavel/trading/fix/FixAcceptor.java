@@ -201,6 +201,12 @@ public final class FixAcceptor implements AutoCloseable
         return ((InetSocketAddress)server.localAddress()).getPort();
     }
 
+    /** Cuts every connection without a Logout. */
+    public void dropConnections()
+    {
+        links.forEach(link -> link.transport().close());
+    }
+
     /** Logs the sessions out. */
     @Override
     public synchronized void close()

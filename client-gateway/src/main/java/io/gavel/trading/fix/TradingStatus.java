@@ -57,7 +57,7 @@ final class TradingStatus
         }
         catch (final CompletionException e)
         {
-            link.send(new Reports(link.version(), service.clock()).businessReject(
+            link.send(new Reports(link.version(), service.marketClock()).businessReject(
                 request, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, "the venue does not answer"));
         }
     }

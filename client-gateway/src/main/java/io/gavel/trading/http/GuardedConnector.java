@@ -160,6 +160,14 @@ final class GuardedConnector extends ServerConnector
         }
     }
 
+    /** Frees the port. The connections stay. */
+    void stopListening()
+    {
+        // Else the acceptor would complain of its closed channel, and try again.
+        setAccepting(false);
+        close();
+    }
+
     /** A request that is under way may still be executed. Javalin would answer it with 499, which says it was not. */
     @Override
     protected void doStop() throws Exception

@@ -18,6 +18,8 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -25,6 +27,7 @@ import org.eclipse.jetty.server.handler.EagerContentHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
+import java.net.SocketAddress;
 import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.URI;
@@ -72,6 +75,7 @@ public final class WebServer implements AutoCloseable
     private final Requests requests;
     private final List<Dialect> dialects;
     private final Javalin server;
+    private GuardedConnector connector;
 
     /** How a server listens, and what it lets a client take. */
     public static class Settings
@@ -145,7 +149,7 @@ public final class WebServer implements AutoCloseable
         {
             http.setSendServerVersion(false);
             http.setRequestHeaderSize(HEADERS_BYTES_MAX);
-            final GuardedConnector connector = new GuardedConnector(jetty, http, settings, limits);
+            connector = new GuardedConnector(jetty, http, settings, limits);
             clock.scheduleWithFixedDelay(connector::closeStalled, 1, 1, TimeUnit.SECONDS);
             return connector;
         });
@@ -220,10 +224,25 @@ public final class WebServer implements AutoCloseable
     public void register(final Meters meters)
     {
         meters.gauge("gavel_http_connections", "Open connections, WebSockets included.",
-            () -> server.jettyServer().server().getConnectors()[0].getConnectedEndPoints().size());
+            () -> connector.getConnectedEndPoints().size());
         meters.gauge("gavel_stream_clients", "Open WebSockets.", requests::webSockets);
         IntStream.rangeClosed(2, 5).forEach(digit -> meters.counter("gavel_http_responses_total",
             "Responses by class of status.", () -> responses.get(digit), "status", digit + "xx"));
+    }
+
+    /** Cuts every WebSocket without a closing handshake. */
+    public void dropWebSockets()
+    {
+        connector.getConnectedEndPoints().stream()
+            .filter(each -> !(each.getConnection() instanceof ConnectionMetaData)).forEach(EndPoint::close);
+    }
+
+    /** Frees the port, and closes every connection but that of one client. */
+    public void closeExcept(final SocketAddress client)
+    {
+        connector.stopListening();
+        connector.getConnectedEndPoints().stream()
+            .filter(each -> !client.equals(each.getRemoteSocketAddress())).forEach(EndPoint::close);
     }
 
     /** Where it listens, without a slash at the end. */

@@ -15,6 +15,7 @@ import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Random;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -95,12 +96,17 @@ public final class MasterKey
 
     static Sealed seal(final String sealingKey, final String keyId, final int participantId)
     {
+        return seal(sealingKey, keyId, participantId, new SecureRandom());
+    }
+
+    static Sealed seal(final String sealingKey, final String keyId, final int participantId, final Random random)
+    {
         if (!sealingKey.matches("\\p{XDigit}{64}"))
         {
             throw new IllegalArgumentException("the sealing key is not 64 hex digits: GET /v1/sealing-key tells it");
         }
         final byte[] once = new byte[LENGTH];
-        new SecureRandom().nextBytes(once);
+        random.nextBytes(once);
         return derive(agree(once, HexFormat.of().parseHex(sealingKey)), agree(once, BASE_POINT), keyId, participantId);
     }
 

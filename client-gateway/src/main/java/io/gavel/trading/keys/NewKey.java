@@ -4,12 +4,14 @@ import io.gavel.client.ApiKey;
 import io.gavel.schema.KeyKind;
 import io.gavel.schema.KeyRights;
 
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 
 /**
@@ -42,6 +44,15 @@ public record NewKey(ApiKey key, String secret)
         final MasterKey.Sealed sealed = MasterKey.seal(sealingKey, keyId, participantId);
         return new NewKey(new ApiKey(keyId, participantId, KeyKind.HMAC_SHA256, rights, timeNs(expireTime, clock),
             joined(addresses), sealed.credential()), sealed.secret());
+    }
+
+    /** A key to trade with that is the same for the same name. So anybody can work out its secret: for sandboxes. */
+    public static NewKey guessable(final String name, final String sealingKey, final int participantId)
+    {
+        final String keyId = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
+        final MasterKey.Sealed sealed = MasterKey.seal(sealingKey, keyId, participantId, new Random(name.hashCode()));
+        return new NewKey(new ApiKey(keyId, participantId, KeyKind.HMAC_SHA256, KeyRights.TRADE, 0, "",
+            sealed.credential()), sealed.secret());
     }
 
     /** As {@link #hmac}, for an owner who keeps the private key that goes with a public one. */
