@@ -25,6 +25,7 @@
     <module>market-data-gateway</module>
     <module>client-gateway</module>
     <module>reporter</module>
+    <module>sandbox</module>
     <module>ops</module>
     <module>chaos-tests</module>
     <module>benchmarks</module>
@@ -149,6 +150,11 @@
       <dependency>
         <groupId>io.gavel</groupId>
         <artifactId>reporter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>sandbox</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

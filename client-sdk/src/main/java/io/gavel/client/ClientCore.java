@@ -16,12 +16,14 @@ import io.gavel.client.session.RawCommand;
 import io.gavel.client.session.ReportFlow;
 import io.gavel.client.session.VenueSession;
 import io.gavel.client.transport.AeronTransport;
+import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
 import io.gavel.client.transport.TlsTransport;
 import io.gavel.client.transport.Transport;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import io.gavel.venue.ScramSha256;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -94,6 +98,7 @@ final class ClientCore implements AutoCloseable
     private int participantId;
     // Null where the transport needs no password.
     private PasswordLogon logon;
+    private Function<char[], ScramSha256.Verifier> verifiers = ClientCore::saltedAtRandom;
 
     /** Wires a client; {@link #start()} sets it going. The journal is closed with it, and null for none. */
     ClientCore(
@@ -116,6 +121,15 @@ final class ClientCore implements AutoCloseable
             instruments, queries);
         agent = new ClientAgent(session, transport, listeners, settings.idleMode(), settings.connectTimeout(),
             () -> CloseHelper.close(journal));
+    }
+
+    /** A core of a venue in this JVM. */
+    static ClientCore of(final ClientSettings settings, final InProcessVenue venue)
+    {
+        final SessionJournal journal = openJournal(settings);
+        final ClientCore core = new ClientCore(settings, venue.transport(settings), new Listeners(settings), journal);
+        core.verifiers = venue::verifier;
+        return core;
     }
 
     /** A core over TLS or UDP, as the settings say. */
@@ -178,6 +192,18 @@ final class ClientCore implements AutoCloseable
     int participantId()
     {
         return participantId;
+    }
+
+    ScramSha256.Verifier verifier(final char[] password)
+    {
+        return verifiers.apply(password);
+    }
+
+    private static ScramSha256.Verifier saltedAtRandom(final char[] password)
+    {
+        final byte[] salt = new byte[ScramSha256.SALT_LENGTH];
+        new SecureRandom().nextBytes(salt);
+        return ScramSha256.verifier(password, salt, ScramSha256.ITERATIONS);
     }
 
     void onOwnPasswordSent(final char[] password, final CompletableFuture<AdminReport> answer)

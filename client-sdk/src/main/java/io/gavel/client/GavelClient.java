@@ -6,6 +6,7 @@ import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
 import io.gavel.client.session.Listeners;
 import io.gavel.client.transport.Gateways;
+import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.venue.ArchiveCredentials;
@@ -84,9 +85,11 @@ public final class GavelClient implements AutoCloseable
     {
         checkJvm();
         final ClientSettings settings = context.conclude();
-        final ClientCore core = ClientCore.of(settings);
+        final InProcessVenue venue = context.inProcess;
+        final ClientCore core = venue == null ? ClientCore.of(settings) : ClientCore.of(settings, venue);
         core.start();
-        return new GavelClient(core, settings.connectionId());
+        final long firstIdMs = venue == null ? System.currentTimeMillis() : venue.firstIdMs(settings.participant());
+        return new GavelClient(core, new ClOrdIds(firstIdMs, settings.connectionId()), Message.ONESELF, 0, false);
     }
 
     // Agrona works on memory through a package that the JDK exports on demand only.
@@ -623,6 +626,7 @@ public final class GavelClient implements AutoCloseable
         public static final long FROM_NOW = -1;
 
         private String members;
+        private InProcessVenue inProcess;
         private SSLContext tls;
         private String participant;
         private char[] password;
@@ -662,6 +666,18 @@ public final class GavelClient implements AutoCloseable
         public String members()
         {
             return members;
+        }
+
+        /**
+         * Connects to a venue in this JVM. The members then only name it. A sandbox's contexts have this set.
+         *
+         * @param venue null for one that is reached over the network.
+         * @return this.
+         */
+        public Context inProcess(final InProcessVenue venue)
+        {
+            this.inProcess = venue;
+            return this;
         }
 
         /** How gateways are trusted; default: as the JVM trusts. Their certificates must name their hosts. */

@@ -12,7 +12,6 @@ import io.gavel.venue.Why;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.math.BigDecimal;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -247,12 +246,10 @@ public final class GavelOperator
             "other role takes one");
     }
 
-    private static ScramSha256.Verifier verifier(final char[] password)
+    private ScramSha256.Verifier verifier(final char[] password)
     {
         AdminChecks.check(password != null && password.length > 0, "the password is missing");
-        final byte[] salt = new byte[ScramSha256.SALT_LENGTH];
-        new SecureRandom().nextBytes(salt);
-        return ScramSha256.verifier(password, salt, ScramSha256.ITERATIONS);
+        return core.verifier(password);
     }
 
     /**

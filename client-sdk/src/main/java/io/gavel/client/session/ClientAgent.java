@@ -208,7 +208,7 @@ public final class ClientAgent implements Runnable
 
     private int work(final long nowNs)
     {
-        final int work = session.doWork(nowNs);
+        final int work = session.doWork(transport.sessionTimeNs(nowNs));
         if (!session.connected().isDone() && nowNs - startNs > connectTimeout.toNanos())
         {
             session.end(connectTimeoutException(Duration.ofNanos(nowNs - startNs)));

@@ -181,6 +181,7 @@ public final class VenueSession implements TransportListener
     }
 
     /** Ends the conversation: everything unanswered fails. */
+    @Override
     public void end(final Throwable cause)
     {
         if (state != SessionState.ENDED)

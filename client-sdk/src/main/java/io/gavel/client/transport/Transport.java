@@ -67,6 +67,12 @@ public interface Transport extends AutoCloseable
         return 0;
     }
 
+    /** The time by which the session finds messages lost. It stands still where a transport loses none unnoticed. */
+    default long sessionTimeNs(final long nowNs)
+    {
+        return nowNs;
+    }
+
     /** Logs off and frees everything. */
     @Override
     void close();

@@ -32,6 +32,11 @@ public interface TransportListener
      */
     void onMessage(DirectBuffer buffer, int offset, int length);
 
+    /** The venue is gone for good. */
+    default void end(final Throwable cause)
+    {
+    }
+
     /** Whether commands were sent that have no answer yet. */
     default boolean awaitsAnswers()
     {

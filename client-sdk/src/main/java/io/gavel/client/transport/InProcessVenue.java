@@ -1,0 +1,16 @@
+package io.gavel.client.transport;
+
+import io.gavel.client.session.ClientSettings;
+import io.gavel.venue.ScramSha256;
+
+/** A venue in the client's own JVM. It also decides what a client leaves to chance, so that a run can be repeated. */
+public interface InProcessVenue
+{
+    /** The way to the venue for one client. */
+    Transport transport(ClientSettings settings);
+
+    /** The time from which a new client counts its order ids, in milliseconds since 1970. */
+    long firstIdMs(String participant);
+
+    ScramSha256.Verifier verifier(char[] password);
+}

@@ -1,0 +1,94 @@
+package io.gavel.sandbox;
+
+import io.gavel.client.session.ClientSettings;
+import io.gavel.client.transport.InProcessVenue;
+import io.gavel.client.transport.Transport;
+import io.gavel.venue.ScramSha256;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The clients of a sandbox. */
+final class Clients implements InProcessVenue
+{
+    private static final long FIRST_ID_MS = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+    // A client counts 1,024 ids as a millisecond, so this is room for a billion.
+    private static final long ID_MS_PER_CLIENT = 1 << 20;
+
+    private final List<Link> links = new CopyOnWriteArrayList<>();
+    private final Map<String, Integer> connects = new ConcurrentHashMap<>();
+    private final Engine engine;
+    private final Outcomes outcomes;
+
+    Clients(final Engine engine, final Outcomes outcomes)
+    {
+        this.engine = engine;
+        this.outcomes = outcomes;
+    }
+
+    @Override
+    public Transport transport(final ClientSettings settings)
+    {
+        final Link link = new Link(engine, outcomes, settings);
+        links.removeIf(Link::isClosed);
+        links.add(link);
+        return link;
+    }
+
+    @Override
+    public long firstIdMs(final String participant)
+    {
+        return FIRST_ID_MS + ID_MS_PER_CLIENT * connects.merge(participant, 1, Integer::sum);
+    }
+
+    @Override
+    public ScramSha256.Verifier verifier(final char[] password)
+    {
+        return Logons.verifier(password);
+    }
+
+    /** Returns when every client has sent what it was given, and has handled what that brought. */
+    void flush()
+    {
+        links.forEach(Link::wake);
+        awaitIdle();
+    }
+
+    /** The same, for the clients that the venue has sent something. */
+    void awaitIdle()
+    {
+        Waiting.until(this::busyClient);
+    }
+
+    // Under the monitor, because one client's order may be news to another that was looked at before.
+    private String busyClient()
+    {
+        synchronized (engine)
+        {
+            engine.checkRunning();
+            for (final Link link : links)
+            {
+                if (link.isBusy())
+                {
+                    return "the client of " + link.participant() + ", whose listener blocks or never stops sending";
+                }
+            }
+            return null;
+        }
+    }
+
+    /** The engine has stopped, which ends each client at its next turn. */
+    void awaitEnd()
+    {
+        links.forEach(Link::wake);
+        for (final Link link : links)
+        {
+            final Thread thread = link.ownThread();
+            Waiting.until(() -> thread == null || thread == Thread.currentThread() || !thread.isAlive() ? null :
+                "the end of the client of " + link.participant() + ", whose listener blocks");
+        }
+    }
+}
