@@ -52,7 +52,8 @@ final class Wallet
             });
         return service.account(key.participantId(), 0).thenCombine(fees, (account, json) -> with(json,
             "canTrade", AccountStatus.VERIFIED == account.status() && !account.isKilled(),
-            "canWithdraw", false, "canDeposit", false, "updateTime", service.marketClock().millis(), "accountType", "SPOT",
+            "canWithdraw", false, "canDeposit", false, "updateTime", service.marketClock().millis(),
+            "accountType", "SPOT",
             "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
                 .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
                 .toList(),
