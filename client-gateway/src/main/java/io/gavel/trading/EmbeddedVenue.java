@@ -21,11 +21,10 @@ public interface EmbeddedVenue
     /**
      * Stands between a client and each new order. It must not block.
      *
-     * @param symbol  as the client has sent it; null where it sent none.
      * @param placing sends the order, and gives its answer.
      * @return what the client is told.
      */
-    <T> CompletableFuture<T> onOrder(int participantId, String symbol, Supplier<CompletableFuture<T>> placing);
+    <T> CompletableFuture<T> onOrder(int participantId, Supplier<CompletableFuture<T>> placing);
 
     /** Routes that are served beside the gateway's own. */
     List<Dialect> dialects(Requests requests);

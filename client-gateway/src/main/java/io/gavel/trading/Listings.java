@@ -26,6 +26,7 @@ final class Listings
 
     private final GavelClient client;
     private final Duration patience;
+    private final boolean keepsAnswers;
     private final Map<Integer, Recent<Optional<TradingHours>>> hours = new ConcurrentHashMap<>();
     private final Recent<TradingStates> states = new Recent<>(this::askStates);
     private final Recent<List<InstrumentGroup>> groups;
@@ -50,7 +51,7 @@ final class Listings
 
         synchronized boolean isStale()
         {
-            return answer == null || answer.isDone() && System.nanoTime() - askedNs > FRESH_NS;
+            return answer == null || answer.isDone() && (!keepsAnswers || System.nanoTime() - askedNs > FRESH_NS);
         }
 
         synchronized void forget()
@@ -74,9 +75,10 @@ final class Listings
         }
     }
 
-    /** Waits for the first list. */
-    Listings(final GavelClient client, final Duration patience)
+    /** Waits for the first list. It must keep no answers of a venue whose clock may jump. */
+    Listings(final GavelClient client, final Duration patience, final boolean keepsAnswers)
     {
+        this.keepsAnswers = keepsAnswers;
         this.client = client;
         this.patience = patience;
         groups = new Recent<>(client::groups);
@@ -88,16 +90,10 @@ final class Listings
     {
         instruments = null;
         assets = List.of();
-        expire();
-        states.get();
-    }
-
-    /** The next questions go to the venue. */
-    void expire()
-    {
         hours.clear();
         states.forget();
         groups.forget();
+        states.get();
     }
 
     private CompletableFuture<TradingStates> askStates()

@@ -91,12 +91,14 @@ public final class TradingService implements AutoCloseable
 
     private static final System.Logger LOGGER = System.getLogger(TradingService.class.getName());
     private static final long START_SECONDS = 60;
+    // An embedded venue has executed a command by then, also where it holds the answer back.
+    private static final Duration EMBEDDED_TURN_MAX = Duration.ofMillis(250);
     // Every earlier deadline means the same.
     private static final Instant LONG_AGO = Instant.parse("2000-01-01T00:00:00Z");
 
     private final Map<Integer, Long> mainAccountIds = new ConcurrentHashMap<>();
     private final Map<Integer, Long> accessChanges = new ConcurrentHashMap<>();
-    private final Turns turns = new Turns();
+    private final Turns turns;
     private final long patienceNs;
     private final Clock clock;
     // Null where the venue is a cluster.
@@ -122,10 +124,11 @@ public final class TradingService implements AutoCloseable
         patienceNs = settings.patience.toNanos();
         clock = settings.clock;
         embedded = settings.embedded;
+        turns = embedded == null ? new Turns() : new Turns(EMBEDDED_TURN_MAX);
         try
         {
             logOn(settings);
-            listings = new Listings(client, settings.patience);
+            listings = new Listings(client, settings.patience, embedded == null);
             keys = new Keys(client, settings.masterKey, clock);
             if (embedded == null)
             {
@@ -450,14 +453,13 @@ public final class TradingService implements AutoCloseable
     {
         // It names what is missing before anything is looked up.
         request.toNewOrder();
-        return newOrder(participantId, request.symbol, () -> send(participantId, request));
+        return newOrder(participantId, () -> send(participantId, request));
     }
 
     /** Every new order passes here, whatever its protocol, so that an embedded venue can step in. */
-    public <T> CompletableFuture<T> newOrder(
-        final int participantId, final String symbol, final Supplier<CompletableFuture<T>> placing)
+    public <T> CompletableFuture<T> newOrder(final int participantId, final Supplier<CompletableFuture<T>> placing)
     {
-        return embedded == null ? placing.get() : embedded.onOrder(participantId, symbol, placing);
+        return embedded == null ? placing.get() : embedded.onOrder(participantId, placing);
     }
 
     private CompletableFuture<Placed> send(final int participantId, final OrderRequest request)
@@ -670,14 +672,6 @@ public final class TradingService implements AutoCloseable
     public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
     {
         return records.askBehind(0, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
-    }
-
-    /** Completes once the records have an event. Phases and calendars are then as new as that event, too. */
-    public CompletableFuture<?> reach(final long eventSeq)
-    {
-        listings.expire();
-        return records.askBehind(eventSeq, patienceNs, reader -> eventSeq)
-            .thenCombine(listings.tradingStates(), (reached, states) -> reached);
     }
 
     /** The newest event that the records have. */

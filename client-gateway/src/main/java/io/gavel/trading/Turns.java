@@ -1,8 +1,10 @@
 package io.gavel.trading;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -13,6 +15,20 @@ public final class Turns
 {
     // Each completes when all of a participant's requests so far have ended.
     private final Map<Integer, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    // Null for as long as it takes.
+    private final Duration turnMax;
+
+    /** A read waits for as long as the commands take. */
+    public Turns()
+    {
+        this(null);
+    }
+
+    /** A command holds reads up for this long at most. */
+    Turns(final Duration turnMax)
+    {
+        this.turnMax = turnMax;
+    }
 
     /** Runs a command at once, and a read once the earlier commands have ended. */
     public CompletableFuture<?> take(
@@ -21,12 +37,16 @@ public final class Turns
         if (!isCommand)
         {
             final CompletableFuture<?> before = underWay.get(participantId);
-            return before == null ? request.get() : before.thenCompose(ended -> request.get());
+            return before == null ? request.get() : before.thenCompose(all -> request.get());
         }
         final CompletableFuture<?> answer = request.get();
         // Whoever sent the request is told of its failure.
-        final CompletableFuture<?> all =
-            underWay.merge(participantId, answer.handle((value, failure) -> null), CompletableFuture::allOf);
+        final CompletableFuture<?> ended = answer.handle((value, failure) -> null);
+        if (turnMax != null)
+        {
+            ended.completeOnTimeout(null, turnMax.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        final CompletableFuture<?> all = underWay.merge(participantId, ended, CompletableFuture::allOf);
         all.thenRun(() -> underWay.remove(participantId, all));
         return answer;
     }

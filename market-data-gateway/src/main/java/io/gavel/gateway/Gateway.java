@@ -42,7 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -64,7 +63,6 @@ public final class Gateway implements Monitored, AutoCloseable
     private static final String LOCK_FILE_NAME = "gateway.lock";
     // In a second or two, and with trades, auctions and times that a snapshot does not have.
     private static final long REPLAY_MAX_BYTES = 64L * 1024 * 1024;
-    private static final long REACH_POLL_US = 100;
 
     private final GatewayContext context;
     private FileChannel lock;
@@ -431,15 +429,6 @@ public final class Gateway implements Monitored, AutoCloseable
         Stream.of(history, outsideHistory.history()).filter(Objects::nonNull)
             .forEach(each -> each.refusal().thenAccept(first::complete));
         return first;
-    }
-
-    /** Completes once it is live and its books have an event. It fails where the gateway closes first. */
-    public CompletableFuture<Void> reach(final long eventSeq)
-    {
-        return republisher.ask(Republisher::status).thenComposeAsync(status ->
-            FeedState.LIVE == status.state() && status.eventSeq() >= eventSeq ?
-                CompletableFuture.completedFuture(null) : reach(eventSeq),
-            CompletableFuture.delayedExecutor(REACH_POLL_US, TimeUnit.MICROSECONDS, Runnable::run));
     }
 
     /** What the feed has been through: counters that any thread may read. */

@@ -50,6 +50,7 @@ import java.util.TreeSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -168,7 +169,14 @@ final class Link extends ApplicationAdapter
         }
         catch (final ConfigError | RuntimeException e)
         {
-            SessionLog.LOGGER.log(Level.ERROR, "FIX " + transport.getRemoteAddress() + " failed", e);
+            if (e.getCause() instanceof TimeoutException timeout)
+            {
+                log.log(Level.WARNING, "disconnected, as the venue's answer did not come: " + timeout);
+            }
+            else
+            {
+                SessionLog.LOGGER.log(Level.ERROR, "FIX " + transport.getRemoteAddress() + " failed", e);
+            }
         }
         finally
         {

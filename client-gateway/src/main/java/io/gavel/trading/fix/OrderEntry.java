@@ -149,8 +149,7 @@ final class OrderEntry
                 .symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()));
         };
         final Supplier<CompletableFuture<Report>> sending = () -> service.command(participantId, deadline, command);
-        return (request.is(MsgType.ORDER_SINGLE) ?
-            service.newOrder(participantId, request.text(Symbol.FIELD), sending) : sending.get())
+        return (request.is(MsgType.ORDER_SINGLE) ? service.newOrder(participantId, sending) : sending.get())
             .handle((answer, failure) -> outcome(request, answer, failure, afterSeq)).thenCompose(outcome -> outcome);
     }
 

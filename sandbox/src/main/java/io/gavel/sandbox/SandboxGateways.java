@@ -1,0 +1,284 @@
+package io.gavel.sandbox;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.CommandRejectedException;
+import io.gavel.client.Participant;
+import io.gavel.events.EventSource;
+import io.gavel.gateway.Gateway;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.trading.ClientGateway;
+import io.gavel.trading.EmbeddedVenue;
+import io.gavel.trading.fix.FixAcceptor;
+import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.trading.fix.SessionRegistry;
+import io.gavel.trading.http.Dialect;
+import io.gavel.trading.http.Requests;
+import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.keys.NewKey;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Both real gateways of a sandbox, on loopback: REST with its dialects, the WebSockets, the market page and FIX. They
+ * limit no rate of requests. Close them before their sandbox. For any thread.
+ */
+public final class SandboxGateways implements AutoCloseable
+{
+    private static final String PARTICIPANT = "sandbox-gateway";
+    private static final MasterKey MASTER_KEY = new MasterKey("the keys of a sandbox are no secret");
+    // A client may stand at a breakpoint, or wait for a long step of the clock.
+    private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
+
+    private final Sandbox sandbox;
+    private final Settings settings;
+    private final Path directory;
+    private final Path fixDirectory;
+    private Gateway marketData;
+    private volatile ClientGateway trading;
+
+    /** How the gateways listen. */
+    public static final class Settings
+    {
+        /** Of HTTP; 0 for any that is free. */
+        public int port;
+        /** 0 for any that is free. */
+        public int fixPort;
+        /** Has FIX sessions that are defined already; null for none. */
+        public Path fixDirectory;
+        /** Routes that are served beside the gateways' own. */
+        public Function<Requests, List<Dialect>> dialects = requests -> List.of();
+    }
+
+    private SandboxGateways(final Sandbox sandbox, final Settings settings) throws IOException
+    {
+        this.sandbox = sandbox;
+        this.settings = settings;
+        directory = Files.createTempDirectory("gavel-sandbox-");
+        fixDirectory = settings.fixDirectory == null ? directory.resolve("fix") : settings.fixDirectory;
+        try
+        {
+            marketData = launchMarketData();
+            trading = launchTrading();
+            Waiting.until(() -> marketData.isReady() ? null : "the market data gateway to start");
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            close();
+            throw e;
+        }
+    }
+
+    /** Starts them on free ports. */
+    public static SandboxGateways start(final Sandbox sandbox)
+    {
+        return start(sandbox, new Settings());
+    }
+
+    /**
+     * Starts them, and returns when they serve.
+     *
+     * @throws UncheckedIOException where a port is taken, or no temporary directory can be made.
+     */
+    public static SandboxGateways start(final Sandbox sandbox, final Settings settings)
+    {
+        try
+        {
+            return new SandboxGateways(sandbox, settings);
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    private Gateway launchMarketData()
+    {
+        return Gateway.launch(new GatewayContext()
+            .events(new FollowedEvents(sandbox, "the market data gateway"))
+            .set(GatewayContext.DATA_DIR, directory.resolve("market-data").toString())
+            .set(GatewayContext.REQUESTS_PER_SECOND, "0")
+            .set(GatewayContext.MESSAGES_PER_SECOND, "0")
+            .conclude());
+    }
+
+    private ClientGateway launchTrading() throws IOException
+    {
+        if (participant(PARTICIPANT).isEmpty())
+        {
+            accepted(sandbox.operator().addParticipant(PARTICIPANT, Sandbox.PASSWORD.toCharArray(), Role.GATEWAY));
+        }
+        final ClientGateway.Settings gateway = new ClientGateway.Settings();
+        gateway.embedded = new Embedded();
+        gateway.logon = sandbox.context(PARTICIPANT);
+        gateway.directory = directory.resolve("trading");
+        gateway.masterKey = MASTER_KEY;
+        gateway.marketData = URI.create(marketData.url());
+        gateway.port = settings.port;
+        gateway.requestsPerSecond = 0;
+        gateway.idleTimeout = IDLE_TIMEOUT;
+        gateway.fix = new FixAcceptor.Settings();
+        gateway.fix.port = settings.fixPort;
+        gateway.fix.directory = fixDirectory;
+        return ClientGateway.launch(gateway);
+    }
+
+    private Optional<Participant> participant(final String name)
+    {
+        return sandbox.operator().participants().join().stream().filter(each -> each.name().equals(name)).findAny();
+    }
+
+    private static void accepted(final CompletableFuture<AdminReport> answer)
+    {
+        if (answer.join().isRejected())
+        {
+            throw new CommandRejectedException(
+                "the venue refuses it: " + answer.join().rejectReason(), answer.join().rejectReason());
+        }
+    }
+
+    /** Where REST is served, without a slash at the end. */
+    public String url()
+    {
+        return trading.url();
+    }
+
+    public int fixPort()
+    {
+        return trading.fixPort();
+    }
+
+    /**
+     * Gives a trader an API key and a FIX session, unless he has them already.
+     *
+     * @throws IllegalArgumentException where the venue has no such trader.
+     */
+    public synchronized Access access(final String trader)
+    {
+        final int id = participant(trader).filter(each -> each.role() == Role.TRADER)
+            .orElseThrow(() -> new IllegalArgumentException("there is no trader '" + trader + "'")).participantId();
+        final NewKey key = NewKey.guessable(trader, MASTER_KEY.sealingKey(), id);
+        if (trading.service().keys().find(key.key().keyId()) == null)
+        {
+            accepted(sandbox.operatorClient().addApiKey(key.key()));
+            trading.service().keys().refresh(id).join();
+        }
+        return new Access(url(), key.key().keyId(), key.secret(), URI.create(url()).getHost() + ":" + fixPort(),
+            fixCompId(trader, id));
+    }
+
+    /** His name in upper case, or his number where that is no CompID or is taken. */
+    private String fixCompId(final String trader, final int id)
+    {
+        final SessionRegistry registry = new SessionRegistry(fixDirectory);
+        return registry.all().stream().filter(each -> each.participantId == id && !each.isDropCopy)
+            .map(each -> each.compId).findFirst().orElseGet(() ->
+            {
+                final String name = trader.toUpperCase(Locale.ROOT);
+                final SessionDefinition session = new SessionDefinition();
+                session.compId = name.matches("\\w.*") && registry.find(name).isEmpty() ? name : "TRADER." + id;
+                session.participantId = id;
+                registry.put(session);
+                return session.compId;
+            });
+    }
+
+    /** Cuts every WebSocket and FIX connection without a goodbye. */
+    public void dropStreams()
+    {
+        trading.dropStreams();
+    }
+
+    /**
+     * Ends all but one HTTP connection, and frees the ports for other gateways. {@link #close} must follow.
+     *
+     * @param client the far end of the connection that still waits for an answer.
+     */
+    public void closeExcept(final SocketAddress client)
+    {
+        trading.closeExcept(client);
+        marketData.close();
+    }
+
+    /** Ends both, and removes their files. */
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(trading, marketData, () -> IoUtil.delete(directory.toFile(), false));
+    }
+
+    /** The sandbox as the client gateway sees it. It brings about the outcomes that lie between client and venue. */
+    private final class Embedded implements EmbeddedVenue
+    {
+        private final Clock clock = sandbox.clock().withZone(ZoneOffset.UTC);
+
+        @Override
+        public EventSource events()
+        {
+            return new FollowedEvents(sandbox, "the client gateway");
+        }
+
+        @Override
+        public Clock clock()
+        {
+            return clock;
+        }
+
+        @Override
+        public List<Dialect> dialects(final Requests requests)
+        {
+            return settings.dialects.apply(requests);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> onOrder(final int participantId, final Supplier<CompletableFuture<T>> placing)
+        {
+            return sandbox.outcomes().takeAtGateway(participantId)
+                .map(outcome -> place(outcome, placing)).orElseGet(placing);
+        }
+
+        private <T> CompletableFuture<T> place(final Outcome outcome, final Supplier<CompletableFuture<T>> placing)
+        {
+            return switch (outcome.kind())
+            {
+                case TOO_MANY_REQUESTS -> CompletableFuture.failedFuture(
+                    new CommandRejectedException("the sandbox was asked to refuse it", RejectReason.RATE_EXCEEDED));
+                case LOST_ANSWER -> placing.get().handle((answer, failure) -> outcome).thenCompose(done ->
+                    CompletableFuture.failedFuture(new TimeoutException("the sandbox was asked to lose the answer")));
+                case LATE_ANSWER -> late(placing.get(), outcome.delay());
+                case DROPPED_STREAM ->
+                {
+                    dropStreams();
+                    yield placing.get();
+                }
+                default -> throw new IllegalStateException(outcome.kind() + " is the venue's to bring about");
+            };
+        }
+
+        private <T> CompletableFuture<T> late(final CompletableFuture<T> answer, final Duration delay)
+        {
+            final Executor later = CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS);
+            return answer.handleAsync((value, failure) -> answer, later).thenCompose(done -> done);
+        }
+    }
+}

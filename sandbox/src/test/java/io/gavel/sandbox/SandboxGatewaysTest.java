@@ -1,0 +1,278 @@
+package io.gavel.sandbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelOperator;
+import io.gavel.schema.Role;
+import io.gavel.trading.TradingJson;
+import io.gavel.trading.fix.FixClient;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import quickfix.SessionID;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Timeout(120)
+class SandboxGatewaysTest
+{
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String FIX_ORDER = "35=D|11=first|55=AAPL|54=1|38=10|40=2|44=300|60=now";
+
+    private final Sandbox sandbox = Sandbox.start();
+    private SandboxGateways gateways;
+    private Access alice;
+
+    @BeforeEach
+    void start()
+    {
+        final GavelOperator operator = sandbox.operator();
+        operator.addAsset("USD", 4).join();
+        operator.addAsset("AAPL", 0).join();
+        operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
+        final long id = operator.addParticipant("alice", Sandbox.PASSWORD.toCharArray(), Role.TRADER).join().resultId();
+        operator.deposit(operator.addAccount((int)id).join().resultId(), "USD", new BigDecimal(100_000)).join();
+        gateways = SandboxGateways.start(sandbox);
+        alice = gateways.access("alice");
+    }
+
+    @AfterEach
+    void close()
+    {
+        CloseHelper.closeAll(gateways, sandbox);
+    }
+
+    @Test
+    void shouldTakeOrdersAndShowThemByTheVenuesClockWhileSignaturesStayOnRealTime() throws IOException
+    {
+        sandbox.clock().advance(Duration.ofDays(400));
+        final Instant before = Instant.now();
+
+        final JsonNode order = json(order("first").join());
+        sandbox.clock().catchUp();
+
+        assertEquals(sandbox.clock().now(), Instant.parse(order.get("created_at").asText()));
+        assertEquals(sandbox.clock().now(),
+            OffsetDateTime.parse(get("/v2/clock").get("timestamp").asText()).toInstant());
+        assertTrue(get("/api/v3/time").get("serverTime").asLong() >= before.toEpochMilli());
+        assertEquals(300, get("/api/v3/depth?symbol=AAPLUSD").at("/bids/0/0").asDouble());
+    }
+
+    @Test
+    void shouldShowAHaltAtOnce() throws IOException
+    {
+        assertEquals("TRADING", get("/api/v3/exchangeInfo").at("/symbols/0/status").asText());
+
+        sandbox.operator().day().halt("AAPL").join();
+
+        assertEquals("HALT", get("/api/v3/exchangeInfo").at("/symbols/0/status").asText());
+    }
+
+    @Test
+    void shouldAnswer429AndPlaceNothing() throws IOException
+    {
+        sandbox.outcomes().next(Outcome.tooManyRequests());
+
+        final HttpResponse<String> refused = order("first").join();
+
+        assertEquals(429, refused.statusCode());
+        assertEquals("1", refused.headers().firstValue("Retry-After").orElseThrow());
+        assertEquals(0, get("/v2/orders?status=all").size());
+        assertEquals(200, order("first").join().statusCode());
+    }
+
+    @Test
+    void shouldExecuteAnOrderOnceWhoseAnswerIsLost() throws IOException
+    {
+        sandbox.outcomes().next(Outcome.lostAnswer());
+
+        assertEquals(500, order("first").join().statusCode());
+
+        assertEquals(1, get("/v2/orders").size());
+        assertEquals(200, order("first").join().statusCode());
+        assertEquals(1, get("/v2/orders").size());
+    }
+
+    @Test
+    void shouldShowAnOrderWhileItsAnswerIsLate()
+    {
+        sandbox.outcomes().next(Outcome.lateAnswer(Duration.ofHours(1)));
+        final CompletableFuture<HttpResponse<String>> late = order("first");
+
+        await().atMost(PATIENCE).until(() -> get("/v2/orders").size() == 1);
+        sandbox.outcomes().next(Outcome.lateAnswer(Duration.ofMillis(50)));
+
+        assertEquals(200, order("second").join().statusCode());
+        assertFalse(late.isDone());
+    }
+
+    @Test
+    void shouldDropWebSocketsAndFixAndStillAnswerTheOrder() throws IOException
+    {
+        final CompletableFuture<Integer> market = stream("/v1/stream");
+        final CompletableFuture<Integer> binance = stream("/ws/aaplusd@depth");
+        try (FixClient fix = logOn())
+        {
+            sandbox.outcomes().next(Outcome.droppedStream());
+
+            assertEquals(200, order("first").join().statusCode());
+
+            assertEquals(1006, market.join());
+            assertEquals(1006, binance.join());
+            assertThrows(EOFException.class, () -> report(fix));
+        }
+    }
+
+    @Test
+    void shouldReportAFixOrderWhoseAnswerWasLostAtTheNextLogon() throws IOException
+    {
+        sandbox.outcomes().next(Outcome.lostAnswer());
+        try (FixClient fix = logOn())
+        {
+            fix.send(FIX_ORDER);
+            assertThrows(EOFException.class, () -> report(fix));
+        }
+        assertEquals(1, get("/v2/orders").size());
+
+        try (FixClient fix = logOn())
+        {
+            final FixClient.Wire report = report(fix);
+            assertEquals("first 0 20260105-14:00:00", String.join(" ",
+                report.get(11), report.get(150), report.get(60).substring(0, 17)));
+        }
+    }
+
+    @Test
+    void shouldRejectAFixOrderFor429AndAnswerAnotherLate() throws IOException
+    {
+        sandbox.outcomes().next(Outcome.tooManyRequests());
+        sandbox.outcomes().next(Outcome.lateAnswer(Duration.ofMillis(200)));
+        try (FixClient fix = logOn())
+        {
+            fix.send(FIX_ORDER);
+            assertEquals("8", report(fix).get(150));
+
+            final long sentNs = System.nanoTime();
+            fix.send(FIX_ORDER.replace("first", "second"));
+            assertEquals("0", report(fix).get(150));
+            assertTrue(System.nanoTime() - sentNs >= Duration.ofMillis(200).toNanos());
+        }
+    }
+
+    @Test
+    void shouldGiveEachTraderOneKeyAndRefuseOthers()
+    {
+        sandbox.operator().addParticipant("ALICE.2", Sandbox.PASSWORD.toCharArray(), Role.TRADER).join();
+
+        assertEquals(alice, gateways.access("alice"));
+        assertNotEquals(alice.apiKey(), gateways.access("ALICE.2").apiKey());
+        assertEquals("there is no trader 'operator'",
+            assertThrows(IllegalArgumentException.class, () -> gateways.access("operator")).getMessage());
+    }
+
+    @Test
+    void shouldNameAPortThatIsTaken() throws IOException
+    {
+        gateways.close();
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+        {
+            final SandboxGateways.Settings settings = new SandboxGateways.Settings();
+            settings.port = taken.getLocalPort();
+
+            assertTrue(assertThrows(UncheckedIOException.class, () -> SandboxGateways.start(sandbox, settings))
+                .getMessage().startsWith("cannot serve on 127.0.0.1:" + settings.port));
+        }
+        sandbox.clock().advance(Duration.ofDays(1));
+    }
+
+    private CompletableFuture<HttpResponse<String>> order(final String id)
+    {
+        return send(request("/v2/orders").POST(HttpRequest.BodyPublishers.ofString("""
+            {"symbol": "AAPL", "qty": "10", "side": "buy", "type": "limit", "limit_price": "300",
+             "time_in_force": "gtc", "client_order_id": "%s"}""".formatted(id))));
+    }
+
+    private JsonNode get(final String path) throws IOException
+    {
+        return json(send(request(path)).join());
+    }
+
+    private HttpRequest.Builder request(final String path)
+    {
+        return HttpRequest.newBuilder(URI.create(alice.url() + path))
+            .header("APCA-API-KEY-ID", alice.apiKey()).header("APCA-API-SECRET-KEY", alice.secret());
+    }
+
+    private static CompletableFuture<HttpResponse<String>> send(final HttpRequest.Builder request)
+    {
+        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static JsonNode json(final HttpResponse<String> response) throws IOException
+    {
+        assertEquals(200, response.statusCode(), response.body());
+        return TradingJson.MAPPER.readTree(response.body());
+    }
+
+    /** Opens a WebSocket, and gives the code with which it closes. */
+    private CompletableFuture<Integer> stream(final String path)
+    {
+        final CompletableFuture<Integer> closed = new CompletableFuture<>();
+        HTTP.newWebSocketBuilder().buildAsync(URI.create(alice.url().replace("http", "ws") + path),
+            new WebSocket.Listener()
+            {
+                @Override
+                public CompletionStage<?> onClose(final WebSocket socket, final int code, final String reason)
+                {
+                    closed.complete(code);
+                    return null;
+                }
+
+                @Override
+                public void onError(final WebSocket socket, final Throwable error)
+                {
+                    closed.complete(1006);
+                }
+            }).join();
+        return closed;
+    }
+
+    private FixClient logOn() throws IOException
+    {
+        final FixClient fix = new FixClient(new Socket(InetAddress.getLoopbackAddress(), gateways.fixPort()),
+            new SessionID("FIX.4.4", alice.fixCompId(), "GAVEL"), wire -> {});
+        fix.logOn(30, "553=" + alice.apiKey(), "554=" + alice.secret());
+        fix.await(PATIENCE, wire -> "A".equals(wire.type())).orElseThrow();
+        return fix;
+    }
+
+    private static FixClient.Wire report(final FixClient fix) throws IOException
+    {
+        return fix.await(PATIENCE, wire -> "8".equals(wire.type())).orElseThrow();
+    }
+}
