@@ -34,31 +34,25 @@ import java.util.function.Consumer;
 /** A venue on this machine with simulated traders in it. */
 final class Demo implements AutoCloseable
 {
-    private static final List<String> MAKERS = List.of("maker1", "maker2");
-    private static final List<String> TAKERS = List.of("taker1", "taker2");
+    private static final int MAKERS = 2;
     private static final int RESTARTS_MAX = 20;
-    private static final int MAKER_SHARE_PERCENT = 70;
-    private static final long WALK_MS = 200;
     // On a machine that is busy, the gateway takes long to make room for alerts.
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
 
     private final long seed;
     private final Consumer<String> progress;
-    private final DemoTotals totals = new DemoTotals();
     private final DemoMarket market;
     private final String userKey;
     private final LocalVenue venue;
     private final DemoVenues others;
-    private final List<DemoTrader> traders = new ArrayList<>();
     private final SplittableRandom random;
-    private final Thread walk = new Thread(this::walk, "demo-walk");
+    private DemoCrowd crowd;
     private VenueKeeper keeper;
     private Console console;
     private DemoAccounts.Funded person;
     private NewKey apiKey;
     private long startNs;
-    private volatile boolean isEnding;
 
     private Demo(final long seed, final int symbols, final Consumer<String> progress, final String userKey,
         final LocalVenue venue, final DemoVenues others)
@@ -129,34 +123,15 @@ final class Demo implements AutoCloseable
     private void startTraders(final int rate) throws IOException, InterruptedException
     {
         progress.accept("making " + market.listings().size() + " instruments and the participants");
-        final List<String> names = new ArrayList<>(MAKERS);
-        names.addAll(TAKERS);
-        final List<DemoAccounts.Funded> funded = new ArrayList<>();
         try (GavelClient operator = venue.connectOperator())
         {
             final DemoAccounts accounts = accounts(operator);
-            accounts.setUp(names);
-            for (final String name : names)
-            {
-                funded.add(accounts.funded(name));
-            }
+            crowd = new DemoCrowd(accounts, venue, market, MAKERS, random.nextLong(), rate, progress);
             person = accounts.funded(DemoAccounts.PERSON);
             apiKey = venue.clientGateway().addKey(operator, person.participantId());
         }
-        final DemoTrader.Setting setting = new DemoTrader.Setting(market, totals, progress);
-        final long makerPaceNs = paceNs(rate * MAKER_SHARE_PERCENT, MAKERS.size());
-        final long takerPaceNs = paceNs(rate * (100 - MAKER_SHARE_PERCENT), TAKERS.size());
-        for (final DemoAccounts.Funded each : funded)
-        {
-            final GavelClient.Context context = each.at(venue);
-            traders.add(MAKERS.contains(each.name()) ?
-                new DemoMaker(context, setting, random.split(), makerPaceNs, each.accountId()) :
-                new DemoTaker(context, setting, random.split(), takerPaceNs, each.accountId()));
-        }
         startNs = System.nanoTime();
-        walk.setDaemon(true);
-        walk.start();
-        traders.forEach(DemoTrader::start);
+        crowd.start();
         venue.clientGateway().awaitReady(START_TIMEOUT);
         Optional.ofNullable(venue.reporter().awaitEvent(1, SETTLE_TIMEOUT)).ifPresent(progress);
         keeper = venue.keeper(progress);
@@ -182,27 +157,6 @@ final class Demo implements AutoCloseable
     DemoAccounts accounts(final GavelClient operator)
     {
         return new DemoAccounts(venue, market, operator);
-    }
-
-    private static long paceNs(final long hundredthsPerSecond, final int traders)
-    {
-        return TimeUnit.SECONDS.toNanos(100) * traders / Math.max(1, hundredthsPerSecond);
-    }
-
-    private void walk()
-    {
-        try
-        {
-            while (!isEnding)
-            {
-                TimeUnit.MILLISECONDS.sleep(WALK_MS);
-                market.step();
-            }
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** The venue that runs: of this demo. */
@@ -242,7 +196,7 @@ final class Demo implements AutoCloseable
     /** What was traded so far: the counts now. */
     DemoTotals.Counts counts()
     {
-        return totals.counts();
+        return crowd.counts();
     }
 
     /** How often a process was started again. */
@@ -254,7 +208,7 @@ final class Demo implements AutoCloseable
     /** A line about now. */
     String liveLine() throws InterruptedException
     {
-        final DemoTotals.Counts counts = totals.counts();
+        final DemoTotals.Counts counts = crowd.counts();
         final Optional<Integer> leader = venue.leader();
         return String.format("%4d s  %,d orders  %,d trades  %,.0f USD  %,d events  %s",
             TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs), counts.orders(), counts.newestMatchId(),
@@ -274,8 +228,7 @@ final class Demo implements AutoCloseable
         {
             return "more than " + RESTARTS_MAX + " restarts: see the logs in " + venue.directory();
         }
-        return traders.stream().map(DemoTrader::failure).filter(failure -> failure != null).findFirst()
-            .orElseGet(others::failure);
+        return Optional.ofNullable(crowd.failure()).orElseGet(others::failure);
     }
 
     /**
@@ -285,14 +238,10 @@ final class Demo implements AutoCloseable
      */
     DemoSummary finish() throws InterruptedException
     {
-        isEnding = true;
-        for (final DemoTrader trader : traders)
-        {
-            trader.stop();
-        }
+        crowd.stop();
         final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final List<String> problems = new ArrayList<>();
-        new Patience(SETTLE_TIMEOUT, 20).await(() -> totals.counts().commands() == totals.counts().answers());
+        new Patience(SETTLE_TIMEOUT, 20).await(() -> crowd.counts().commands() == crowd.counts().answers());
         final StateHash hash;
         try (GavelClient operator = venue.connectOperator())
         {
@@ -300,7 +249,7 @@ final class Demo implements AutoCloseable
         }
         final long eventSeq = newestEventSeq();
         final Optional<JsonNode> gateway = GatewayBook.statusAt(venue.gatewayUri(), eventSeq, SETTLE_TIMEOUT);
-        final DemoTotals.Counts counts = totals.counts();
+        final DemoTotals.Counts counts = crowd.counts();
         check(problems, failure() == null, "a trader or a process failed: " + failure());
         check(problems, counts.newestMatchId() > 0, "nothing was traded");
         check(problems, counts.commands() == counts.answers(), "of " + counts.commands() + " commands " +
@@ -347,9 +296,7 @@ final class Demo implements AutoCloseable
     @Override
     public void close()
     {
-        isEnding = true;
-        CloseHelper.closeAll(keeper, console, others);
-        traders.forEach(DemoTrader::close);
+        CloseHelper.closeAll(keeper, console, others, crowd);
         venue.close();
     }
 }

@@ -8,6 +8,7 @@ import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
+import io.gavel.sandbox.crowd.Crowd;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,7 +30,6 @@ import java.util.concurrent.TimeUnit;
     })
 public final class DemoCommand extends GavelCommand
 {
-    private static final int RATE_MAX = 20_000;
     private static final long LINE_MS = 5_000;
     private static final long POLL_MS = 100;
 
@@ -68,7 +68,7 @@ public final class DemoCommand extends GavelCommand
     public Integer call() throws IOException, InterruptedException
     {
         output.checkRange("--symbols", symbols, 1, DemoMarket.symbolsMax());
-        output.checkRange("--rate", rate, 1, RATE_MAX);
+        output.checkRange("--rate", rate, 1, Crowd.RATE_MAX);
         output.checkRange("--venues", venues, 1, 1 + DemoVenues.NAMES.size());
         try (others)
         {

@@ -20,7 +20,6 @@ final class DemoHistory
     private static final long LONGEST_NS = TimeUnit.DAYS.toNanos(365);
     private static final long GAP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long AGE_PER_GAP = 600;
-    private static final int STEPS_PER_TRADE = 50;
     private static final double DAILY_MOVE = 0.012;
     private static final int LOTS_PER_SECOND = 1_000;
 
@@ -45,14 +44,10 @@ final class DemoHistory
         for (long ageNs = 0; ageNs < LONGEST_NS; ageNs += gapNs)
         {
             gapNs = Math.max(GAP_NS, ageNs / AGE_PER_GAP);
-            for (int i = 0; i < STEPS_PER_TRADE; i++)
-            {
-                market.step();
-            }
             for (int i = 0; i < symbols; i++)
             {
                 drift[i] += DAILY_MOVE * random.nextGaussian() * Math.sqrt((double)gapNs / TimeUnit.DAYS.toNanos(1));
-                final long fair = Math.round(market.fairTicks(i) * Math.exp(drift[i]));
+                final long fair = Math.round(market.fairTicks(i, ageNs) * Math.exp(drift[i]));
                 final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
                 final long half = 1 + fair / 8_000;
                 // One trade stands for all that its time would have had.

@@ -1,20 +1,16 @@
 package io.gavel.ops.demo;
 
+import io.gavel.sandbox.crowd.FairValue;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * The instruments of the demo, and what the simulated traders believe they are worth: a seeded random walk in ticks
- * that is drawn back to where it began. Any thread may read; one thread moves it.
- */
+/** The instruments of the demo, and what the simulated traders of all its venues believe they are worth. */
 final class DemoMarket
 {
     /** What every instrument is paid in. */
     static final String CURRENCY = "USD";
-
-    private static final double STEP = 0.0002;
-    private static final double PULL = 0.0005;
 
     // Shares, a coin and a currency: what a lot is worth differs, so that each trades in sums of about the same size.
     private static final List<Listing> LISTINGS = List.of(
@@ -25,23 +21,11 @@ final class DemoMarket
         share("INTC", "63.93"), share("CSCO", "45.97"));
 
     private final List<Listing> listings;
-    private final double[] fairTicks;
-    private final SplittableRandom random;
+    private final List<FairValue> values;
 
     /** One instrument. */
     record Listing(String symbol, String base, int decimals, String price, String tick, String lot)
     {
-        long startTicks()
-        {
-            return new BigDecimal(price).divide(new BigDecimal(tick)).longValueExact();
-        }
-
-        /** A price for people and for the SDK. */
-        BigDecimal price(final long ticks)
-        {
-            return new BigDecimal(tick).multiply(BigDecimal.valueOf(ticks));
-        }
-
         /** A quantity for people and for the SDK. */
         BigDecimal quantity(final long lots)
         {
@@ -62,12 +46,8 @@ final class DemoMarket
     DemoMarket(final int symbols, final SplittableRandom random)
     {
         listings = LISTINGS.subList(0, symbols);
-        this.random = random;
-        fairTicks = new double[symbols];
-        for (int i = 0; i < symbols; i++)
-        {
-            fairTicks[i] = listings.get(i).startTicks();
-        }
+        values = listings.stream()
+            .map(each -> new FairValue(each.symbol(), new BigDecimal(each.price()), random.nextLong())).toList();
     }
 
     /** How many instruments there can be: 10. */
@@ -82,20 +62,15 @@ final class DemoMarket
         return listings;
     }
 
-    /** Moves every instrument's value by one step. */
-    synchronized void step()
+    /** What each instrument is worth: in the same order. */
+    List<FairValue> values()
     {
-        for (int i = 0; i < fairTicks.length; i++)
-        {
-            final double start = listings.get(i).startTicks();
-            final double noise = random.nextDouble() + random.nextDouble() + random.nextDouble() - 1.5;
-            fairTicks[i] *= 1 + STEP * noise + PULL * (start - fairTicks[i]) / start;
-        }
+        return values;
     }
 
-    /** What an instrument is worth now: ticks, 10 or more. */
-    synchronized long fairTicks(final int index)
+    /** What an instrument is worth at a time, in ticks. */
+    long fairTicks(final int index, final long nowNs)
     {
-        return Math.max(10, Math.round(fairTicks[index]));
+        return Math.round(values.get(index).at(nowNs) / Double.parseDouble(listings.get(index).tick()));
     }
 }

@@ -5,33 +5,13 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import java.math.BigDecimal;
 
-/** Counts what the simulated traders sent, and what the venue reported to them. Any thread may call. */
+/** Counts what the venue reported to the simulated traders. Any thread may call. */
 final class DemoTotals
 {
-    private long commands;
-    private long answers;
     private long orders;
     private long rejects;
     private long newestMatchId;
     private BigDecimal turnover = BigDecimal.ZERO;
-
-    /** A command is about to be sent. */
-    synchronized void onCommand()
-    {
-        commands++;
-    }
-
-    /** A command was not sent after all. */
-    synchronized void onNotSent()
-    {
-        commands--;
-    }
-
-    /** A command was answered. */
-    synchronized void onAnswer()
-    {
-        answers++;
-    }
 
     /** A report came. */
     synchronized void onReport(final ExecutionReport report)
@@ -55,7 +35,7 @@ final class DemoTotals
     }
 
     /** The counts at one moment: a copy. */
-    synchronized Counts counts()
+    synchronized Counts counts(final long commands, final long answers)
     {
         return new Counts(commands, answers, orders, rejects, newestMatchId, turnover);
     }

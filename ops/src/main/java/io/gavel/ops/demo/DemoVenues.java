@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -26,13 +25,12 @@ final class DemoVenues implements AutoCloseable
     static final List<String> NAMES = List.of("EAST", "WEST", "NORTH", "SOUTH");
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-    private static final long MAKER_PACE_NS = TimeUnit.MILLISECONDS.toNanos(15);
-    private static final long TAKER_PACE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int RATE = 75;
 
     // A signal closes them from another thread.
     private final List<LocalVenue> venues = new CopyOnWriteArrayList<>();
     private final List<VenueKeeper> keepers = new CopyOnWriteArrayList<>();
-    private final List<DemoTrader> traders = new CopyOnWriteArrayList<>();
+    private final List<DemoCrowd> traders = new CopyOnWriteArrayList<>();
     private final StringBuilder feeds = new StringBuilder();
 
     /** Starts so many venues, which have no instruments yet. Where that fails, the caller closes this. */
@@ -71,19 +69,14 @@ final class DemoVenues implements AutoCloseable
         {
             final String name = NAMES.get(venues.indexOf(venue));
             final Consumer<String> named = line -> progress.accept(name + ": " + line);
-            final DemoTrader.Setting setting = new DemoTrader.Setting(market, new DemoTotals(), named);
             try (GavelClient operator = venue.connectOperator())
             {
                 final DemoAccounts accounts = new DemoAccounts(venue, market, operator);
-                accounts.setUp(List.of("maker", "taker"));
-                final DemoAccounts.Funded maker = accounts.funded("maker");
-                final DemoAccounts.Funded taker = accounts.funded("taker");
-                traders.add(new DemoMaker(maker.at(venue), setting, random.split(), MAKER_PACE_NS, maker.accountId()));
-                traders.add(new DemoTaker(taker.at(venue), setting, random.split(), TAKER_PACE_NS, taker.accountId()));
+                traders.add(new DemoCrowd(accounts, venue, market, 1, random.nextLong(), RATE, named));
             }
             keepers.add(venue.keeper(named));
         }
-        traders.forEach(DemoTrader::start);
+        traders.forEach(DemoCrowd::start);
     }
 
     /** A line for each, with its directory. */
@@ -100,7 +93,7 @@ final class DemoVenues implements AutoCloseable
     /** Why a trader no longer trades; null where all do. */
     String failure()
     {
-        return traders.stream().map(DemoTrader::failure).filter(Objects::nonNull).findFirst().orElse(null);
+        return traders.stream().map(DemoCrowd::failure).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     /** Whether a gateway comes to have a current bid of each for the first instrument. */

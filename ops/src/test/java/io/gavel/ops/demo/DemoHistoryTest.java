@@ -28,7 +28,7 @@ class DemoHistoryTest
             assertEquals(trades.stream().sorted(Comparator.comparingLong(Trade::matchId)).toList(), trades);
             final Trade last = trades.get(trades.size() - 1);
             assertTrue(last.matchId() < 0 && last.timeNs() <= END_NS, last.toString());
-            assertEquals(1, (double)last.priceTicks() / market.fairTicks(instrumentId - 1), 0.01);
+            assertEquals(1, (double)last.priceTicks() / market.fairTicks(instrumentId - 1, 0), 0.01);
             assertTrue(trades.get(0).timeNs() < END_NS - TimeUnit.DAYS.toNanos(360));
         });
     }
