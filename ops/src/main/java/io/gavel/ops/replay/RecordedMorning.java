@@ -20,8 +20,10 @@ import java.util.stream.Collectors;
  *
  * @param messageCount messages of the whole file, all checked.
  * @param steps        commands, in order.
+ * @param timesNs      of each step, since midnight.
  */
-public record RecordedMorning(String symbol, long messageCount, RecordedBook book, List<ReplayStep> steps)
+public record RecordedMorning(
+    String symbol, long messageCount, RecordedBook book, List<ReplayStep> steps, List<Long> timesNs)
 {
     /** What ITCH counts prices and money in: it has four decimals. */
     public static final Asset MONEY = new Asset(0, "USD", 4);
@@ -72,7 +74,8 @@ public record RecordedMorning(String symbol, long messageCount, RecordedBook boo
                     book.onOtherStock(message);
                 }
             }
-            return new RecordedMorning(stocks.get(locate), reader.messageCount(), book, translation.steps());
+            return new RecordedMorning(
+                stocks.get(locate), reader.messageCount(), book, translation.steps(), translation.timesNs());
         }
     }
 

@@ -25,6 +25,7 @@ public final class ReplayTranslation
 {
     private final RecordedBook book;
     private final List<ReplayStep> steps = new ArrayList<>();
+    private final List<Long> timesNs = new ArrayList<>();
 
     // Invariant: has every open order, with its quantity including the traded part.
     private final Map<Long, Long> totalShares = new HashMap<>();
@@ -78,6 +79,10 @@ public final class ReplayTranslation
             cancel(replaced.reference());
             enter(replaced.newReference(), side, replaced.shares(), replaced.priceMinor());
         }
+        while (timesNs.size() < steps.size())
+        {
+            timesNs.add(message.header().timestampNs());
+        }
     }
 
     /** The commands so far, an open run of executions included. */
@@ -85,6 +90,13 @@ public final class ReplayTranslation
     {
         endRun();
         return List.copyOf(steps);
+    }
+
+    /** The time of each of the {@link #steps()}, since midnight. */
+    public List<Long> timesNs()
+    {
+        endRun();
+        return List.copyOf(timesNs);
     }
 
     private void onExecuted(final OrderExecuted executed) throws ItchFormatException
@@ -137,6 +149,7 @@ public final class ReplayTranslation
         {
             final Side side = runSide == Side.BUY ? Side.SELL : Side.BUY;
             steps.add(new ReplayStep.Sweep(side, runShares, runPriceMinor, runExecutions));
+            timesNs.add(runTimestampNs);
             runExecutions = 0;
             runShares = 0;
         }
