@@ -37,6 +37,12 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>cluster-node</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>

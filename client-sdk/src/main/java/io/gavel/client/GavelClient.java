@@ -92,8 +92,12 @@ public final class GavelClient implements AutoCloseable
         return new GavelClient(core, new ClOrdIds(firstIdMs, settings.connectionId()), Message.ONESELF, 0, false);
     }
 
-    // Agrona works on memory through a package that the JDK exports on demand only.
-    private static void checkJvm()
+    /**
+     * Checks that the JDK exports the package through which Agrona works on memory. Connecting does so too.
+     *
+     * @throws GavelException that names the missing flag.
+     */
+    public static void checkJvm()
     {
         final Module agrona = DirectBuffer.class.getModule();
         if (!Object.class.getModule().isExported(JDK_MEMORY, agrona))

@@ -21,18 +21,18 @@ final class Clients implements InProcessVenue
     private final List<Link> links = new CopyOnWriteArrayList<>();
     private final Map<String, Integer> connects = new ConcurrentHashMap<>();
     private final Engine engine;
-    private final Outcomes outcomes;
+    private final Ingress ingress;
 
-    Clients(final Engine engine, final Outcomes outcomes)
+    Clients(final Engine engine, final Ingress ingress)
     {
         this.engine = engine;
-        this.outcomes = outcomes;
+        this.ingress = ingress;
     }
 
     @Override
     public Transport transport(final ClientSettings settings)
     {
-        final Link link = new Link(engine, outcomes, settings);
+        final Link link = new Link(engine, ingress, settings);
         links.removeIf(Link::isClosed);
         links.add(link);
         return link;
@@ -77,6 +77,15 @@ final class Clients implements InProcessVenue
                 }
             }
             return null;
+        }
+    }
+
+    /** When the next late answer is due; the end of time where there is none. */
+    long nextReleaseNs()
+    {
+        synchronized (engine)
+        {
+            return links.stream().mapToLong(Link::releaseNs).min().orElse(Long.MAX_VALUE);
         }
     }
 

@@ -7,7 +7,9 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.engine.participant.Participants;
+import io.gavel.engine.session.Session;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -58,6 +60,14 @@ final class Engine implements EngineOutput
     synchronized boolean isOpen(final long sessionId)
     {
         return sessions.containsKey(sessionId);
+    }
+
+    /** What came of the commands of a session's connection; null unless the session owns one. */
+    synchronized OutcomeWindow answers(final long sessionId)
+    {
+        final Session session = venue().sessions().get(sessionId);
+        return session == null || session.connection() == null || session.isFenced() ? null :
+            session.connection().outcomes();
     }
 
     synchronized void close(final long sessionId)

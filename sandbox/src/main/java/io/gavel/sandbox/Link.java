@@ -22,7 +22,7 @@ final class Link implements Transport
     private static final long NO_SESSION = 0;
 
     private final Engine engine;
-    private final Outcomes outcomes;
+    private final Ingress ingress;
     private final ClientSettings settings;
     private final Queue<byte[]> inbox = new ArrayDeque<>();
     private long sessionId = NO_SESSION;
@@ -35,10 +35,10 @@ final class Link implements Transport
     private volatile boolean isClosed;
     private volatile Thread thread;
 
-    Link(final Engine engine, final Outcomes outcomes, final ClientSettings settings)
+    Link(final Engine engine, final Ingress ingress, final ClientSettings settings)
     {
         this.engine = engine;
-        this.outcomes = outcomes;
+        this.ingress = ingress;
         this.settings = settings;
     }
 
@@ -102,6 +102,7 @@ final class Link implements Transport
         {
             final byte[] message = isHeld() ? null : inbox.poll();
             isTurnIdle = message == null && (isFirstOfTurn || isTurnIdle);
+            isBusy |= message != null;
             return message;
         }
     }
@@ -130,7 +131,7 @@ final class Link implements Transport
             wake();
             if (!isCut && engine.end() == null && engine.isOpen(sessionId))
             {
-                outcomes.execute(this, new UnsafeBuffer(buffer, offset, length));
+                ingress.onMessage(this, new UnsafeBuffer(buffer, offset, length));
             }
             return true;
         }
@@ -182,7 +183,8 @@ final class Link implements Transport
     /** Nobody waits for a client that its application drives, or for the one whose listener asks. */
     boolean isBusy()
     {
-        return isBusy && !isClosed && settings.idleMode() != IdleMode.DRIVEN && thread != Thread.currentThread();
+        final boolean hasWork = isBusy || !inbox.isEmpty() && !isHeld();
+        return hasWork && !isClosed && settings.idleMode() != IdleMode.DRIVEN && thread != Thread.currentThread();
     }
 
     boolean isClosed()
@@ -200,6 +202,12 @@ final class Link implements Transport
     void holdUntil(final long timeNs)
     {
         heldUntilNs = Math.max(heldUntilNs, timeNs);
+    }
+
+    /** When messages that are kept back are due; the end of time where there are none. */
+    long releaseNs()
+    {
+        return isHeld() ? heldUntilNs : Long.MAX_VALUE;
     }
 
     private boolean isHeld()

@@ -3,6 +3,8 @@ package io.gavel.sandbox;
 import java.math.BigDecimal;
 import java.time.Duration;
 
+import static io.gavel.client.session.ClientSettings.check;
+
 /**
  * What a sandbox makes happen to a new order.
  *
@@ -34,14 +36,6 @@ public record Outcome(Kind kind, BigDecimal share, Duration delay)
             "share " + share + ": expected more than 0 and less than 1");
         check(delay == null || delay.compareTo(Duration.ZERO) > 0 && delay.compareTo(DELAY_MAX) <= 0,
             "delay " + delay + ": expected more than zero, up to an hour");
-    }
-
-    static void check(final boolean isRight, final String message)
-    {
-        if (!isRight)
-        {
-            throw new IllegalArgumentException(message);
-        }
     }
 
     /** The venue refuses the order. */

@@ -1,23 +1,98 @@
 package io.gavel.sandbox;
 
-import org.agrona.DirectBuffer;
-
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
-/** Decides what happens to orders, beyond what the market does. */
+import static io.gavel.client.session.ClientSettings.check;
+
+/**
+ * Says which new orders meet which {@link Outcome}. An order meets one at most. An outcome that does not fit an order
+ * waits for one that it fits: a partial fill needs two lots and continuous trading, for example. For any thread.
+ */
 public final class Outcomes
 {
-    private final Engine engine;
-    private final Queue<Outcome> waiting = new ArrayDeque<>();
-    private final Set<String> spared = new HashSet<>();
+    /** The most outcomes that may wait, and the most shares. */
+    public static final int RULES_MAX = 1_024;
 
-    Outcomes(final Engine engine)
+    /** The trader is null for anybody. */
+    private record Rule(String trader, double share, Outcome outcome)
+    {
+    }
+
+    // The engine's monitor guards all of these.
+    private final Engine engine;
+    private final SplittableRandom random;
+    private final List<Rule> waiting = new ArrayList<>();
+    private final List<Rule> shares = new ArrayList<>();
+    private final Set<String> spared = new HashSet<>();
+    // Traders whose order is on its way from a gateway, and has had its outcome there.
+    private final Set<Integer> served = new HashSet<>();
+
+    Outcomes(final Engine engine, final long seed)
     {
         this.engine = engine;
+        random = new SplittableRandom(seed);
+    }
+
+    /** The next new order meets this outcome. Several wait in turn. */
+    public void next(final Outcome outcome)
+    {
+        next(null, outcome);
+    }
+
+    /** The same for the orders of one trader, or of anybody for null. */
+    public void next(final String trader, final Outcome outcome)
+    {
+        add(waiting, new Rule(trader, 1, outcome));
+    }
+
+    /** From now on this share of the new orders meets the outcome. The sandbox's seed picks them. */
+    public void share(final double share, final Outcome outcome)
+    {
+        share(null, share, outcome);
+    }
+
+    /** The same for the orders of one trader, or of anybody for null. */
+    public void share(final String trader, final double share, final Outcome outcome)
+    {
+        check(share > 0 && share <= 1, "share of orders " + share + ": expected more than 0, up to 1");
+        add(shares, new Rule(trader, share, outcome));
+    }
+
+    private void add(final List<Rule> rules, final Rule rule)
+    {
+        check(rule.outcome() != null, "the outcome is missing");
+        synchronized (engine)
+        {
+            check(rule.trader() == null || engine.venue().participants().hasName(rule.trader()),
+                "trader '" + rule.trader() + "': the sandbox has nobody of this name");
+            check(rules.size() < RULES_MAX, RULES_MAX + " outcomes are set already: clear them first");
+            rules.add(rule);
+        }
+    }
+
+    /** The outcomes that no order has met yet. */
+    public List<Outcome> waiting()
+    {
+        synchronized (engine)
+        {
+            return waiting.stream().map(Rule::outcome).toList();
+        }
+    }
+
+    /** Drops the outcomes that wait, and the shares. */
+    public void clear()
+    {
+        synchronized (engine)
+        {
+            waiting.clear();
+            shares.clear();
+        }
     }
 
     /** No outcome meets the orders that this participant sends: it is part of the market, and not under test. */
@@ -29,27 +104,60 @@ public final class Outcomes
         }
     }
 
-    /** The next new order meets this outcome. */
-    public void next(final Outcome outcome)
-    {
-        synchronized (engine)
-        {
-            waiting.add(outcome);
-        }
-    }
-
     /** For a gateway, before it sends a trader's new order: the outcome that is the gateway's to bring about. */
     public Optional<Outcome> takeAtGateway(final int participantId)
     {
         synchronized (engine)
         {
-            return waiting.isEmpty() || !waiting.peek().kind().isOnTheWay() ? Optional.empty() :
-                Optional.of(waiting.remove());
+            served.remove(participantId);
+            final String trader = name(participantId);
+            final Optional<Rule> first = first(trader, (outcome) -> true);
+            final boolean isForEngine = first.isPresent() && !first.get().outcome().kind().isOnTheWay();
+            final Optional<Outcome> outcome =
+                isForEngine ? Optional.empty() : take(participantId, (each) -> each.kind().isOnTheWay());
+            outcome.ifPresent((each) -> served.add(participantId));
+            return outcome;
         }
     }
 
-    void execute(final Link link, final DirectBuffer message)
+    /** Whether any outcome could meet an order of this sender. */
+    boolean mayMeet(final String sender)
     {
-        engine.execute(link.sessionId(), message);
+        return !(waiting.isEmpty() && shares.isEmpty()) && !spared.contains(sender);
+    }
+
+    /** Whether a trader's order from a gateway has had its outcome there. It says so once. */
+    boolean isServed(final int participantId)
+    {
+        return served.remove(participantId);
+    }
+
+    Optional<Outcome> take(final int participantId, final Predicate<Outcome> fits)
+    {
+        final String trader = name(participantId);
+        if (spared.contains(trader))
+        {
+            return Optional.empty();
+        }
+        final Optional<Rule> first = first(trader, fits);
+        first.ifPresent(waiting::remove);
+        return first.or(() -> shares.stream()
+            .filter((rule) -> applies(rule, trader, fits) && random.nextDouble() < rule.share()).findFirst())
+            .map(Rule::outcome);
+    }
+
+    private Optional<Rule> first(final String trader, final Predicate<Outcome> fits)
+    {
+        return waiting.stream().filter((rule) -> applies(rule, trader, fits)).findFirst();
+    }
+
+    private static boolean applies(final Rule rule, final String trader, final Predicate<Outcome> fits)
+    {
+        return (rule.trader() == null || rule.trader().equals(trader)) && fits.test(rule.outcome());
+    }
+
+    private String name(final int participantId)
+    {
+        return engine.venue().participants().get(participantId).credential().name();
     }
 }

@@ -5,8 +5,11 @@ import io.gavel.client.GavelOperator;
 import io.gavel.engine.Limits;
 import io.gavel.events.EventSource;
 import io.gavel.events.MemoryEvents;
+import io.gavel.venue.Listing;
 
+import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * A venue in this JVM: the real state machine and SDK, without Aeron, files or ports. The same seed and calls give the
@@ -30,15 +33,20 @@ public final class Sandbox implements AutoCloseable
     private final Clients clients;
     private final VenueClock clock;
     private final GavelClient operator;
+    private final HouseTrader maker;
+    private final Setup setup;
 
     private Sandbox(final Instant time, final long seed)
     {
         this.seed = seed;
         engine = new Engine(VenueClock.nanos(time));
-        outcomes = new Outcomes(engine);
-        clients = new Clients(engine, outcomes);
+        final InnerSession house = new InnerSession(engine, Limits.FIRST_OPERATOR_ID);
+        maker = new HouseTrader(engine, house, "sandbox-maker");
+        outcomes = new Outcomes(engine, seed);
+        clients = new Clients(engine, new Ingress(engine, outcomes, house));
         clock = new VenueClock(engine, clients);
         operator = GavelClient.connect(context(Limits.FIRST_OPERATOR_NAME).connectionId(OPERATOR_CONNECTION));
+        setup = new Setup(this, operator);
     }
 
     /** An empty venue whose clock is held at {@link #START}, with seed 0. */
@@ -50,7 +58,43 @@ public final class Sandbox implements AutoCloseable
     /** An empty venue whose clock is held at a time. */
     public static Sandbox start(final Instant time, final long seed)
     {
+        GavelClient.checkJvm();
         return new Sandbox(time, seed);
+    }
+
+    /** Adds a market's assets where they are new, lists it, and fills its book. Money has eight decimals. */
+    public void list(final Market market)
+    {
+        setup.list(market);
+        book(market);
+    }
+
+    /**
+     * Replaces the sandbox's own orders in an instrument that is listed, whose tick and lot stay. The new ones trade
+     * with the orders that they cross. A market without a mid leaves none.
+     */
+    public void book(final Market market)
+    {
+        clients.flush();
+        final Listing listing = operator.instrument(market.symbol());
+        final Ladder ladder = Ladder.of(market, listing);
+        synchronized (engine)
+        {
+            ladder.quote(maker, engine.venue().instruments().get(listing.instrumentId()));
+        }
+        clock.catchUp();
+    }
+
+    /** The trader of this name. A new one gets 1,000,000 of each quote asset and 10,000 of each other that trades. */
+    public Trader trader(final String name)
+    {
+        return setup.trader(name);
+    }
+
+    /** Adds a trader who has just these amounts, by the asset's symbol. */
+    public Trader trader(final String name, final Map<String, BigDecimal> funds)
+    {
+        return setup.add(name, funds);
     }
 
     public long seed()

@@ -134,7 +134,8 @@ public final class VenueClock implements InstantSource
     {
         do
         {
-            engine.advance(turns.isEmpty() ? timeNs : Math.min(timeNs, turns.peek().timeNs()));
+            final long turnNs = turns.isEmpty() ? Actor.NEVER : turns.peek().timeNs();
+            engine.advance(Math.min(timeNs, Math.min(turnNs, clients.nextReleaseNs())));
             clients.awaitIdle();
             while (!turns.isEmpty() && turns.peek().timeNs() <= nowNs())
             {

@@ -1,0 +1,220 @@
+package io.gavel.sandbox;
+
+import io.gavel.engine.ClOrdId;
+import io.gavel.engine.Venue;
+import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.OutcomeWindow;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.LimitTable;
+import io.gavel.engine.session.InboundMessage;
+import io.gavel.schema.HaltEncoder;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.schema.OrdType;
+import io.gavel.schema.OrderCancelRequestDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SetLimitEncoder;
+import org.agrona.DirectBuffer;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+import static io.gavel.client.transport.Message.message;
+
+/**
+ * Hands the clients' messages to the engine, and brings outcomes about by real commands around them. The caller holds
+ * the engine's monitor.
+ */
+final class Ingress
+{
+    private final InboundMessage frame = new InboundMessage();
+    private final Set<Long> filledBeforeCancel = new HashSet<>();
+    private final Engine engine;
+    private final Venue venue;
+    private final Outcomes outcomes;
+    private final InnerSession operator;
+    private final Counterparty counterparty;
+    // The message under way. It is null once it is executed.
+    private DirectBuffer message;
+    private Link link;
+
+    Ingress(final Engine engine, final Outcomes outcomes, final InnerSession operator)
+    {
+        this.engine = engine;
+        this.outcomes = outcomes;
+        this.operator = operator;
+        venue = engine.venue();
+        counterparty = new Counterparty(venue, new HouseTrader(engine, operator, "sandbox-counterparty"));
+    }
+
+    void onMessage(final Link from, final DirectBuffer bytes)
+    {
+        link = from;
+        message = bytes;
+        frame.wrap(bytes, 0, bytes.capacity());
+        try
+        {
+            if (isNewCommandOnOrders())
+            {
+                onCommand(venue.participants().get(frame.onBehalfOf(link.participantId())));
+            }
+        }
+        catch (final InnerSession.Refusal e)
+        {
+            System.getLogger(Sandbox.class.getName()).log(System.Logger.Level.WARNING,
+                "an order of " + link.participant() + " goes without its outcome, as " + e.getMessage());
+        }
+        execute();
+    }
+
+    // A command that is sent again has had its outcome.
+    private boolean isNewCommandOnOrders()
+    {
+        final OutcomeWindow answers = engine.answers(link.sessionId());
+        return frame.kind() == InboundMessage.Kind.ORDER && frame.reason() == RejectReason.NONE && answers != null &&
+            frame.firstField() == answers.last() + 1;
+    }
+
+    private void execute()
+    {
+        if (message != null)
+        {
+            engine.execute(link.sessionId(), message);
+            message = null;
+        }
+    }
+
+    /** Executes a new order. Gives its id, or 0 where it is rejected. */
+    private long enter()
+    {
+        final OutcomeWindow answers = engine.answers(link.sessionId());
+        execute();
+        return answers.resultId(answers.last());
+    }
+
+    private void onCommand(final Participant owner)
+    {
+        if (owner != null && frame.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
+        {
+            onNewOrder(frame.decode(new NewOrderSingleDecoder()), owner.participantId());
+        }
+        else if (owner != null && frame.templateId() == OrderCancelRequestDecoder.TEMPLATE_ID)
+        {
+            onCancel(frame.decode(new OrderCancelRequestDecoder()), owner);
+        }
+    }
+
+    private void onNewOrder(final NewOrderSingleDecoder command, final int ownerId)
+    {
+        final boolean isFromGateway = ownerId != link.participantId();
+        final Instrument instrument = venue.instruments().get(command.instrumentId());
+        if (isFromGateway && outcomes.isServed(ownerId) || instrument == null || !outcomes.mayMeet(link.participant()))
+        {
+            return;
+        }
+        final ArrivingOrder order = ArrivingOrder.of(command, ownerId, instrument);
+        final Optional<Outcome> outcome = outcomes.take(ownerId, (each) -> fits(each, order, isFromGateway));
+        outcome.ifPresent((each) -> bringAbout(each, order));
+    }
+
+    private boolean fits(final Outcome outcome, final ArrivingOrder order, final boolean isFromGateway)
+    {
+        return switch (outcome.kind())
+        {
+            case REJECTION -> true;
+            case PARTIAL_FILL -> order.isTradable() && order.lots() > 1 &&
+                (order.type() == OrdType.LIMIT || lotsFor(order) >= order.lotsOf(outcome.share()));
+            case FILL_BEFORE_CANCEL -> order.isTradable() && order.mayRest() && lotsFor(order) < order.lots();
+            case HALT -> !order.instrument().trading().isHalted;
+            case LOST_ANSWER, LATE_ANSWER, DROPPED_STREAM -> !isFromGateway;
+            case TOO_MANY_REQUESTS -> false;
+        };
+    }
+
+    private long lotsFor(final ArrivingOrder order)
+    {
+        return counterparty.lotsFor(order.instrument(), order.side(), order.limitTicks());
+    }
+
+    private void bringAbout(final Outcome outcome, final ArrivingOrder order)
+    {
+        switch (outcome.kind())
+        {
+            case REJECTION -> reject(order);
+            case PARTIAL_FILL -> fillPartly(order, order.lotsOf(outcome.share()));
+            case FILL_BEFORE_CANCEL -> markForFill(enter());
+            case HALT -> operator.execute("halt the instrument",
+                message(new HaltEncoder()).instrumentId(order.instrument().instrumentId()).why(HouseTrader.WHY));
+            case LOST_ANSWER -> link.cut();
+            case LATE_ANSWER -> link.holdUntil(engine.nowNs() + outcome.delay().toNanos());
+            case DROPPED_STREAM ->
+            {
+                execute();
+                link.cut();
+            }
+            default -> throw new IllegalStateException(outcome + " is a gateway's part");
+        }
+    }
+
+    private void reject(final ArrivingOrder order)
+    {
+        final long before = restriction(order);
+        restrict(order, 1);
+        execute();
+        restrict(order, LimitTable.NONE);
+        if (restriction(order) != before)
+        {
+            restrict(order, before);
+        }
+    }
+
+    private long restriction(final ArrivingOrder order)
+    {
+        return venue.participantLimits()
+            .limit(order.participantId(), order.instrument().instrumentId(), LimitType.RESTRICTED);
+    }
+
+    private void restrict(final ArrivingOrder order, final long value)
+    {
+        operator.execute("restrict the instrument", message(new SetLimitEncoder()).value(value)
+            .ownerId(order.participantId()).instrumentId(order.instrument().instrumentId()).scope(Scope.PARTICIPANT)
+            .limitType(LimitType.RESTRICTED).why(HouseTrader.WHY));
+    }
+
+    private void fillPartly(final ArrivingOrder order, final long lots)
+    {
+        counterparty.leave(order.instrument(), order.side(), order.limitTicks(), lots);
+        final long missingLots = lots - lotsFor(order);
+        if (order.mayRest())
+        {
+            counterparty.fill(enter(), lots);
+        }
+        else if (missingLots > 0 && order.type() == OrdType.LIMIT)
+        {
+            counterparty.offer(order.instrument(), order.side(), order.limitTicks(), missingLots, this::execute);
+        }
+    }
+
+    private void markForFill(final long orderId)
+    {
+        filledBeforeCancel.add(orderId);
+        if (filledBeforeCancel.size() > 2 * venue.orders().openCount())
+        {
+            filledBeforeCancel.removeIf((each) -> venue.pool().find(each) == OrderPool.NIL);
+        }
+    }
+
+    private void onCancel(final OrderCancelRequestDecoder cancel, final Participant owner)
+    {
+        final int slot = cancel.orderId() != 0 ? venue.pool().find(cancel.orderId()) : venue.orders()
+            .find(owner.participantId(), new ClOrdId().read(cancel.buffer(), cancel.limit(), owner.hashSalt()));
+        if (slot != OrderPool.NIL && venue.orders().participantId(slot) == owner.participantId() &&
+            filledBeforeCancel.remove(venue.pool().orderId(slot)))
+        {
+            counterparty.fill(venue.pool().orderId(slot), Long.MAX_VALUE);
+        }
+    }
+}

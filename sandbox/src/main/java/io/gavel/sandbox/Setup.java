@@ -1,0 +1,105 @@
+package io.gavel.sandbox;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.schema.Role;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.client.session.ClientSettings.check;
+
+/** Lists instruments and adds traders, as an operator would. It checks what it can before the first command. */
+final class Setup
+{
+    private static final int MONEY_DECIMALS = 8;
+    private static final BigDecimal MONEY = BigDecimal.valueOf(1_000_000);
+    private static final BigDecimal SHARES = BigDecimal.valueOf(10_000);
+
+    private final Map<String, Trader> traders = new HashMap<>();
+    private final Sandbox sandbox;
+    private final GavelClient client;
+    private final GavelOperator operator;
+
+    Setup(final Sandbox sandbox, final GavelClient client)
+    {
+        this.sandbox = sandbox;
+        this.client = client;
+        operator = client.operator().because(HouseTrader.WHY);
+    }
+
+    synchronized void list(final Market market)
+    {
+        final List<Asset> assets = client.assets().join();
+        final int lotDecimals = Math.max(0, market.lot.stripTrailingZeros().scale());
+        final Asset base = asset(assets, market.base(), market.isPair() ? MONEY_DECIMALS : lotDecimals);
+        final Asset quote = asset(assets, market.quote(), MONEY_DECIMALS);
+        Listing.checkSteps(quote, market.tick, market.lot);
+        final long tickSize = new Asset(0, quote.symbol(), Listing.TICK_SIZE_DECIMALS).toMinor(market.tick, "tick");
+        Ladder.of(market, new Listing(0, market.symbol, base, quote, tickSize, base.toMinor(market.lot, "lot")));
+        for (final Asset asset : List.of(quote, base))
+        {
+            if (!assets.contains(asset))
+            {
+                done("add " + asset.symbol(), operator.addAsset(asset.symbol(), asset.decimals()));
+            }
+        }
+        done("list " + market.symbol,
+            operator.addInstrument(market.symbol, base.symbol(), quote.symbol(), market.tick, market.lot));
+    }
+
+    private static Asset asset(final List<Asset> assets, final String symbol, final int decimals)
+    {
+        return assets.stream().filter((each) -> each.symbol().equals(symbol)).findFirst()
+            .orElseGet(() -> new Asset(0, symbol, decimals));
+    }
+
+    synchronized Trader trader(final String name)
+    {
+        if (traders.containsKey(name))
+        {
+            return traders.get(name);
+        }
+        final Map<String, BigDecimal> funds = new HashMap<>();
+        for (final Listing listing : client.instruments())
+        {
+            funds.put(listing.quote().symbol(), MONEY);
+            funds.putIfAbsent(listing.base().symbol(), SHARES);
+        }
+        return add(name, funds);
+    }
+
+    synchronized Trader add(final String name, final Map<String, BigDecimal> funds)
+    {
+        final List<Asset> assets = client.assets().join();
+        funds.forEach((symbol, amount) ->
+        {
+            final Asset asset = asset(assets, symbol, 0);
+            check(assets.contains(asset), "asset '" + symbol + "': the sandbox has none of this symbol");
+            check(amount != null && asset.toMinor(amount, symbol) > 0,
+                amount + " " + symbol + ": expected an amount above zero");
+        });
+        final int participantId =
+            (int)done("add " + name, operator.addParticipant(name, Sandbox.PASSWORD.toCharArray(), Role.TRADER));
+        final long accountId = done("open an account for " + name, operator.addAccount(participantId));
+        new TreeMap<>(funds).forEach((symbol, amount) ->
+            done("give " + name + " " + amount + " " + symbol, operator.deposit(accountId, symbol, amount)));
+        final Trader trader = new Trader(sandbox, name, participantId, accountId);
+        traders.put(name, trader);
+        return trader;
+    }
+
+    private static long done(final String what, final CompletableFuture<AdminReport> answer)
+    {
+        final AdminReport report = answer.join();
+        check(!report.isRejected(), "the sandbox could not " + what + ": " + report.rejectReason());
+        return report.resultId();
+    }
+}
