@@ -1,6 +1,7 @@
 package io.gavel.sandbox;
 
 import io.gavel.client.GavelOperator;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,6 +23,7 @@ public final class TestVenue implements BeforeEachCallback, AfterEachCallback
     private final Instant start;
     private final long seed;
     private volatile Sandbox sandbox;
+    private SandboxGateways gateways;
 
     private TestVenue(final List<Market> markets, final Instant start, final long seed)
     {
@@ -67,7 +69,7 @@ public final class TestVenue implements BeforeEachCallback, AfterEachCallback
         }
     }
 
-    /** Replaces the venue by one as it was at the test's start. Traders and clients of the old one end. */
+    /** Replaces the venue by one as it was at the test's start. Its traders, clients and gateways end. */
     public synchronized void reset()
     {
         close();
@@ -93,7 +95,10 @@ public final class TestVenue implements BeforeEachCallback, AfterEachCallback
     {
         try (Sandbox ending = sandbox())
         {
+            final SandboxGateways started = gateways;
             sandbox = null;
+            gateways = null;
+            CloseHelper.close(started);
             ending.clock().checkFailure();
         }
     }
@@ -106,6 +111,16 @@ public final class TestVenue implements BeforeEachCallback, AfterEachCallback
             throw new IllegalStateException("the venue runs during a test only, and needs @RegisterExtension");
         }
         return current;
+    }
+
+    /** REST, WebSocket and FIX on free ports. They start at the test's first call. */
+    public synchronized SandboxGateways gateways()
+    {
+        if (gateways == null)
+        {
+            gateways = SandboxGateways.start(sandbox());
+        }
+        return gateways;
     }
 
     /** As {@link Sandbox#trader(String)}. */

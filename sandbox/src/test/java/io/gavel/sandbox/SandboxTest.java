@@ -17,8 +17,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -213,6 +217,20 @@ class SandboxTest
 
         assertInstanceOf(ClientClosedException.class,
             assertThrows(CompletionException.class, () -> client.accounts().join()).getCause());
+    }
+
+    @Test
+    void shouldServeItsBookOverRestUntilItEnds() throws IOException
+    {
+        final URL depth = URI.create(venue.gateways().url() + "/api/v3/depth?symbol=AAPLUSD").toURL();
+        venue.book(AAPL.mid("310"));
+
+        try (InputStream answer = depth.openStream())
+        {
+            assertTrue(new String(answer.readAllBytes(), StandardCharsets.UTF_8).contains("310.01"));
+        }
+        venue.reset();
+        assertThrows(IOException.class, depth::openStream);
     }
 
     @Test
