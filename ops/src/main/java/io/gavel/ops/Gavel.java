@@ -52,6 +52,7 @@ import io.gavel.ops.report.ReporterCommand;
 import io.gavel.ops.risk.KillCommand;
 import io.gavel.ops.risk.LimitCommand;
 import io.gavel.ops.risk.ReleaseCommand;
+import io.gavel.ops.sandbox.SandboxCommand;
 import io.gavel.ops.shell.ShellCommand;
 import io.gavel.ops.storage.AuditCommand;
 import io.gavel.ops.storage.DescribeCommand;
@@ -108,6 +109,7 @@ import java.time.Instant;
     description = "A stock exchange that runs as a Raft-replicated service.",
     subcommands = {
         DemoCommand.class,
+        SandboxCommand.class,
         InitCommand.class,
         UpCommand.class,
         ApplyCommand.class,

@@ -26,6 +26,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -203,6 +204,10 @@ public final class Errors
         {
             return Arrays.stream(type.getEnumConstants()).map(Object::toString)
                 .filter(name -> !"NULL_VAL".equals(name)).collect(Collectors.joining(", "));
+        }
+        if (type == Boolean.class || type != null && Map.class.isAssignableFrom(type))
+        {
+            return type == Boolean.class ? "true or false" : "an object";
         }
         return type == BigDecimal.class ? "a decimal number of at most 40 digits, as \"320.14\"" :
             type == Instant.class ? "a time, as \"2026-12-01T14:30:00Z\"" :

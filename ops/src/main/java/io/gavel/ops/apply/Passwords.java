@@ -12,16 +12,30 @@ import java.util.Map;
 /** The passwords of what a plan adds: a file each. Missing ones are made up, and written before any change. */
 final class Passwords
 {
+    // One of the two is null.
     private final Path directory;
+    private final String common;
     private final Map<Path, String> made = new LinkedHashMap<>();
 
     Passwords(final Path directory)
     {
         this.directory = directory;
+        common = null;
+    }
+
+    /** All are the same, and no file has them. */
+    Passwords(final String common)
+    {
+        this.common = common;
+        directory = null;
     }
 
     String of(final String fileName)
     {
+        if (common != null)
+        {
+            return common;
+        }
         final Path file = directory.resolve(fileName);
         try
         {
@@ -37,6 +51,10 @@ final class Passwords
     /** For a plan's sentence, after {@link #of}. */
     String origin(final String fileName)
     {
+        if (common != null)
+        {
+            return "the common password";
+        }
         final Path file = directory.resolve(fileName);
         return (made.containsKey(file) ? "a new password in " : "the password in ") + file;
     }

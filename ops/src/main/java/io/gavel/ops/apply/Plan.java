@@ -43,11 +43,11 @@ public final class Plan
         void of(Entry entry) throws InterruptedException;
     }
 
-    private Plan(final MarketFile file, final Path secrets, final Path fixDirectory)
+    private Plan(final MarketFile file, final Passwords passwords, final Path fixDirectory)
     {
         this.file = file;
         this.fixDirectory = fixDirectory;
-        passwords = new Passwords(secrets);
+        this.passwords = passwords;
     }
 
     /**
@@ -59,12 +59,24 @@ public final class Plan
     public static Plan of(final MarketFile file, final GavelClient client, final Path secrets, final Path fixDirectory)
         throws InterruptedException
     {
-        final Plan plan = new Plan(file, secrets, fixDirectory);
+        return new Plan(file, new Passwords(secrets), fixDirectory).compareWith(client);
+    }
+
+    /** The same where every new participant and FIX session gets one password, and no file is written for it. */
+    public static Plan withPassword(
+        final MarketFile file, final GavelClient client, final String password, final Path fixDirectory)
+        throws InterruptedException
+    {
+        return new Plan(file, new Passwords(password), fixDirectory).compareWith(client);
+    }
+
+    private Plan compareWith(final GavelClient client) throws InterruptedException
+    {
         for (final Part part : Part.allOf(client, fixDirectory))
         {
-            part.plan(plan);
+            part.plan(this);
         }
-        return plan;
+        return this;
     }
 
     MarketFile file()

@@ -13,6 +13,9 @@ public final class Examples
         demo
         demo --for 60s --symbols 3
         demo --venues 3
+        sandbox
+        sandbox market.yaml --speed 0 --seed 7
+        sandbox --replay morning.itch --speed 60 --for 60s
         init venue
         init venue --hosts 10.0.0.1,10.0.0.2,10.0.0.3
         up venue

@@ -12,7 +12,7 @@ import java.util.Map;
 public final class Tasks
 {
     private static final String GROUPS = """
-        Start a venue: demo plan init up
+        Start a venue: demo sandbox plan init up
         Set up the market: apply export asset instrument calendar day-roll collar fees corporate-action
         Let people in: participant account limit key credential
         Trade: order why book trades itch fix

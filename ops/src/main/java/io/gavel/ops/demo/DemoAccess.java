@@ -15,21 +15,27 @@ public record DemoAccess(
 {
     static final String FILE_NAME = "demo.json";
 
+    /** Where the file of this project is. */
+    public static Path ofProject()
+    {
+        return VenuePointer.ofProject().resolveSibling(FILE_NAME);
+    }
+
     /** Nothing where no demo of this project runs. */
     public static Optional<DemoAccess> ofRunningDemo() throws IOException
     {
-        final Path file = VenuePointer.ofProject().resolveSibling(FILE_NAME);
+        final Path file = ofProject();
         return Optional.ofNullable(Files.exists(file) ? Output.JSON.readValue(file.toFile(), DemoAccess.class) : null);
     }
 
-    void write(final Path file) throws IOException
+    public void write(final Path file) throws IOException
     {
         Files.createDirectories(file.getParent());
         Secrets.write(file, json());
     }
 
     /** Removes the file, unless it is another demo's by now. */
-    void remove(final Path file) throws IOException
+    public void remove(final Path file) throws IOException
     {
         if (Files.exists(file) && json().equals(Files.readString(file)))
         {

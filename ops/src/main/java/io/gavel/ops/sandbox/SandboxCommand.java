@@ -1,0 +1,186 @@
+package io.gavel.ops.sandbox;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.apply.MarketFile;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.GavelCommand;
+import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.replay.Recording;
+import io.gavel.ops.yaml.YamlFile;
+import io.gavel.sandbox.VenueClock;
+import io.gavel.sandbox.crowd.Crowd;
+import org.agrona.CloseHelper;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Serves a sandbox to programs in any language, until Ctrl-C or for a time. */
+@Command(
+    name = "sandbox",
+    description = "Run an exchange to test against: one process, with a clock and outcomes that you steer.",
+    footer = {
+        "",
+        "It serves REST, WebSockets and FIX on loopback, and keeps nothing. Scripts find address and key in",
+        ".gavel/demo.json. docs/trading/sandbox-command.md has the routes that steer it."
+    })
+public final class SandboxCommand extends GavelCommand
+{
+    private static final String MARKET_RESOURCE = "market.yaml";
+    private static final int RATE = 20;
+    private static final int PORT_MAX = 65_535;
+    private static final long POLL_MS = 100;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE",
+        description = "A market file, as apply reads it (default: AAPL, MSFT and BTC/USD, or what is replayed).")
+    private Path file;
+
+    @Option(names = "--for", paramLabel = "DURATION",
+        description = "End after this much real time (default: run until Ctrl-C).")
+    private Duration duration;
+
+    @Option(names = "--at", paramLabel = "TIME", defaultValue = "2026-01-05T14:30:00Z",
+        description = "The venue's time at the start (default: ${DEFAULT-VALUE}, a Monday's opening in New York).")
+    private Instant time;
+
+    @Option(names = "--speed", paramLabel = "N", defaultValue = "1",
+        description = "Of the clock, as a multiple of real time; 0 holds it (default: ${DEFAULT-VALUE}).")
+    private BigDecimal speed;
+
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "0",
+        description = "Of everything random (default: ${DEFAULT-VALUE}).")
+    private long seed;
+
+    @Option(names = "--rate", paramLabel = "N",
+        description = "Commands of the crowd in a second of the venue's time; 0 for no crowd (default: " + RATE + ").")
+    private Integer rate;
+
+    @Option(names = "--replay", paramLabel = "FILE", description = "Play an ITCH or flow file in place of the crowd.")
+    private Path replay;
+
+    @Option(names = "--stock", paramLabel = "SYMBOL", description = "What to replay of an ITCH file that has several.")
+    private String stock;
+
+    @Option(names = "--trader", paramLabel = "NAME", defaultValue = "alice",
+        description = "Whose key to hand out; added and funded unless FILE has it (default: ${DEFAULT-VALUE}).")
+    private String trader;
+
+    @Option(names = "--port", paramLabel = "N", description = "Of HTTP (default: any that is free).")
+    private int port;
+
+    @Option(names = "--fix-port", paramLabel = "N", description = "Of FIX (default: any that is free).")
+    private int fixPort;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException
+    {
+        checkOptions();
+        final Scenario scenario = new Scenario(
+            market(), recording(), time, seed, Objects.requireNonNullElse(rate, RATE), speed.doubleValue(), trader);
+        final SandboxServer server = new SandboxServer(scenario, port, fixPort);
+        final DemoAccess access = server.current().access();
+        final Runnable end = () -> CloseHelper.closeAll(() -> access.remove(DemoAccess.ofProject()), server);
+        final Thread hook = new Thread(end, "sandbox-signal");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try
+        {
+            access.write(DemoAccess.ofProject());
+            introduce(server.current());
+            run(server);
+            final ObjectNode status = server.current().status();
+            output.print(status, "ended at " + status.get("time").asText() + " after " + status.get("eventSeq") +
+                " events, with the business hash " + status.get("businessHash").asText() + "; " +
+                server.current().market());
+            return 0;
+        }
+        finally
+        {
+            Runtime.getRuntime().removeShutdownHook(hook);
+            end.run();
+        }
+    }
+
+    private void checkOptions()
+    {
+        output.checkRange("--port", port, 0, PORT_MAX);
+        output.checkRange("--fix-port", fixPort, 0, PORT_MAX);
+        output.checkRange("--rate", Objects.requireNonNullElse(rate, RATE), 0, Crowd.RATE_MAX);
+        if (speed.signum() < 0 || speed.doubleValue() > VenueClock.SPEED_MAX)
+        {
+            throw output.wrongArgument("--speed " + speed + ": expected 0 to " + VenueClock.SPEED_MAX);
+        }
+        if (replay == null ? stock != null : rate != null)
+        {
+            throw output.wrongArgument(
+                replay == null ? "--stock needs --replay" : "a replay has no crowd, and no --rate");
+        }
+    }
+
+    private MarketFile market() throws IOException
+    {
+        if (file != null)
+        {
+            if (!Files.isReadable(file) || Files.isDirectory(file))
+            {
+                throw output.wrongArgument(file + ": no such file, or no permission to read it");
+            }
+            return MarketFile.read(file);
+        }
+        try (InputStream resource = SandboxCommand.class.getResourceAsStream(MARKET_RESOURCE))
+        {
+            final String yaml = replay != null ? "{}" : new String(resource.readAllBytes(), StandardCharsets.UTF_8);
+            return MarketFile.of(YamlFile.parse(MARKET_RESOURCE, yaml), Path.of(MARKET_RESOURCE));
+        }
+    }
+
+    private Recording recording()
+    {
+        try
+        {
+            return replay == null ? null : Recording.read(replay, stock);
+        }
+        catch (final IOException e)
+        {
+            throw new CommandFailure(replay + ": " + e.getMessage(), Errors.WRONG_ARGUMENT, e);
+        }
+    }
+
+    private void introduce(final ServedSandbox served)
+    {
+        final DemoAccess access = served.access();
+        final String text = "The sandbox is open. Market page: " + access.url() + "/#apiKey=" + access.apiKey() +
+            "&secret=" + access.secret() + "\n" +
+            "  address    " + access.url() + "\n" +
+            "  API key    " + access.apiKey() + "\n" +
+            "  secret     " + access.secret() + "\n" +
+            "  FIX        " + access.fixAddress() + ", SenderCompID " + access.fixCompId() + "\n" +
+            "  clock      " + time + (speed.signum() == 0 ? ", held" : ", at speed " + speed) + "\n" +
+            "  market     " + served.market() + "\n" +
+            "Try, in another terminal:\n" +
+            "  curl " + access.url() + "/sandbox/clock -d '{\"advance\":\"1h\"}'\n" +
+            (duration == null ? "Ctrl-C ends it." : "It ends by itself in " + duration.toSeconds() + " s.");
+        (output.json() ? output.err() : output.out()).println(text);
+    }
+
+    private void run(final SandboxServer server) throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        do
+        {
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            server.checkFailure();
+        }
+        while (duration == null || Duration.ofNanos(System.nanoTime() - startNs).compareTo(duration) < 0);
+    }
+}

@@ -1,0 +1,107 @@
+package io.gavel.ops.sandbox;
+
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
+import io.gavel.sandbox.SandboxGateways;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Serves one sandbox after the other on the same ports, with the routes that steer it. For any thread. */
+final class SandboxServer implements AutoCloseable
+{
+    private final Scenario scenario;
+    private final SandboxGateways.Settings settings = new SandboxGateways.Settings();
+    private final Path directory = Files.createTempDirectory("gavel-sandbox-");
+    // One call steers at a time, and none of them holds up a thread of the gateway.
+    private final ExecutorService steering = Executors.newSingleThreadExecutor(task -> new Thread(task, "steering"));
+    private ServedSandbox current;
+    // The one before, whose server has carried the answer to its reset.
+    private ServedSandbox retired;
+    private CommandFailure failure;
+    private boolean isClosed;
+
+    /** Returns when it takes orders. A port of 0 is any that is free. */
+    SandboxServer(final Scenario scenario, final int port, final int fixPort) throws IOException, InterruptedException
+    {
+        this.scenario = scenario;
+        settings.port = port;
+        settings.fixPort = fixPort;
+        settings.fixDirectory = directory.resolve("fix");
+        settings.dialects = requests -> List.of(new SandboxRoutes(this, requests, steering));
+        try
+        {
+            begin();
+        }
+        catch (final IOException | InterruptedException | RuntimeException e)
+        {
+            close();
+            throw e;
+        }
+    }
+
+    private synchronized void begin() throws IOException, InterruptedException
+    {
+        IoUtil.delete(settings.fixDirectory.toFile(), false);
+        current = new ServedSandbox(scenario, settings);
+        settings.port = URI.create(current.access().url()).getPort();
+        settings.fixPort = current.fixPort();
+    }
+
+    synchronized ServedSandbox current()
+    {
+        return current;
+    }
+
+    /** Begins anew. Every connection ends, but that of the client who waits for the answer. */
+    synchronized void reset(final SocketAddress client)
+    {
+        if (isClosed)
+        {
+            throw new IllegalStateException("the sandbox is ending");
+        }
+        try
+        {
+            CloseHelper.close(retired);
+            retired = current;
+            retired.closeExcept(client);
+            begin();
+        }
+        catch (final IOException | InterruptedException | RuntimeException e)
+        {
+            failure = new CommandFailure("the sandbox could not begin anew: " + Errors.describe(e), e);
+            throw failure;
+        }
+    }
+
+    /** Throws what keeps the sandbox from going on, if anything does. */
+    synchronized void checkFailure()
+    {
+        if (failure != null)
+        {
+            throw failure;
+        }
+        if (!isClosed)
+        {
+            current.sandbox().clock().checkFailure();
+        }
+    }
+
+    @Override
+    public synchronized void close()
+    {
+        if (!isClosed)
+        {
+            isClosed = true;
+            CloseHelper.closeAll(current, retired, steering::shutdown, () -> IoUtil.delete(directory.toFile(), false));
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.gavel.ops.sandbox;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.client.TradingState;
+import io.gavel.ops.apply.Plan;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.replay.Playback;
+import io.gavel.sandbox.Access;
+import io.gavel.sandbox.Sandbox;
+import io.gavel.sandbox.SandboxGateways;
+import io.gavel.sandbox.crowd.Crowd;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.SocketAddress;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A sandbox with its market and its gateways, from a start or a reset to the next. */
+final class ServedSandbox implements AutoCloseable
+{
+    private final Sandbox sandbox;
+    private final DemoAccess access;
+    private SandboxGateways gateways;
+    private Playback playback;
+    private Map<String, BigDecimal> crowdPrices = Map.of();
+
+    /** Returns when it takes orders. */
+    ServedSandbox(final Scenario scenario, final SandboxGateways.Settings settings)
+        throws IOException, InterruptedException
+    {
+        final Path fixDirectory = settings.fixDirectory;
+        sandbox = Sandbox.start(scenario.time(), scenario.seed());
+        try
+        {
+            Plan.withPassword(scenario.market(), sandbox.operatorClient(), Sandbox.PASSWORD, fixDirectory)
+                .run(sandbox.operator().because("sandbox"));
+            populate(scenario);
+            gateways = SandboxGateways.start(sandbox, settings);
+            final Access first = trader(scenario.trader(), null);
+            access = new DemoAccess(first.url(), first.apiKey(), first.secret(), first.fixAddress(),
+                first.fixCompId(), fixDirectory.toString());
+            sandbox.clock().catchUp();
+            sandbox.clock().run(scenario.speed());
+        }
+        catch (final IOException | InterruptedException | RuntimeException e)
+        {
+            close();
+            throw e;
+        }
+    }
+
+    private void populate(final Scenario scenario) throws InterruptedException
+    {
+        if (scenario.recording() != null)
+        {
+            playback = Playback.join(sandbox, scenario.recording());
+        }
+        else if (scenario.rate() > 0)
+        {
+            crowdPrices = sandbox.operatorClient().tradingStates().join().instruments().stream()
+                .filter(state -> state.referencePriceTicks() > 0).limit(Crowd.INSTRUMENTS_MAX)
+                .collect(Collectors.toMap(state -> state.instrument().symbol(), TradingState::referencePrice));
+            if (!crowdPrices.isEmpty())
+            {
+                Crowd.join(sandbox, scenario.seed(), scenario.rate(), crowdPrices);
+            }
+        }
+    }
+
+    Sandbox sandbox()
+    {
+        return sandbox;
+    }
+
+    /** Of the scenario's trader. */
+    DemoAccess access()
+    {
+        return access;
+    }
+
+    int fixPort()
+    {
+        return gateways.fixPort();
+    }
+
+    /**
+     * The key of a trader, who is added where he is new.
+     *
+     * @param balances of a new one; null for the sandbox's usual ones.
+     */
+    Access trader(final String name, final Map<String, BigDecimal> balances)
+    {
+        final boolean isNew =
+            sandbox.operator().participants().join().stream().noneMatch(each -> each.name().equals(name));
+        if (balances != null && !isNew)
+        {
+            throw new IllegalArgumentException(name + " is there already: leave balances out, or take a new name");
+        }
+        if (balances != null)
+        {
+            sandbox.trader(name, balances);
+        }
+        else if (isNew)
+        {
+            sandbox.trader(name);
+        }
+        return gateways.access(name);
+    }
+
+    /** Who else trades, for a person. */
+    String market()
+    {
+        return playback != null ? playback.toString() : crowdPrices.isEmpty() ?
+            "nobody else trades (a crowd needs a --rate, and instruments with a referencePrice)" :
+            "a crowd trades " + crowdPrices.keySet().stream().sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Where it stands, once the gateways have caught up. */
+    ObjectNode status()
+    {
+        sandbox.clock().catchUp();
+        final ObjectNode status = Output.object()
+            .put("time", sandbox.clock().now().toString())
+            .put("speed", sandbox.clock().speed())
+            .put("eventSeq", sandbox.eventSeq())
+            .put("businessHash", HexFormat.of().toHexDigits(sandbox.businessHash()))
+            .put("waitingOutcomes", sandbox.outcomes().waiting().size());
+        return playback == null ? status : status.put("replayOver", playback.isOver());
+    }
+
+    /** Ends all but one client's connection, and frees the ports. {@link #close} must follow. */
+    void closeExcept(final SocketAddress client)
+    {
+        sandbox.clock().run(0);
+        gateways.closeExcept(client);
+        sandbox.close();
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(gateways, sandbox);
+    }
+}

@@ -1,0 +1,286 @@
+package io.gavel.ops.sandbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.ops.apply.MarketFile;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.yaml.YamlFile;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Timeout(120)
+class SandboxServerTest
+{
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final String START = "2026-01-05T15:00:00Z";
+    // The crowd trades MSFT alone.
+    private static final String MARKET = """
+        assets: [{symbol: USD, decimals: 4}]
+        instruments: [{symbol: AAPL}, {symbol: MSFT, referencePrice: 510}]
+        participants: [{name: gateway, role: GATEWAY}, {name: bob}]
+        accounts: [{name: bob}]
+        openingBalances: [{account: bob, asset: USD, amount: 50000}]
+        fixSessions: [{compId: BROKER, participant: bob, apiKeyOnly: true}]
+        """;
+
+    private static SandboxServer server;
+    private static DemoAccess bob;
+    private static long firstEventSeq;
+
+    @BeforeAll
+    static void start() throws IOException, InterruptedException
+    {
+        final MarketFile market = MarketFile.of(YamlFile.parse("market.yaml", MARKET), Path.of("market.yaml"));
+        server = new SandboxServer(new Scenario(market, null, Instant.parse(START), 7, 20, 0, "bob"), 0, 0);
+        bob = server.current().access();
+        firstEventSeq = server.current().sandbox().eventSeq();
+    }
+
+    @AfterAll
+    static void close()
+    {
+        server.close();
+    }
+
+    @BeforeEach
+    void resetWhereChanged() throws IOException
+    {
+        if (server.current().sandbox().eventSeq() != firstEventSeq)
+        {
+            steer("reset", "");
+        }
+    }
+
+    @Test
+    void shouldGiveTheSameHashForTheSameCallsAfterAResetWithTheSameAddressAndKey() throws IOException
+    {
+        final JsonNode begun = steer("clock", "");
+        final JsonNode first = trade();
+        assertNotEquals(begun.get("businessHash"), first.get("businessHash"));
+
+        assertEquals(begun, steer("reset", "{}"));
+
+        assertEquals(bob, server.current().access());
+        assertEquals(0, get("/v2/orders?status=all").size());
+        assertEquals(0, get("/api/v3/trades?symbol=AAPLUSD").size());
+        assertEquals(first.get("businessHash"), trade().get("businessHash"));
+    }
+
+    private static JsonNode trade() throws IOException
+    {
+        steer("book", "{'symbol': 'AAPL', 'mid': '320'}");
+        steer("traders", "{'name': 'carol'}");
+        json(buy("first", "321"));
+        return steer("clock", "{'advance': '10s'}");
+    }
+
+    @Test
+    void shouldShowABookAndItsTradesOnceTheCallReturns() throws IOException
+    {
+        steer("book", "{'symbol': 'AAPL', 'mid': '320', 'spread': 0.04, 'depth': 500, 'levels': 2}");
+
+        assertEquals("[[\"320.02\",\"500\"],[\"320.03\",\"500\"]]",
+            get("/api/v3/depth?symbol=AAPLUSD").get("asks").toString());
+
+        json(buy("first", "320.02"));
+        steer("book", "{'symbol': 'AAPL'}");
+
+        assertEquals(0, get("/api/v3/depth?symbol=AAPLUSD").get("asks").size());
+        assertEquals(Instant.parse(START).toEpochMilli(),
+            get("/api/v3/klines?symbol=AAPLUSD&interval=1m").at("/0/0").asLong());
+    }
+
+    @Test
+    void shouldMoveRunAndHoldTheClock() throws IOException
+    {
+        assertEquals("2026-01-05T15:00:05Z", steer("clock", "{'advance': '5s'}").get("time").asText());
+        assertEquals(2, steer("clock", "{'to': '2026-01-05T15:00:06Z', 'speed': 2}").get("speed").asInt());
+        await().until(() -> Instant.parse(steer("clock", "").get("time").asText())
+            .isAfter(Instant.parse("2026-01-05T15:00:06Z")));
+
+        assertEquals(400, post("clock", "{'to': '2020-01-01T00:00:00Z', 'speed': 0}").statusCode());
+        assertEquals(2, steer("clock", "").get("speed").asInt());
+
+        assertEquals(steer("clock", "{'speed': 0}"), steer("clock", ""));
+    }
+
+    @Test
+    void shouldHaltAndResumeHoweverOftenItIsAsked() throws IOException
+    {
+        steer("book", "{'symbol': 'AAPL', 'halted': true}");
+        steer("book", "{'symbol': 'AAPL', 'halted': true}");
+        assertTrue(buy("first", "300").body().contains("HALTED"));
+
+        steer("book", "{'symbol': 'AAPL', 'halted': false}");
+        steer("book", "{'symbol': 'AAPL', 'halted': false}");
+        json(buy("second", "300"));
+    }
+
+    @Test
+    void shouldBringOutcomesAboutInTheirOrder() throws IOException
+    {
+        steer("outcomes", "{'kind': 'TOO_MANY_REQUESTS', 'trader': 'bob'}");
+        steer("outcomes", "{'kind': 'REJECTION'}");
+        assertEquals(3, steer("outcomes", "{'kind': 'PARTIAL_FILL', 'share': 0.3}").get("waitingOutcomes").asInt());
+
+        assertEquals(429, buy("first", "300").statusCode());
+        assertEquals(4, buy("first", "300").statusCode() / 100);
+        json(buy("first", "300"));
+
+        assertEquals(3, get("/v2/orders").at("/0/filled_qty").asInt());
+    }
+
+    @Test
+    void shouldMeetAShareOfTheOrdersUntilThatIsCleared() throws IOException
+    {
+        steer("outcomes", "{'kind': 'TOO_MANY_REQUESTS', 'probability': 0.5}");
+        final List<Integer> statuses = new ArrayList<>();
+        for (int i = 0; i < 20; i++)
+        {
+            statuses.add(buy("some" + i, "1").statusCode());
+        }
+        assertEquals(List.of(200, 429), statuses.stream().distinct().sorted().toList());
+
+        steer("outcomes", "{'clear': true}");
+        for (int i = 0; i < 20; i++)
+        {
+            json(buy("all" + i, "1"));
+        }
+    }
+
+    @Test
+    void shouldHandOutKeysThatWorkAtOnce() throws IOException
+    {
+        assertEquals("BROKER", bob.fixCompId());
+        assertEquals(bob.secret(), steer("traders", "{'name': 'bob'}").get("secret").asText());
+
+        final JsonNode carol = steer("traders", "{'name': 'carol', 'balances': {'USD': '500'}}");
+
+        assertEquals("CAROL", carol.get("fixCompId").asText());
+        assertEquals(500, json(send(request("/v2/account", carol.get("apiKey").asText(), carol.get("secret").asText())))
+            .get("cash").asDouble());
+    }
+
+    @Test
+    void shouldNotBeSteeredByAWebPage() throws IOException
+    {
+        final HttpResponse<String> refused = send(request("/sandbox/clock").header("Origin", bob.url())
+            .POST(body("{'advance': '1s'}")));
+
+        assertEquals(403, refused.statusCode());
+        assertEquals(405, send(request("/sandbox/reset")).statusCode());
+        assertEquals(START, steer("clock", "").get("time").asText());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        clock    | {'advance': '5 minutes'}                          | advance: '5 minutes' is no duration
+        clock    | {'advance': '367d'}                               | at most 366d
+        clock    | {'advance': '1s', 'to': '2027-01-01T00:00:00Z'}   | not both
+        clock    | {'advance': '1s', 'speed': -1}                    | speed: expected 0 to
+        clock    | {'to': '2020-01-01T00:00:00Z'}                    | can't go back
+        clock    | {'to': 'noon'}                                    | to: expected a time
+        clock    | {'forward': '1s'}                                 | unknown field forward
+        clock    | [1]                                               | not one JSON object
+        clock?advance=1s | {}                                        | expected no query
+        book     | {'mid': 1}                                        | symbol is missing
+        book     | {'symbol': 'IBM', 'mid': 1}                       | IBM
+        book     | {'symbol': 'IBM', 'halted': true}                 | IBM
+        book     | {'symbol': 'AAPL', 'depth': 1}                    | mid is missing
+        book     | {'symbol': 'AAPL', 'mid': '320.001'}              | steps of 0.01
+        book     | {'symbol': 'AAPL', 'mid': 1, 'halted': true}      | symbol alone
+        book     | {'symbol': 'AAPL', 'halted': 'perhaps'}           | halted: expected true or false
+        outcomes | {}                                                | kind
+        outcomes | {'kind': 'FIRE'}                                  | kind: expected REJECTION
+        outcomes | {'kind': 'LATE_ANSWER'}                           | needs a delay
+        outcomes | {'kind': 'HALT', 'probability': 2}                | probability: expected
+        outcomes | {'kind': 'HALT', 'trader': 'nobody'}              | nobody
+        outcomes | {'kind': 'HALT', 'clear': true}                   | clear goes alone
+        traders  | {}                                                | name is missing
+        traders  | {'name': 'two words'}                             | two words
+        traders  | {'name': 'gateway'}                               | no trader 'gateway'
+        traders  | {'name': 'bob', 'balances': {'USD': 1}}           | bob is there already
+        traders  | {'name': 'eve', 'balances': {'EUR': 1}}           | EUR
+        traders  | {'name': 'eve', 'balances': {'USD': '1e30'}}      | USD
+        traders  | {'name': 'eve', 'balances': 5}                    | balances: expected an object
+        reset    | {'seed': 1}                                       | unknown field seed
+        """)
+    void shouldRefuseAndChangeNothing(final String route, final String body, final String reason) throws IOException
+    {
+        final JsonNode before = steer("clock", "");
+
+        final HttpResponse<String> refused = post(route, body);
+
+        assertEquals(4, refused.statusCode() / 100, refused.body());
+        assertTrue(refused.body().contains(reason), refused.body());
+        assertEquals(before, steer("clock", ""));
+    }
+
+    private static HttpResponse<String> buy(final String id, final String price)
+    {
+        return send(request("/v2/orders").POST(body("{'symbol': 'AAPL', 'qty': '10', 'side': 'buy', 'type': 'limit', " +
+            "'limit_price': '" + price + "', 'time_in_force': 'gtc', 'client_order_id': '" + id + "'}")));
+    }
+
+    private static JsonNode steer(final String route, final String body) throws IOException
+    {
+        return json(post(route, body));
+    }
+
+    private static HttpResponse<String> post(final String route, final String body)
+    {
+        return send(HttpRequest.newBuilder(URI.create(bob.url() + "/sandbox/" + route)).POST(body(body)));
+    }
+
+    private static JsonNode get(final String path) throws IOException
+    {
+        return json(send(request(path)));
+    }
+
+    private static HttpRequest.BodyPublisher body(final String json)
+    {
+        return HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'));
+    }
+
+    private static HttpRequest.Builder request(final String path)
+    {
+        return request(path, bob.apiKey(), bob.secret());
+    }
+
+    private static HttpRequest.Builder request(final String path, final String key, final String secret)
+    {
+        return HttpRequest.newBuilder(URI.create(bob.url() + path))
+            .header("APCA-API-KEY-ID", key).header("APCA-API-SECRET-KEY", secret);
+    }
+
+    private static HttpResponse<String> send(final HttpRequest.Builder request)
+    {
+        return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+    }
+
+    private static JsonNode json(final HttpResponse<String> response) throws IOException
+    {
+        assertEquals(200, response.statusCode(), response.body());
+        return Output.JSON.readTree(response.body());
+    }
+}
