@@ -22,8 +22,11 @@ import org.openqa.selenium.interactions.WheelInput;
 
 /** The chart, the depth of the book and a user's alerts, as a real gateway serves them; pictures of each are kept. */
 @Tag("slow")
-class ChartPageTest extends PageFixture
+class ChartPageTest extends BrowserFixture
 {
+    // 2020-01-30T14:30:00Z
+    private static final long OPEN_NS = 1_580_394_600_000_000_000L;
+    private static final long MINUTE_NS = 60_000_000_000L;
     private static final int AAPL = 7;
     private static final int MINUTES = 700;
 
@@ -63,6 +66,7 @@ class ChartPageTest extends PageFixture
     @AfterEach
     void stopRealGateway()
     {
+        leavePage();
         rig.close();
     }
 

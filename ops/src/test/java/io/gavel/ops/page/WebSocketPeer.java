@@ -1,4 +1,4 @@
-package io.gavel.gateway.page;
+package io.gavel.ops.page;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -97,10 +97,15 @@ final class WebSocketPeer
         {
             out.writeByte(payload.length);
         }
-        else
+        else if (payload.length < 1 << 16)
         {
             out.writeByte(126);
             out.writeShort(payload.length);
+        }
+        else
+        {
+            out.writeByte(127);
+            out.writeLong(payload.length);
         }
         out.write(payload);
         out.flush();

@@ -1,4 +1,4 @@
-package io.gavel.gateway.page;
+package io.gavel.ops.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,9 +7,8 @@ import io.gavel.gateway.ServedOutside;
 import io.gavel.gateway.book.OutsideMarket;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.schema.Side;
-import io.gavel.venue.Asset;
-import io.gavel.venue.Listing;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,7 +20,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 
-/** The market page in a real browser, against a gateway whose books the test writes. */
+/** The market page in a real browser, against a sandbox. */
 @Tag("slow")
 class MarketPageTest extends PageFixture
 {
@@ -53,8 +52,8 @@ class MarketPageTest extends PageFixture
         assertEquals("https://www.tradingview.com", attribute("#tv-attr-logo", "href").substring(0, 27));
 
         until("Live", () -> text("#connection-state"));
-        assertEquals("1", text("#connection-node"));
-        until("1,007", () -> text("#connection-event"));
+        assertEquals("0", text("#connection-node"));
+        until(Long.toString(sandbox.eventSeq()), () -> text("#connection-event"));
         assertEquals("false", attribute("body", "data-stale"));
         assertEquals(0, displayed("#venues"));
         assertNothingFromElsewhereAndNoError();
@@ -98,20 +97,21 @@ class MarketPageTest extends PageFixture
         open("#AAPL");
         until(List.of("320.14", "25", "25", "1"), () -> texts(".bids .level:first-child span"));
 
-        gateway().level("AAPL", BID, "320.20", 5, 1);
+        final long orderId = order("AAPL", Side.BUY, "5", "320.20");
         until(List.of("320.20", "5", "5", "1"), () -> texts(".bids .level:first-child span"));
         until(List.of("320.14", "25", "30", "1"), () -> texts(".bids .level:nth-child(2) span"));
         until("320.20 × 5", () -> text("#instrument-bid"));
 
-        gateway().level("AAPL", BID, "320.20", 0, 0);
+        cancel(orderId);
         until(List.of("320.14", "25", "25", "1"), () -> texts(".bids .level:first-child span"));
 
-        gateway().trade("AAPL", 900, "320.30", 1234, "BUY", OPEN_NS + 3 * MINUTE_NS);
+        atMinute(3);
+        trade("AAPL", Side.BUY, "1234", "320.30");
         until(List.of("▲320.30", "1,234", "14:33:00.000"), () -> texts(".trade:first-child > span"));
         until("320.30", () -> text("#instrument-last"));
         until("14:33  O 320.30  H 320.30  L 320.30  C 320.30  V 1.2K", () -> text("#candles-legend"));
 
-        gateway().trade("MSFT", 901, "170.01", 9, "SELL", OPEN_NS + 3 * MINUTE_NS);
+        trade("MSFT", Side.SELL, "9", "170.01");
         until("170.01", () -> text("[data-symbol=MSFT] .symbol-last"));
         assertNothingFromElsewhereAndNoError();
     }
@@ -120,12 +120,13 @@ class MarketPageTest extends PageFixture
     void shouldShowAnyStepsAndASymbolWithASlash()
     {
         final String symbol = "BTC/USDT";
-        gateway().list(new Listing(
-            1, symbol, new Asset(1, "BTC", 8), new Asset(2, "USDT", 6), 100_000_000_000L, 10_000));
-        gateway().level(symbol, BID, "50000.1", 2_500, 1);
-        gateway().level(symbol, BID, "50000.0", 1_000, 1);
-        gateway().level(symbol, ASK, "50000.4", 1, 1);
-        gateway().trade(symbol, 1, "50000.2", 5, "BUY", OPEN_NS);
+        asset("BTC", 8);
+        asset("USDT", 6);
+        done(sandbox.operator().addInstrument(symbol, "BTC", "USDT", new BigDecimal("0.1"), new BigDecimal("0.0001")));
+        trade(symbol, Side.BUY, "0.0005", "50000.2");
+        order(symbol, Side.BUY, "0.25", "50000.1");
+        order(symbol, Side.BUY, "0.1", "50000.0");
+        order(symbol, Side.SELL, "0.0001", "50000.4");
         open("#BTC%2FUSDT");
 
         until(symbol, () -> text("#instrument-symbol"));
@@ -154,10 +155,10 @@ class MarketPageTest extends PageFixture
         }
         final String legend = text("#candles-legend");
 
-        gateway().trade("MSFT", 3, "170.09", 8, "BUY", OPEN_NS + MINUTE_NS + 1);
+        trade("MSFT", Side.BUY, "8", "170.09");
         until("170.09", () -> text("#instrument-last"));
         assertEquals(legend, text("#candles-legend"));
-        gateway().trade("MSFT", 4, "170.08", 8, "BUY", OPEN_NS + MINUTE_NS + 2);
+        trade("MSFT", Side.BUY, "8", "170.08");
         until("170.08", () -> text("#instrument-last"));
         assertEquals(legend, text("#candles-legend"));
         assertNothingFromElsewhereAndNoError();
@@ -177,9 +178,9 @@ class MarketPageTest extends PageFixture
                 window.tints.push(this.textContent + ' ' + frames[0].color);
                 return animate.call(this, frames, options);
             };""");
-        gateway().level("AAPL", ASK, "320.30", 150, 2);
+        order("AAPL", Side.SELL, "50", "320.30");
         until(List.of("150 var(--ask)"), () -> browser().executeScript("return window.tints"));
-        gateway().level("AAPL", BID, "320.14", 60, 2);
+        order("AAPL", Side.BUY, "35", "320.14");
         until(List.of("150 var(--ask)", "60 var(--bid)"), () -> browser().executeScript("return window.tints"));
     }
 
@@ -187,18 +188,18 @@ class MarketPageTest extends PageFixture
     void shouldAskOnceForEachThingHoweverManyTradesComeMeanwhile()
     {
         listAppleAndMicrosoft();
-        gateway().hold("interval=15m");
+        line.hold("interval=15m");
         open("#MSFT");
         until("Live", () -> text("#connection-state"));
         for (int i = 3; i < 100; i++)
         {
-            gateway().trade("MSFT", i, "170.05", i, "BUY", OPEN_NS + MINUTE_NS + i);
+            trade("MSFT", Side.BUY, Integer.toString(i), "170.05");
         }
         until("99", () -> text(".trade:first-child > span:nth-child(2)"));
-        gateway().hold(null);
+        line.hold(null);
         until(true, () -> attribute("[data-symbol=MSFT] polyline", "points").contains(" "));
 
-        final List<String> asked = gateway().asked().stream()
+        final List<String> asked = line.asked().stream()
             .filter(path -> !path.matches("/v1/(status|instruments.*)")).toList();
         assertEquals(asked.stream().distinct().toList(), asked);
         // The candles of the chart, and the last day of each symbol.
@@ -209,14 +210,14 @@ class MarketPageTest extends PageFixture
     void shouldAskAgainForAnswersThatAreCutOffAndNotSayThatItIsLiveMeanwhile()
     {
         listAppleAndMicrosoft();
-        gateway().cutOff("/v1/marketdata/");
+        line.cutOff("/v1/marketdata/");
         open("#MSFT");
         until("The line to the gateway is slow: some answers were cut off, and are asked for again.",
             () -> text("#notice-text"));
         assertEquals("Loading", text("#connection-state"));
         assertEquals("Loading the candles …", text("#candles-empty"));
 
-        gateway().cutOff(null);
+        line.cutOff(null);
         until("Live", () -> text("#connection-state"));
         assertEquals("14:31  O 170.05  H 170.05  L 170.05  C 170.05  V 7", text("#candles-legend"));
         assertEquals(2, displayed(".trade"));
@@ -231,26 +232,26 @@ class MarketPageTest extends PageFixture
         open("#MSFT");
         until("Live", () -> text("#connection-state"));
 
-        gateway().delayStreams(true);
+        line.delayStreams(true);
         until("Behind", () -> text("#connection-state"));
         assertTrue(text("#notice-text").matches("The line to the gateway is slow: prices come \\d+ s late\\."));
         assertEquals("true", attribute("body", "data-stale"));
 
         // It waits for one answer at a time: that to an earlier question would make the stream look faster.
         final String question = "{\"op\":\"subscribe\",\"channel\":\"status\",\"symbol\":\"MSFT\"}";
-        final long questions = gateway().timesReceived(question);
+        final long questions = line.timesReceived(question);
         final long polls = polls();
         until(true, () -> polls() > polls + 2);
-        assertEquals(questions, gateway().timesReceived(question));
+        assertEquals(questions, line.timesReceived(question));
 
-        gateway().delayStreams(false);
+        line.delayStreams(false);
         until("Live", () -> text("#connection-state"));
         assertEquals("false", attribute("body", "data-stale"));
     }
 
     private long polls()
     {
-        return gateway().asked().stream().filter("/v1/status"::equals).count();
+        return line.asked().stream().filter("/v1/status"::equals).count();
     }
 
     @Test
@@ -260,15 +261,16 @@ class MarketPageTest extends PageFixture
         open("#AAPL");
         until(List.of("320.14", "25", "25", "1"), () -> texts(".bids .level:first-child span"));
         final String subscribe = "{\"op\":\"subscribe\",\"channel\":\"book.l2\",\"depth\":100,\"symbol\":\"AAPL\"}";
-        assertEquals(1, gateway().timesReceived(subscribe));
+        assertEquals(1, line.timesReceived(subscribe));
 
-        gateway().skipNextSeq();
-        gateway().level("AAPL", BID, "320.20", 5, 1);
-        gateway().level("AAPL", BID, "320.10", 7, 1);
+        line.loseNextDelta();
+        order("AAPL", Side.BUY, "5", "320.20");
+        until(true, line::hasLostDelta);
+        order("AAPL", Side.BUY, "7", "320.10");
 
-        until(2L, () -> gateway().timesReceived(subscribe));
+        until(2L, () -> line.timesReceived(subscribe));
         until(List.of("320.20", "320.14", "320.10"), () -> texts(".bids .level:not(.vacant) .price"));
-        gateway().level("AAPL", BID, "320.21", 3, 1);
+        order("AAPL", Side.BUY, "3", "320.21");
         until("320.21", () -> text(".bids .level:first-child .price"));
     }
 
@@ -279,39 +281,41 @@ class MarketPageTest extends PageFixture
         open("#AAPL");
         until("Live", () -> text("#connection-state"));
 
-        gateway().state("CATCHING_UP");
+        line.state("CATCHING_UP");
         until("Catching up", () -> text("#connection-state"));
         until("true", () -> attribute("body", "data-stale"));
         until(4, () -> displayed(".stale-tag"));
         assertTrue(text("#notice-text").contains("catching up"), text("#notice-text"));
 
-        gateway().state("DISCONNECTED");
+        line.state("DISCONNECTED");
         until("Disconnected", () -> text("#connection-state"));
         assertTrue(text("#notice-text").contains("looking for another node"), text("#notice-text"));
 
-        gateway().state("LIVE");
+        line.state("LIVE");
         until("Live", () -> text("#connection-state"));
         until(0, () -> displayed(".stale-tag"));
         assertEquals("", text("#notice-text"));
     }
 
     @Test
-    void shouldReconnectByItselfAndShowWhatChangedMeanwhile() throws IOException
+    void shouldReconnectByItselfAndShowWhatChangedMeanwhile()
     {
         listAppleAndMicrosoft();
         open("#AAPL");
         until("Live", () -> text("#connection-state"));
         until("320.14", () -> text(".bids .level:first-child .price"));
 
-        gateway().stop();
+        line.close();
         until("Reconnecting", () -> text("#connection-state"));
         until("true", () -> attribute("body", "data-stale"));
         until(true, () -> text("#notice-text").contains("Next attempt in"));
         assertEquals("320.14", text(".bids .level:first-child .price"));
 
-        gateway().level("AAPL", BID, "320.25", 8, 2);
-        gateway().trade("AAPL", 901, "320.25", 3, "SELL", OPEN_NS + 4 * MINUTE_NS);
-        gateway().restart();
+        atMinute(4);
+        trade("AAPL", Side.SELL, "3", "320.25");
+        order("AAPL", Side.BUY, "5", "320.25");
+        order("AAPL", Side.BUY, "3", "320.25");
+        line.reopen();
         until("Live", () -> text("#connection-state"));
         until(List.of("320.25", "8", "8", "2"), () -> texts(".bids .level:first-child span"));
         until(List.of("▼320.25", "3", "14:34:00.000"), () -> texts(".trade:first-child > span"));
@@ -325,17 +329,18 @@ class MarketPageTest extends PageFixture
         open("#AAPL");
         until("320.14", () -> text(".bids .level:first-child .price"));
 
-        gateway().stop();
-        gateway().forget();
-        gateway().state("CATCHING_UP");
-        gateway().restart();
+        line.close();
+        startEmptyVenue();
+        line.state("CATCHING_UP");
+        line.reopen();
         until("Catching up", () -> text("#connection-state"));
         assertEquals(0, displayed(".toast"));
 
         listAppleAndMicrosoft();
-        gateway().level("AAPL", BID, "320.22", 6, 1);
-        gateway().trade("AAPL", 902, "320.22", 4, "SELL", OPEN_NS + 5 * MINUTE_NS);
-        gateway().state("LIVE");
+        atMinute(5);
+        trade("AAPL", Side.SELL, "4", "320.22");
+        order("AAPL", Side.BUY, "6", "320.22");
+        line.state("LIVE");
         until("Live", () -> text("#connection-state"));
         until(List.of("320.22", "6", "6", "1"), () -> texts(".bids .level:first-child span"));
         until(List.of("▼320.22", "4", "14:35:00.000"), () -> texts(".trade:first-child > span"));
@@ -375,7 +380,7 @@ class MarketPageTest extends PageFixture
     void shouldSearchAndChooseByTheKeyboard()
     {
         listAppleAndMicrosoft();
-        gateway().list("ORCL");
+        list("ORCL");
         open("");
         until("AAPL", () -> text("#instrument-symbol"));
 
@@ -408,7 +413,9 @@ class MarketPageTest extends PageFixture
         open("#AAPL");
         until("Live", () -> text("#connection-state"));
 
-        gateway().error("TOO_MANY_SUBSCRIPTIONS", "A connection may have 100 subscriptions; unsubscribe some.");
+        line.tell("""
+            {"type":"error","error":"TOO_MANY_SUBSCRIPTIONS",
+            "message":"A connection may have 100 subscriptions; unsubscribe some."}""");
 
         until("TOO_MANY_SUBSCRIPTIONS", () -> text(".toast strong"));
         until("A connection may have 100 subscriptions; unsubscribe some.", () -> text(".toast p"));

@@ -1,0 +1,149 @@
+package io.gavel.ops.page;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.MassCancel;
+import io.gavel.client.NewOrder;
+import io.gavel.gateway.Gateway;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.gateway.page.BrowserFixture;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.sandbox.Sandbox;
+import io.gavel.sandbox.crowd.Funding;
+import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+/** A browser, and a sandbox with a market data gateway. The line between them can fail. */
+abstract class PageFixture extends BrowserFixture
+{
+    private static final Instant OPEN = Instant.parse("2020-01-30T14:30:00Z");
+    private static final BigDecimal PLENTY = BigDecimal.valueOf(100_000_000);
+
+    Sandbox sandbox;
+    Line line;
+
+    @TempDir
+    private Path directory;
+    private Gateway gateway;
+    private GavelClient trader;
+    private long accountId;
+
+    @BeforeEach
+    void start() throws IOException
+    {
+        line = new Line(() -> URI.create(gateway.url()));
+        startEmptyVenue();
+    }
+
+    @AfterEach
+    void stop()
+    {
+        leavePage();
+        CloseHelper.closeAll(line, gateway, sandbox);
+    }
+
+    /** Puts a new venue and gateway behind the line. */
+    void startEmptyVenue() throws IOException
+    {
+        CloseHelper.closeAll(gateway, sandbox);
+        sandbox = Sandbox.start(OPEN, 0);
+        gateway = Gateway.launch(new GatewayContext().events(sandbox.events())
+            .set(GatewayContext.DATA_DIR, Files.createTempDirectory(directory, "gateway").toString())
+            .set(GatewayContext.REQUESTS_PER_SECOND, "0").conclude());
+        trader = GavelClient.connect(Funding.add(sandbox, "trader", List.of(), 0));
+        accountId = trader.accounts().join().get(0).accountId();
+        asset("USD", 2);
+    }
+
+    void asset(final String symbol, final int decimals)
+    {
+        done(sandbox.operator().addAsset(symbol, decimals));
+        done(sandbox.operator().deposit(accountId, symbol, PLENTY));
+    }
+
+    /** Lists a share that is traded for dollars by the cent. */
+    void list(final String symbol)
+    {
+        asset(symbol, 0);
+        done(sandbox.operator().addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+    }
+
+    /** The clock then shows 14:31, and MSFT has had the matches 1 and 2. */
+    void listAppleAndMicrosoft()
+    {
+        list("AAPL");
+        list("MSFT");
+        trade("MSFT", Side.SELL, "5", "170.00");
+        atMinute(1);
+        trade("MSFT", Side.BUY, "7", "170.05");
+        order("AAPL", Side.BUY, "25", "320.14");
+        order("AAPL", Side.SELL, "50", "320.30");
+        order("AAPL", Side.SELL, "50", "320.30");
+        order("MSFT", Side.BUY, "25", "170.00");
+        order("MSFT", Side.SELL, "30", "170.04");
+        order("MSFT", Side.SELL, "10", "170.04");
+        order("MSFT", Side.SELL, "60", "170.06");
+    }
+
+    /** Moves the clock to so many minutes after 14:30. */
+    void atMinute(final int minute)
+    {
+        sandbox.clock().advanceTo(OPEN.plus(Duration.ofMinutes(minute)));
+    }
+
+    /** Returns the order's id. */
+    long order(final String symbol, final Side side, final String quantity, final String price)
+    {
+        final ExecutionReport report = trader.placeOrder(
+            NewOrder.limit(symbol, side, new BigDecimal(quantity), new BigDecimal(price))
+                .account(accountId).timeInForce(TimeInForce.GTC)).join();
+        assertFalse(report.isRejected(), report::toString);
+        return report.orderId();
+    }
+
+    void cancel(final long orderId)
+    {
+        assertFalse(trader.cancelOrder(orderId).join().isRejected());
+    }
+
+    /** Empties the book first, so that the trade can have any price. */
+    void trade(final String symbol, final Side aggressor, final String quantity, final String price)
+    {
+        assertFalse(trader.massCancel(MassCancel.all().symbol(symbol)).join().isRejected());
+        order(symbol, Side.BUY == aggressor ? Side.SELL : Side.BUY, quantity, price);
+        order(symbol, aggressor, quantity, price);
+    }
+
+    static void done(final CompletableFuture<AdminReport> answer)
+    {
+        assertFalse(answer.join().isRejected(), () -> answer.join().toString());
+    }
+
+    /** Opens the page once the gateway has all that has happened. */
+    void open(final String hash)
+    {
+        final URI status = URI.create(gateway.url()).resolve("/v1/status");
+        await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(60)).until(() -> NodeStatus.json(status)
+            .filter(each -> "LIVE".equals(each.path("state").asText()))
+            .filter(each -> each.path("historyEventSeq").asLong() >= sandbox.eventSeq()).isPresent());
+        browser().get(line.url() + hash);
+    }
+}
