@@ -12,7 +12,7 @@ import io.gavel.ops.venue.Shares;
 import io.gavel.reference.FlowCommand;
 import io.gavel.sandbox.Actor;
 import io.gavel.sandbox.Sandbox;
-import io.gavel.sandbox.crowd.Funding;
+import io.gavel.sandbox.Trader;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
@@ -23,8 +23,8 @@ import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
@@ -38,7 +38,8 @@ public final class Playback implements Actor
     private static final BigDecimal CENT = new BigDecimal("0.01");
     private static final long FUNDS_MINOR = 1_000_000_000_000_000_000L;
 
-    private record Trader(GavelClient client, long accountId)
+    // Not Trader.client(), which keeps its reports.
+    private record Player(GavelClient client, long accountId)
     {
     }
 
@@ -48,7 +49,7 @@ public final class Playback implements Actor
 
     private final Recording recording;
     private final Map<String, Listing> listings = new LinkedHashMap<>();
-    private final Map<Side, Trader> traders = new EnumMap<>(Side.class);
+    private final Map<Side, Player> traders = new EnumMap<>(Side.class);
     // By the file's id. An order that has traded stays here until the file names it again.
     private final Map<String, Entered> entered = new HashMap<>();
     private final Map<RejectReason, Integer> refusals = new EnumMap<>(RejectReason.class);
@@ -106,11 +107,13 @@ public final class Playback implements Actor
         return listing;
     }
 
-    private Trader trader(final Sandbox sandbox, final String name, final Function<Listing, Asset> spent)
+    private Player trader(final Sandbox sandbox, final String name, final Function<Listing, Asset> spent)
     {
-        final List<Asset> assets = listings.values().stream().map(spent).toList();
-        final GavelClient client = GavelClient.connect(Funding.add(sandbox, name, assets, FUNDS_MINOR));
-        return new Trader(client, client.accounts().join().get(0).accountId());
+        final Map<String, BigDecimal> funds = new TreeMap<>();
+        listings.values().stream().map(spent).forEach(asset -> funds.put(asset.symbol(), asset.toDecimal(FUNDS_MINOR)));
+        final Trader trader = sandbox.trader(name, funds);
+        sandbox.outcomes().spare(name);
+        return new Player(GavelClient.connect(trader.context()), trader.accountId());
     }
 
     @Override
@@ -166,7 +169,7 @@ public final class Playback implements Actor
 
     private RejectReason enter(final FlowCommand command, final Listing listing)
     {
-        final Trader trader = traders.get(command.side());
+        final Player trader = traders.get(command.side());
         final ExecutionReport report = trader.client.placeOrder(
             NewOrder.limit(listing.symbol(), command.side(), quantity(command, listing), price(command, listing))
                 .account(trader.accountId).timeInForce(command.tif())).join();

@@ -2,7 +2,6 @@ package io.gavel.ops.page;
 
 import io.gavel.client.AdminReport;
 import io.gavel.client.ExecutionReport;
-import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.gateway.Gateway;
@@ -10,7 +9,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.page.BrowserFixture;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.sandbox.Sandbox;
-import io.gavel.sandbox.crowd.Funding;
+import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import org.agrona.CloseHelper;
@@ -25,7 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import static org.awaitility.Awaitility.await;
@@ -43,8 +42,7 @@ abstract class PageFixture extends BrowserFixture
     @TempDir
     private Path directory;
     private Gateway gateway;
-    private GavelClient trader;
-    private long accountId;
+    private Trader trader;
 
     @BeforeEach
     void start() throws IOException
@@ -68,15 +66,14 @@ abstract class PageFixture extends BrowserFixture
         gateway = Gateway.launch(new GatewayContext().events(sandbox.events())
             .set(GatewayContext.DATA_DIR, Files.createTempDirectory(directory, "gateway").toString())
             .set(GatewayContext.REQUESTS_PER_SECOND, "0").conclude());
-        trader = GavelClient.connect(Funding.add(sandbox, "trader", List.of(), 0));
-        accountId = trader.accounts().join().get(0).accountId();
+        trader = sandbox.trader("alice", Map.of());
         asset("USD", 2);
     }
 
     void asset(final String symbol, final int decimals)
     {
         done(sandbox.operator().addAsset(symbol, decimals));
-        done(sandbox.operator().deposit(accountId, symbol, PLENTY));
+        done(sandbox.operator().deposit(trader.accountId(), symbol, PLENTY));
     }
 
     /** Lists a share that is traded for dollars by the cent. */
@@ -112,22 +109,22 @@ abstract class PageFixture extends BrowserFixture
     /** Returns the order's id. */
     long order(final String symbol, final Side side, final String quantity, final String price)
     {
-        final ExecutionReport report = trader.placeOrder(
+        final ExecutionReport report = trader.place(
             NewOrder.limit(symbol, side, new BigDecimal(quantity), new BigDecimal(price))
-                .account(accountId).timeInForce(TimeInForce.GTC)).join();
+                .timeInForce(TimeInForce.GTC)).join();
         assertFalse(report.isRejected(), report::toString);
         return report.orderId();
     }
 
     void cancel(final long orderId)
     {
-        assertFalse(trader.cancelOrder(orderId).join().isRejected());
+        assertFalse(trader.client().cancelOrder(orderId).join().isRejected());
     }
 
     /** Empties the book first, so that the trade can have any price. */
     void trade(final String symbol, final Side aggressor, final String quantity, final String price)
     {
-        assertFalse(trader.massCancel(MassCancel.all().symbol(symbol)).join().isRejected());
+        assertFalse(trader.client().massCancel(MassCancel.all().symbol(symbol)).join().isRejected());
         order(symbol, Side.BUY == aggressor ? Side.SELL : Side.BUY, quantity, price);
         order(symbol, aggressor, quantity, price);
     }

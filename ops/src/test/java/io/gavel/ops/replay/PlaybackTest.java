@@ -14,12 +14,10 @@ import io.gavel.reference.FlowGenerator;
 import io.gavel.reference.FlowShape;
 import io.gavel.reference.ReferenceMatcher;
 import io.gavel.sandbox.Sandbox;
-import io.gavel.sandbox.crowd.Funding;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import io.gavel.venue.Listing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,7 +48,6 @@ class PlaybackTest
 
     @TempDir
     private Path directory;
-    private final List<ExecutionReport> fills = new CopyOnWriteArrayList<>();
 
     @Test
     void shouldEndTheRealMorningWithItsRecordedBook() throws Exception
@@ -128,9 +124,9 @@ class PlaybackTest
             place(sandbox, NewOrder.limit("AAPL", side, 1, RecordedMorning.MONEY.toDecimal(price)));
 
             sandbox.clock().advance(Duration.ofNanos(fillNs - joinNs - 1));
-            assertEquals(List.of(), fills);
+            assertEquals(List.of(), fillPrices(sandbox));
             sandbox.clock().advance(Duration.ofNanos(1));
-            assertEquals(List.of(price / CENT), fills.stream().map(ExecutionReport::lastPxTicks).toList());
+            assertEquals(List.of(price / CENT), fillPrices(sandbox));
         }
     }
 
@@ -246,20 +242,15 @@ class PlaybackTest
             directory.resolve("flow.csv"), lines.collect(Collectors.joining("\n", FlowCommand.HEADER + "\n", "")));
     }
 
-    private void place(final Sandbox sandbox, final NewOrder order)
+    private static void place(final Sandbox sandbox, final NewOrder order)
     {
-        final Listing listing = sandbox.operatorClient().instrument("AAPL");
-        final GavelClient user = GavelClient.connect(
-            Funding.add(sandbox, "user", List.of(listing.base(), listing.quote()), 1_000_000_000_000L)
-                .executionListener(report ->
-                {
-                    if (ExecType.TRADE == report.execType())
-                    {
-                        fills.add(report);
-                    }
-                }));
-        order.account(user.accounts().join().get(0).accountId()).timeInForce(TimeInForce.GTC);
-        assertFalse(user.placeOrder(order).join().isRejected());
+        assertFalse(sandbox.trader("user").place(order.timeInForce(TimeInForce.GTC)).join().isRejected());
+    }
+
+    private static List<Long> fillPrices(final Sandbox sandbox)
+    {
+        return sandbox.trader("user").reports().stream().filter(report -> ExecType.TRADE == report.execType())
+            .map(ExecutionReport::lastPxTicks).toList();
     }
 
     private static List<ItchMessage> messages(final Path file) throws IOException

@@ -9,8 +9,8 @@ import io.gavel.client.TradingStates;
 import io.gavel.engine.Limits;
 import io.gavel.sandbox.Actor;
 import io.gavel.sandbox.Sandbox;
+import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
-import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.agrona.CloseHelper;
 
@@ -115,8 +115,8 @@ public final class Crowd implements Actor, AutoCloseable
      *
      * @param rate   commands a second of the venue's time.
      * @param prices at which the instruments begin, by symbol.
-     * @throws IllegalArgumentException as the constructor does; nothing was added then.
-     * @throws IllegalStateException    where the sandbox has a crowd already.
+     * @throws IllegalArgumentException as the constructor does, or where the sandbox has a crowd already. Nothing was
+     *                                  added then.
      */
     public static Crowd join(
         final Sandbox sandbox, final long seed, final int rate, final Map<String, BigDecimal> prices)
@@ -124,7 +124,7 @@ public final class Crowd implements Actor, AutoCloseable
         check(rate, prices.size());
         final Random seeds = new Random(seed);
         final List<FairValue> values = new ArrayList<>();
-        final List<Asset> assets = new ArrayList<>();
+        final Map<String, BigDecimal> funds = new TreeMap<>();
         // Sorted, because the order of a map may differ from one JVM to the next.
         new TreeMap<>(prices).forEach((symbol, price) ->
         {
@@ -136,14 +136,16 @@ public final class Crowd implements Actor, AutoCloseable
                     listing.tick().toPlainString() + " to " + highest.toPlainString());
             }
             values.add(new FairValue(symbol, price, seeds.nextLong()));
-            assets.addAll(List.of(listing.base(), listing.quote()));
+            Stream.of(listing.base(), listing.quote())
+                .forEach(asset -> funds.put(asset.symbol(), asset.toDecimal(FUNDS_MINOR)));
         });
 
         final List<Logon> logons = new ArrayList<>();
         for (final String name : names(PAIRS))
         {
-            final GavelClient.Context context = Funding.add(sandbox, "crowd-" + name, assets, FUNDS_MINOR);
-            logons.add(listener -> GavelClient.connect(context.executionListener(listener)));
+            final Trader trader = sandbox.trader("crowd-" + name, funds);
+            sandbox.outcomes().spare(trader.name());
+            logons.add(listener -> GavelClient.connect(trader.context().executionListener(listener)));
         }
         final Crowd crowd =
             new Crowd(seeds.nextLong(), rate, values, logons.subList(0, PAIRS), logons.subList(PAIRS, 2 * PAIRS));
@@ -189,7 +191,7 @@ public final class Crowd implements Actor, AutoCloseable
      *
      * @param nowNs   the venue's time.
      * @param untilNs to where the clock is being moved; nowNs where it just runs. The farther that is, the rarer are
-     *                the rounds, so that a day passes in a few hundred. Each phase still has one.
+     *                the rounds, so that a day passes in a few hundred.
      * @return when the next round is due.
      */
     @Override
@@ -205,9 +207,7 @@ public final class Crowd implements Actor, AutoCloseable
         members.subList(makers.size(), members.size()).forEach(this::send);
 
         final long sent = open.isEmpty() ? IDLE_COMMANDS : commands.get() - commandsBefore;
-        final long phaseLeftNs = outlooks.stream().mapToLong(each -> each.phaseLeftNs(nowNs)).min().orElseThrow();
-        final long paceNs = TimeUnit.SECONDS.toNanos(sent) / rate;
-        return nowNs + Math.min(phaseLeftNs, Math.max(paceNs, (untilNs - nowNs) / STRIDES));
+        return nowNs + Math.max(TimeUnit.SECONDS.toNanos(sent) / rate, (untilNs - nowNs) / STRIDES);
     }
 
     private List<Outlook> look(final long nowNs)

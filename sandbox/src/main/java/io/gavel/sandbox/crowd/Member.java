@@ -17,7 +17,6 @@ final class Member
     private final GavelClient client;
     private final long accountId;
     private final List<Function<GavelClient, CompletableFuture<ExecutionReport>>> planned = new ArrayList<>();
-    private long orders;
 
     Member(final GavelClient client, final long accountId)
     {
@@ -37,9 +36,7 @@ final class Member
 
     void plan(final NewOrder order)
     {
-        // The SDK's own ids come from the time of day, and would reach the business hash.
-        order.clOrdId("crowd-" + ++orders).account(accountId)
-            .selfTradePrevention(SelfTradePrevention.CANCEL_RESTING, SelfTradeScope.PARTICIPANT);
+        order.account(accountId).selfTradePrevention(SelfTradePrevention.CANCEL_RESTING, SelfTradeScope.PARTICIPANT);
         plan(each -> each.placeOrder(order));
     }
 

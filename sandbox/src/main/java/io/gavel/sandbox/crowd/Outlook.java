@@ -116,12 +116,6 @@ final class Outlook
         return TradingPhase.CONTINUOUS == state.phase();
     }
 
-    /** Until its phase changes; {@link Long#MAX_VALUE} where no change is due. */
-    long phaseLeftNs(final long nowNs)
-    {
-        return null != state && state.phaseUntilNs() > nowNs ? state.phaseUntilNs() - nowNs : Long.MAX_VALUE;
-    }
-
     double fairTicks()
     {
         return fairTicks;

@@ -19,7 +19,6 @@ final class Takers
     private static final double ERROR_STEPS = 2;
     private static final double REACH_STEPS = 3;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long AUCTION_WAIT_MAX_NS = TimeUnit.HOURS.toNanos(1);
 
     private final Random random;
     private final int perRound;
@@ -58,9 +57,8 @@ final class Takers
     private NewOrder value(final Outlook outlook, final double midTicks, final long nowNs)
     {
         final double estimate = outlook.fairTicks() + ERROR_STEPS * outlook.stepTicks() * random.nextGaussian();
-        final long auctionNs = outlook.isContinuous() ? 0 : Math.min(AUCTION_WAIT_MAX_NS, outlook.phaseLeftNs(nowNs));
         return limit(outlook, estimate > midTicks ? Side.BUY : Side.SELL, estimate).timeInForce(TimeInForce.GTD)
-            .expireTime(Instant.EPOCH.plusNanos(nowNs + auctionNs + PATIENCE_NS / perRound));
+            .expireTime(Instant.EPOCH.plusNanos(nowNs + PATIENCE_NS / perRound));
     }
 
     private NewOrder immediate(final Outlook outlook, final Side side, final double midTicks)

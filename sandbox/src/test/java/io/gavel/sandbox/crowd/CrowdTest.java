@@ -13,7 +13,6 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.Liquidity;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import io.gavel.venue.Listing;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,11 +20,11 @@ import org.junit.jupiter.api.Timeout;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -40,7 +39,6 @@ class CrowdTest
     private static final int RATE = 50;
 
     private final Sandbox sandbox = listed();
-    private final List<ExecutionReport> reports = Collections.synchronizedList(new ArrayList<>());
 
     @AfterEach
     void close()
@@ -77,17 +75,17 @@ class CrowdTest
     }
 
     @Test
-    void shouldRaiseItsPricesAfterALargeBuy()
+    void shouldLowerItsPricesAfterALargeSale()
     {
         Crowd.join(sandbox, 1, RATE, AAPL);
         try (Sandbox undisturbed = listed())
         {
             Crowd.join(undisturbed, 1, RATE, AAPL);
-            place(sandbox, NewOrder.market("AAPL", Side.BUY, 9_000));
+            place(sandbox, NewOrder.market("AAPL", Side.SELL, 9_000));
             sandbox.clock().advance(Duration.ofSeconds(2));
             undisturbed.clock().advance(Duration.ofSeconds(2));
 
-            assertTrue(state().lastPriceTicks() > state(undisturbed).lastPriceTicks() + 15, state().toString());
+            assertTrue(state().lastPriceTicks() < state(undisturbed).lastPriceTicks() - 15, state().toString());
         }
     }
 
@@ -101,7 +99,7 @@ class CrowdTest
 
         sandbox.clock().advance(Duration.ofHours(12));
 
-        final List<ExecutionReport> fills = reports.stream()
+        final List<ExecutionReport> fills = sandbox.trader("user").reports().stream()
             .filter(each -> ExecType.TRADE == each.execType() && 0 == each.leavesQtyLots()).toList();
         assertEquals(List.of(Liquidity.AUCTION, Liquidity.AUCTION),
             fills.stream().map(ExecutionReport::liquidity).toList());
@@ -170,6 +168,9 @@ class CrowdTest
         assertRefused("price 1E+30 of AAPL", RATE, Map.of("AAPL", new BigDecimal("1E+30")));
         assertRefused("NONE", RATE, Map.of("NONE", BigDecimal.ONE));
         assertEquals(hash, sandbox.businessHash());
+
+        Crowd.join(sandbox, 1, RATE, AAPL);
+        assertRefused("crowd-maker1", RATE, AAPL);
     }
 
     private void assertRefused(final String text, final int rate, final Map<String, BigDecimal> prices)
@@ -179,7 +180,7 @@ class CrowdTest
         assertTrue(message.contains(text), message);
     }
 
-    private long hashAfterAnHour(final long seed)
+    private static long hashAfterAnHour(final long seed)
     {
         try (Sandbox other = listed())
         {
@@ -191,24 +192,20 @@ class CrowdTest
         }
     }
 
-    private void place(final Sandbox venue, final NewOrder... orders)
+    private static void place(final Sandbox venue, final NewOrder... orders)
     {
-        final Listing listing = venue.operatorClient().instrument("AAPL");
-        final GavelClient user = GavelClient.connect(
-            Funding.add(venue, "user", List.of(listing.base(), listing.quote()), 1_000_000_000_000L)
-                .executionListener(reports::add));
         for (final NewOrder order : orders)
         {
-            assertFalse(user.placeOrder(order.account(user.accounts().join().get(0).accountId())).join().isRejected());
+            assertFalse(venue.trader("user").place(order).join().isRejected());
         }
     }
 
-    /** The prices of the makers' orders. They have the first two accounts. */
+    /** The prices of the makers' orders. */
     private List<Long> quotes(final Side side)
     {
         final GavelClient operator = sandbox.operatorClient();
-        return operator.accounts().join().stream().limit(2)
-            .flatMap(account -> operator.openOrders(account.accountId()).join().stream())
+        return Stream.of("crowd-maker1", "crowd-maker2")
+            .flatMap(name -> operator.openOrders(sandbox.trader(name).accountId()).join().stream())
             .filter(order -> order.side() == side).map(OpenOrder::priceTicks).toList();
     }
 
