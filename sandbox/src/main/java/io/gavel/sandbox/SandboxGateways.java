@@ -17,14 +17,13 @@ import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.venue.ProcessDirectory;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,8 +31,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -52,10 +52,13 @@ public final class SandboxGateways implements AutoCloseable
 
     private final Sandbox sandbox;
     private final Settings settings;
-    private final Path directory;
+    private final ProcessDirectory directory;
     private final Path fixDirectory;
+    // Of late answers. One that outlived the gateways would keep them in memory.
+    private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
     private Gateway marketData;
     private volatile ClientGateway trading;
+    private boolean isClosed;
 
     /** How the gateways listen. */
     public static final class Settings
@@ -74,8 +77,8 @@ public final class SandboxGateways implements AutoCloseable
     {
         this.sandbox = sandbox;
         this.settings = settings;
-        directory = Files.createTempDirectory("gavel-sandbox-");
-        fixDirectory = settings.fixDirectory == null ? directory.resolve("fix") : settings.fixDirectory;
+        directory = ProcessDirectory.create(Path.of(System.getProperty("java.io.tmpdir")), "gavel-sandbox-");
+        fixDirectory = settings.fixDirectory == null ? directory.path().resolve("fix") : settings.fixDirectory;
         try
         {
             marketData = launchMarketData();
@@ -116,7 +119,7 @@ public final class SandboxGateways implements AutoCloseable
     {
         return Gateway.launch(new GatewayContext()
             .events(new FollowedEvents(sandbox, "the market data gateway"))
-            .set(GatewayContext.DATA_DIR, directory.resolve("market-data").toString())
+            .set(GatewayContext.DATA_DIR, directory.path().resolve("market-data").toString())
             .set(GatewayContext.REQUESTS_PER_SECOND, "0")
             .set(GatewayContext.MESSAGES_PER_SECOND, "0")
             .conclude());
@@ -131,7 +134,7 @@ public final class SandboxGateways implements AutoCloseable
         final ClientGateway.Settings gateway = new ClientGateway.Settings();
         gateway.embedded = new Embedded();
         gateway.logon = sandbox.context(PARTICIPANT);
-        gateway.directory = directory.resolve("trading");
+        gateway.directory = directory.path().resolve("trading");
         gateway.masterKey = MASTER_KEY;
         gateway.marketData = URI.create(marketData.url());
         gateway.port = settings.port;
@@ -222,9 +225,18 @@ public final class SandboxGateways implements AutoCloseable
 
     /** Ends both, and removes their files. */
     @Override
-    public void close()
+    public synchronized void close()
     {
-        CloseHelper.closeAll(trading, marketData, () -> IoUtil.delete(directory.toFile(), false));
+        if (!isClosed)
+        {
+            isClosed = true;
+            CloseHelper.closeAll(trading, marketData, this::endTimers, directory);
+        }
+    }
+
+    private void endTimers()
+    {
+        timers.forEach(timer -> timer.complete(null));
     }
 
     /** The sandbox as the client gateway sees it. It brings about the outcomes that lie between client and venue. */
@@ -277,8 +289,10 @@ public final class SandboxGateways implements AutoCloseable
 
         private <T> CompletableFuture<T> late(final CompletableFuture<T> answer, final Duration delay)
         {
-            final Executor later = CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS);
-            return answer.handleAsync((value, failure) -> answer, later).thenCompose(done -> done);
+            final CompletableFuture<Void> timer = new CompletableFuture<>();
+            timers.add(timer);
+            return timer.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS)
+                .thenRun(() -> timers.remove(timer)).thenCompose(over -> answer);
         }
     }
 }

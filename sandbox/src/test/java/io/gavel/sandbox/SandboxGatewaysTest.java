@@ -1,8 +1,6 @@
 package io.gavel.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.client.GavelOperator;
-import io.gavel.schema.Role;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.fix.FixClient;
 import org.agrona.CloseHelper;
@@ -15,7 +13,7 @@ import quickfix.SessionID;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -44,19 +42,15 @@ class SandboxGatewaysTest
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String FIX_ORDER = "35=D|11=first|55=AAPL|54=1|38=10|40=2|44=300|60=now";
 
-    private final Sandbox sandbox = Sandbox.start();
+    private Sandbox sandbox = Sandbox.start();
     private SandboxGateways gateways;
     private Access alice;
 
     @BeforeEach
     void start()
     {
-        final GavelOperator operator = sandbox.operator();
-        operator.addAsset("USD", 4).join();
-        operator.addAsset("AAPL", 0).join();
-        operator.addInstrument("AAPL", "AAPL", "USD", new BigDecimal("0.01"), BigDecimal.ONE).join();
-        final long id = operator.addParticipant("alice", Sandbox.PASSWORD.toCharArray(), Role.TRADER).join().resultId();
-        operator.deposit(operator.addAccount((int)id).join().resultId(), "USD", new BigDecimal(100_000)).join();
+        sandbox.list(Market.of("AAPL"));
+        sandbox.trader("alice");
         gateways = SandboxGateways.start(sandbox);
         alice = gateways.access("alice");
     }
@@ -187,12 +181,35 @@ class SandboxGatewaysTest
     @Test
     void shouldGiveEachTraderOneKeyAndRefuseOthers()
     {
-        sandbox.operator().addParticipant("ALICE.2", Sandbox.PASSWORD.toCharArray(), Role.TRADER).join();
+        sandbox.trader("-bob");
 
         assertEquals(alice, gateways.access("alice"));
-        assertNotEquals(alice.apiKey(), gateways.access("ALICE.2").apiKey());
+        assertNotEquals(alice.apiKey(), gateways.access("-bob").apiKey());
+        assertEquals("ALICE TRADER." + sandbox.trader("-bob").participantId(),
+            alice.fixCompId() + " " + gateways.access("-bob").fixCompId());
         assertEquals("there is no trader 'operator'",
             assertThrows(IllegalArgumentException.class, () -> gateways.access("operator")).getMessage());
+    }
+
+    @Test
+    void shouldLetGoOfTheirSandboxOnceClosed() throws IOException
+    {
+        sandbox.outcomes().next(Outcome.lateAnswer(Duration.ofHours(1)));
+        order("first");
+        await().atMost(PATIENCE).until(() -> get("/v2/orders").size() == 1);
+        get("/api/v3/depth?symbol=AAPLUSD");
+        final WeakReference<Sandbox> closed = new WeakReference<>(sandbox);
+
+        close();
+        gateways = null;
+        sandbox = null;
+
+        // Less than the half minute after which a gateway reads its keys again.
+        await().atMost(Duration.ofSeconds(20)).until(() ->
+        {
+            System.gc();
+            return closed.get() == null;
+        });
     }
 
     @Test

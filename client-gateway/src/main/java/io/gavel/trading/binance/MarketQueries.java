@@ -35,9 +35,14 @@ final class MarketQueries
 
     final Clock clock;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final URI gateway;
     private final Symbols symbols;
+
+    /** Made at first use, as it loads all of TLS. Gateways share it, as Java 17 can't close one. */
+    private static final class Http
+    {
+        static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
 
     /** The gateway's address is null where there is none. */
     MarketQueries(final URI gateway, final Symbols symbols, final Clock clock)
@@ -180,7 +185,7 @@ final class MarketQueries
     private CompletableFuture<JsonNode> get(final String path)
     {
         final HttpRequest request = HttpRequest.newBuilder(Upstream.address(gateway, path)).timeout(TIMEOUT).build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).handle((answer, failure) ->
+        return Http.CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString()).handle((answer, failure) ->
         {
             if (null != failure || 200 != answer.statusCode())
             {

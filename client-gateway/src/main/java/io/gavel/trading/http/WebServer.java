@@ -141,6 +141,8 @@ public final class WebServer implements AutoCloseable
     {
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
+        // Its thread would keep a server that has ended, and the JVM, for five seconds.
+        config.startup.startupWatcherEnabled = false;
         config.http.prefer405over404 = true;
         config.http.asyncTimeout = 0;
         config.http.compressionStrategy = CompressionStrategy.NONE;

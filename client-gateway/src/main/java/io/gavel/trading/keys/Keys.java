@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -24,7 +23,7 @@ import java.util.stream.Collectors;
 public final class Keys implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Keys.class.getName());
-    private static final Executor LATER = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS, Runnable::run);
+    private static final long REFRESH_SECONDS = 30;
     private static final int EVERYBODY = -1;
 
     private final GavelClient client;
@@ -35,6 +34,7 @@ public final class Keys implements AutoCloseable
     // One at a time, so that an older answer can't bring a revoked key back.
     private final Coalesced<Void> loads = new Coalesced<>(this::load);
     private volatile boolean isClosed;
+    private CompletableFuture<Void> timer;
 
     /** A key as callers hold it, and as the venue has it now. They differ after a rotation of the master key. */
     private record Entry(Key held, Key current)
@@ -47,7 +47,7 @@ public final class Keys implements AutoCloseable
         this.clock = clock;
         client = gateway;
         this.masterKey = masterKey;
-        LATER.execute(this::refreshNowAndThen);
+        refreshLater();
     }
 
     /** Null where there is none. It is the same object for as long as the key is not revoked. */
@@ -153,6 +153,15 @@ public final class Keys implements AutoCloseable
         return refresh(EVERYBODY);
     }
 
+    private synchronized void refreshLater()
+    {
+        if (!isClosed)
+        {
+            timer = new CompletableFuture<Void>().completeOnTimeout(null, REFRESH_SECONDS, TimeUnit.SECONDS);
+            timer.thenRun(this::refreshNowAndThen);
+        }
+    }
+
     private void refreshNowAndThen()
     {
         if (!isClosed)
@@ -163,7 +172,7 @@ public final class Keys implements AutoCloseable
                 {
                     LOGGER.log(System.Logger.Level.WARNING, "the API keys could not be read again: " + failure);
                 }
-                LATER.execute(this::refreshNowAndThen);
+                refreshLater();
             });
         }
     }
@@ -204,8 +213,10 @@ public final class Keys implements AutoCloseable
     }
 
     @Override
-    public void close()
+    public synchronized void close()
     {
         isClosed = true;
+        // It would keep the whole gateway in memory until it runs out.
+        timer.complete(null);
     }
 }

@@ -10,6 +10,7 @@ import io.gavel.ops.replay.Recording;
 import io.gavel.ops.yaml.YamlFile;
 import io.gavel.sandbox.VenueClock;
 import io.gavel.sandbox.crowd.Crowd;
+import io.gavel.trading.http.WebServer;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,8 +22,11 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -86,6 +90,9 @@ public final class SandboxCommand extends GavelCommand
     public Integer call() throws IOException, InterruptedException
     {
         checkOptions();
+        final Thread preloader = new Thread(this::preload, "preload");
+        preloader.setDaemon(true);
+        preloader.start();
         final Scenario scenario = new Scenario(
             market(), recording(), time, seed, Objects.requireNonNullElse(rate, RATE), speed.doubleValue(), trader);
         final SandboxServer server = new SandboxServer(scenario, port, fixPort);
@@ -124,6 +131,20 @@ public final class SandboxCommand extends GavelCommand
         {
             throw output.wrongArgument(
                 replay == null ? "--stock needs --replay" : "a replay has no crowd, and no --rate");
+        }
+    }
+
+    /** Loads the gateways' largest libraries on another core, while this thread sets the venue up. */
+    private void preload()
+    {
+        try
+        {
+            DriverManager.getConnection("jdbc:sqlite::memory:").close();
+            new WebServer(new WebServer.Settings(), keyId -> null, requests -> List.of()).close();
+        }
+        catch (final SQLException | IOException e)
+        {
+            output.progress("the start may be slow: " + Errors.describe(e));
         }
     }
 

@@ -3,13 +3,13 @@ package io.gavel.ops.sandbox;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.sandbox.SandboxGateways;
+import io.gavel.venue.ProcessDirectory;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -20,7 +20,8 @@ final class SandboxServer implements AutoCloseable
 {
     private final Scenario scenario;
     private final SandboxGateways.Settings settings = new SandboxGateways.Settings();
-    private final Path directory = Files.createTempDirectory("gavel-sandbox-");
+    private final ProcessDirectory directory =
+        ProcessDirectory.create(Path.of(System.getProperty("java.io.tmpdir")), "gavel-sandbox-");
     // One call steers at a time, and none of them holds up a thread of the gateway.
     private final ExecutorService steering = Executors.newSingleThreadExecutor(task -> new Thread(task, "steering"));
     private ServedSandbox current;
@@ -35,7 +36,7 @@ final class SandboxServer implements AutoCloseable
         this.scenario = scenario;
         settings.port = port;
         settings.fixPort = fixPort;
-        settings.fixDirectory = directory.resolve("fix");
+        settings.fixDirectory = directory.path().resolve("fix");
         settings.dialects = requests -> List.of(new SandboxRoutes(this, requests, steering));
         try
         {
@@ -101,7 +102,7 @@ final class SandboxServer implements AutoCloseable
         if (!isClosed)
         {
             isClosed = true;
-            CloseHelper.closeAll(current, retired, steering::shutdown, () -> IoUtil.delete(directory.toFile(), false));
+            CloseHelper.closeAll(current, retired, steering::shutdown, directory);
         }
     }
 }
