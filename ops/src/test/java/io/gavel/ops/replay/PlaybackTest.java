@@ -79,7 +79,7 @@ class PlaybackTest
     }
 
     @ParameterizedTest
-    @CsvSource({"BUY,600", "SELL,1200", "BUY,2500", "SELL,4000"})
+    @CsvSource({"SELL,600", "BUY,2600", "BUY,4200", "SELL,7000"})
     void shouldFillAnOrderInTheRealMorningExactlyWhenTheQueueBeforeItIsGone(final Side side, final int messages)
         throws Exception
     {

@@ -39,7 +39,8 @@ public final class Crowd implements Actor, AutoCloseable
     public static final int INSTRUMENTS_MAX = 100;
 
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
-    private static final int RATE_PER_TAKER = 200;
+    // A round awaits several answers in turn. So a high rate comes from larger rounds, not from more of them.
+    private static final int ROUNDS_A_SECOND = 10;
     // A round in which nothing is sent takes as long as one of so many commands.
     private static final int IDLE_COMMANDS = 10;
     private static final int STRIDES = 32;
@@ -90,7 +91,7 @@ public final class Crowd implements Actor, AutoCloseable
         this.rate = rate;
         this.values = List.copyOf(values);
         random = new Random(seed);
-        takers = new Takers(random, 2 + rate / values.size() / RATE_PER_TAKER);
+        takers = new Takers(random, Math.max(2, rate / values.size() / ROUNDS_A_SECOND));
         try
         {
             for (final Logon logon : makerLogons)

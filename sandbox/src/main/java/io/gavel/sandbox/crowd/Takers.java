@@ -18,12 +18,12 @@ final class Takers
     private static final double MARKET_ORDER_SHARE = 0.1;
     private static final double ERROR_STEPS = 2;
     private static final double REACH_STEPS = 3;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Random random;
     private final int perRound;
 
-    /** @param perRound orders for each instrument. The more there are, the smaller and the more impatient is each. */
+    /** @param perRound orders for each instrument. The more there are, the smaller is each. */
     Takers(final Random random, final int perRound)
     {
         this.random = random;
@@ -58,7 +58,7 @@ final class Takers
     {
         final double estimate = outlook.fairTicks() + ERROR_STEPS * outlook.stepTicks() * random.nextGaussian();
         return limit(outlook, estimate > midTicks ? Side.BUY : Side.SELL, estimate).timeInForce(TimeInForce.GTD)
-            .expireTime(Instant.EPOCH.plusNanos(nowNs + PATIENCE_NS / perRound));
+            .expireTime(Instant.EPOCH.plusNanos(nowNs + PATIENCE_NS));
     }
 
     private NewOrder immediate(final Outlook outlook, final Side side, final double midTicks)
