@@ -123,7 +123,7 @@ public abstract class BrowserFixture
 
     protected static <T> void until(final T expected, final Callable<T> actual)
     {
-        await().atMost(30, SECONDS).ignoreException(StaleElementReferenceException.class)
+        await().atMost(30, SECONDS).pollDelay(0, SECONDS).ignoreException(StaleElementReferenceException.class)
             .untilAsserted(() -> assertEquals(expected, actual.call()));
     }
 
