@@ -75,7 +75,7 @@ record Placing(TradingService service, int participantId, long accountId, OrderR
             throw rejected(RejectReason.DUPLICATE_CL_ORD_ID);
         }
         order.reuseClOrdIdOf(closed.orderId());
-        return send().thenCompose(answer -> onAnswer(answer, false));
+        return send().thenCompose(service::delivered).thenCompose(answer -> onAnswer(answer, false));
     }
 
     private CompletableFuture<Optional<Holder>> holder()

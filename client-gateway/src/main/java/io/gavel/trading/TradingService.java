@@ -65,7 +65,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -453,13 +452,13 @@ public final class TradingService implements AutoCloseable
     {
         // It names what is missing before anything is looked up.
         request.toNewOrder();
-        return newOrder(participantId, () -> send(participantId, request));
+        return send(participantId, request);
     }
 
-    /** Every new order passes here, whatever its protocol, so that an embedded venue can step in. */
-    public <T> CompletableFuture<T> newOrder(final int participantId, final Supplier<CompletableFuture<T>> placing)
+    /** The answer to every new order passes here, whatever its protocol, so that an embedded venue can step in. */
+    public <T extends Report> CompletableFuture<T> delivered(final T answer)
     {
-        return embedded == null ? placing.get() : embedded.onOrder(participantId, placing);
+        return embedded == null ? completedFuture(answer) : embedded.onAnswer(answer);
     }
 
     private CompletableFuture<Placed> send(final int participantId, final OrderRequest request)
@@ -471,7 +470,8 @@ public final class TradingService implements AutoCloseable
             .thenCompose(instrument -> accountId(participantId, request.accountId).thenApply(id -> new Placing(
                 this, participantId, id, request, request.toNewOrder(instrument, knowsConditions()), deadline)));
         final CompletableFuture<ExecutionReport> sent = placing.thenCompose(Placing::send);
-        return (placing.isDone() ? sent : link.underWay(sent)).thenCompose(answer -> placing.join().onAnswer(answer))
+        return (placing.isDone() ? sent : link.underWay(sent)).thenCompose(this::delivered)
+            .thenCompose(answer -> placing.join().onAnswer(answer))
             .thenCompose(placed -> updates.near(placed.acceptance().eventSeq()).thenApply(near -> placed));
     }
 

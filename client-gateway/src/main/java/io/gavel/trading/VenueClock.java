@@ -20,11 +20,6 @@ final class VenueClock
     // Log time less System.nanoTime().
     private final AtomicLong offsetNs;
 
-    VenueClock(final Clock own)
-    {
-        this(own, true);
-    }
-
     /** A log whose time is not steady stands still or jumps, as that of an embedded venue does. */
     VenueClock(final Clock own, final boolean isLogSteady)
     {

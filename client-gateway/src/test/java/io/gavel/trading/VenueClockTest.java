@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class VenueClockTest
 {
-    private final VenueClock clock = new VenueClock(Clock.systemUTC());
+    private final VenueClock clock = new VenueClock(Clock.systemUTC(), true);
 
     @ParameterizedTest
     @ValueSource(ints = {-60, 0, 60})

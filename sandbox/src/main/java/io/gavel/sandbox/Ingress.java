@@ -19,7 +19,6 @@ import io.gavel.schema.SetLimitEncoder;
 import org.agrona.DirectBuffer;
 
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 
 import static io.gavel.client.transport.Message.message;
@@ -99,7 +98,7 @@ final class Ingress
     {
         if (owner != null && frame.templateId() == NewOrderSingleDecoder.TEMPLATE_ID)
         {
-            onNewOrder(frame.decode(new NewOrderSingleDecoder()), owner.participantId());
+            onNewOrder(frame.decode(new NewOrderSingleDecoder()), owner);
         }
         else if (owner != null && frame.templateId() == OrderCancelRequestDecoder.TEMPLATE_ID)
         {
@@ -107,30 +106,44 @@ final class Ingress
         }
     }
 
-    private void onNewOrder(final NewOrderSingleDecoder command, final int ownerId)
+    // Every order meets its outcome here, in the order of the log, whichever way it came.
+    private void onNewOrder(final NewOrderSingleDecoder command, final Participant owner)
     {
-        final boolean isFromGateway = ownerId != link.participantId();
         final Instrument instrument = venue.instruments().get(command.instrumentId());
-        if (isFromGateway && outcomes.isServed(ownerId) || instrument == null || !outcomes.mayMeet(link.participant()))
+        if (instrument != null && outcomes.mayMeet(link.participant()) && !isRepeated(command, owner))
         {
-            return;
+            final ArrivingOrder order = ArrivingOrder.of(command, owner.participantId(), instrument);
+            outcomes.take(owner.participantId(), (each) -> fits(each, order))
+                .ifPresent((each) -> bringAbout(each, order));
         }
-        final ArrivingOrder order = ArrivingOrder.of(command, ownerId, instrument);
-        final Optional<Outcome> outcome = outcomes.take(ownerId, (each) -> fits(each, order, isFromGateway));
-        outcome.ifPresent((each) -> bringAbout(each, order));
     }
 
-    private boolean fits(final Outcome outcome, final ArrivingOrder order, final boolean isFromGateway)
+    private boolean isRepeated(final NewOrderSingleDecoder command, final Participant owner)
+    {
+        final ClOrdId id = new ClOrdId().read(command.buffer(), command.limit(), owner.hashSalt());
+        // A message may end before the fields that it does not use.
+        final boolean mayReuse = command.limit() - command.offset() >=
+            NewOrderSingleDecoder.reusedOrderIdEncodingOffset() + Long.BYTES && command.reusedOrderId() != 0;
+        return !id.isEmpty() && (venue.orders().find(owner.participantId(), id) != OrderPool.NIL ||
+            !mayReuse && owner.usedIds().contains(id.key(owner.hashSalt())));
+    }
+
+    private boolean isFromGateways()
+    {
+        return outcomes.courier() != null && SandboxGateways.PARTICIPANT.equals(link.participant());
+    }
+
+    private boolean fits(final Outcome outcome, final ArrivingOrder order)
     {
         return switch (outcome.kind())
         {
-            case REJECTION -> true;
-            case PARTIAL_FILL -> order.isTradable() && order.lots() > 1 &&
+            case REJECTION, LOST_ANSWER, LATE_ANSWER, DROPPED_STREAM -> true;
+            case PARTIAL_FILL -> order.isTradable() && order.isFunded(venue) && order.lots() > 1 &&
                 (order.type() == OrdType.LIMIT || lotsFor(order) >= order.lotsOf(outcome.share()));
-            case FILL_BEFORE_CANCEL -> order.isTradable() && order.mayRest() && lotsFor(order) < order.lots();
+            case FILL_BEFORE_CANCEL ->
+                order.isTradable() && order.isFunded(venue) && order.mayRest() && lotsFor(order) < order.lots();
             case HALT -> !order.instrument().trading().isHalted;
-            case LOST_ANSWER, LATE_ANSWER, DROPPED_STREAM -> !isFromGateway;
-            case TOO_MANY_REQUESTS -> false;
+            case TOO_MANY_REQUESTS -> isFromGateways();
         };
     }
 
@@ -148,15 +161,50 @@ final class Ingress
             case FILL_BEFORE_CANCEL -> markForFill(enter());
             case HALT -> operator.execute("halt the instrument",
                 message(new HaltEncoder()).instrumentId(order.instrument().instrumentId()).why(HouseTrader.WHY));
-            case LOST_ANSWER -> link.cut();
-            case LATE_ANSWER -> link.holdUntil(engine.nowNs() + outcome.delay().toNanos());
-            case DROPPED_STREAM ->
+            case TOO_MANY_REQUESTS -> throttle(order.participantId());
+            default -> disturb(outcome);
+        }
+    }
+
+    private void disturb(final Outcome outcome)
+    {
+        if (isFromGateways())
+        {
+            outcomes.courier().onOutcome(frame.firstField(), outcome);
+        }
+        else if (outcome.kind() == Outcome.Kind.LATE_ANSWER)
+        {
+            link.holdUntil(engine.nowNs() + outcome.delay().toNanos());
+        }
+        else
+        {
+            if (outcome.kind() == Outcome.Kind.DROPPED_STREAM)
             {
                 execute();
-                link.cut();
             }
-            default -> throw new IllegalStateException(outcome + " is a gateway's part");
+            link.cut();
         }
+    }
+
+    private void throttle(final int participantId)
+    {
+        final SetLimitEncoder before = orderRate(participantId).value(LimitTable.NONE);
+        venue.participantLimits().forEach(participantId, (ownerId, instrumentId, type, value, burst, arrivalNs) ->
+        {
+            if (type == LimitType.ORDER_RATE)
+            {
+                before.value(value).burst(burst);
+            }
+        });
+        operator.execute("limit the rate", orderRate(participantId).value(0).burst(1).why(HouseTrader.WHY));
+        execute();
+        operator.execute("restore the rate", before.why(HouseTrader.WHY));
+    }
+
+    private static SetLimitEncoder orderRate(final int participantId)
+    {
+        return message(new SetLimitEncoder()).ownerId(participantId).scope(Scope.PARTICIPANT)
+            .limitType(LimitType.ORDER_RATE);
     }
 
     private void reject(final ArrivingOrder order)

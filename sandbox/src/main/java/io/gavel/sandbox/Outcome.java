@@ -18,13 +18,7 @@ public record Outcome(Kind kind, BigDecimal share, Duration delay)
     /** The kinds of outcomes. */
     public enum Kind
     {
-        REJECTION, PARTIAL_FILL, FILL_BEFORE_CANCEL, HALT, LOST_ANSWER, LATE_ANSWER, TOO_MANY_REQUESTS, DROPPED_STREAM;
-
-        /** Whether it happens between the client and the venue, which for a gateway's clients is the gateway's part. */
-        boolean isOnTheWay()
-        {
-            return compareTo(LOST_ANSWER) >= 0;
-        }
+        REJECTION, PARTIAL_FILL, FILL_BEFORE_CANCEL, HALT, LOST_ANSWER, LATE_ANSWER, TOO_MANY_REQUESTS, DROPPED_STREAM
     }
 
     public Outcome

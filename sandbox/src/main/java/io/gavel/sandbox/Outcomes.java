@@ -24,14 +24,21 @@ public final class Outcomes
     {
     }
 
+    /** Brings about what lies between a gateway and its clients. */
+    @FunctionalInterface
+    interface Courier
+    {
+        /** Comes just before the gateway's command of this number is executed. It must not block. */
+        void onOutcome(long clientSeq, Outcome outcome);
+    }
+
     // The engine's monitor guards all of these.
     private final Engine engine;
     private final SplittableRandom random;
     private final List<Rule> waiting = new ArrayList<>();
     private final List<Rule> shares = new ArrayList<>();
     private final Set<String> spared = new HashSet<>();
-    // Traders whose order is on its way from a gateway, and has had its outcome there.
-    private final Set<Integer> served = new HashSet<>();
+    private Courier courier;
 
     Outcomes(final Engine engine, final long seed)
     {
@@ -104,32 +111,25 @@ public final class Outcomes
         }
     }
 
-    /** For a gateway, before it sends a trader's new order: the outcome that is the gateway's to bring about. */
-    public Optional<Outcome> takeAtGateway(final int participantId)
+    /** From now on this one stands between the gateways' clients and the venue. */
+    void courier(final Courier newCourier)
     {
         synchronized (engine)
         {
-            served.remove(participantId);
-            final String trader = name(participantId);
-            final Optional<Rule> first = first(trader, (outcome) -> true);
-            final boolean isForEngine = first.isPresent() && !first.get().outcome().kind().isOnTheWay();
-            final Optional<Outcome> outcome =
-                isForEngine ? Optional.empty() : take(participantId, (each) -> each.kind().isOnTheWay());
-            outcome.ifPresent((each) -> served.add(participantId));
-            return outcome;
+            courier = newCourier;
         }
+    }
+
+    /** Null until gateways have started. */
+    Courier courier()
+    {
+        return courier;
     }
 
     /** Whether any outcome could meet an order of this sender. */
     boolean mayMeet(final String sender)
     {
         return !(waiting.isEmpty() && shares.isEmpty()) && !spared.contains(sender);
-    }
-
-    /** Whether a trader's order from a gateway has had its outcome there. It says so once. */
-    boolean isServed(final int participantId)
-    {
-        return served.remove(participantId);
     }
 
     Optional<Outcome> take(final int participantId, final Predicate<Outcome> fits)
@@ -139,16 +139,11 @@ public final class Outcomes
         {
             return Optional.empty();
         }
-        final Optional<Rule> first = first(trader, fits);
+        final Optional<Rule> first = waiting.stream().filter((rule) -> applies(rule, trader, fits)).findFirst();
         first.ifPresent(waiting::remove);
         return first.or(() -> shares.stream()
             .filter((rule) -> applies(rule, trader, fits) && random.nextDouble() < rule.share()).findFirst())
             .map(Rule::outcome);
-    }
-
-    private Optional<Rule> first(final String trader, final Predicate<Outcome> fits)
-    {
-        return waiting.stream().filter((rule) -> applies(rule, trader, fits)).findFirst();
     }
 
     private static boolean applies(final Rule rule, final String trader, final Predicate<Outcome> fits)

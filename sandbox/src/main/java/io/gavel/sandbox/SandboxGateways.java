@@ -3,10 +3,10 @@ package io.gavel.sandbox;
 import io.gavel.client.AdminReport;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.Participant;
+import io.gavel.client.Report;
 import io.gavel.events.EventSource;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
-import io.gavel.schema.RejectReason;
 import io.gavel.schema.Role;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.EmbeddedVenue;
@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Both real gateways of a sandbox, on loopback: REST with its dialects, the WebSockets, the market page and FIX. They
@@ -45,7 +45,8 @@ import java.util.function.Supplier;
  */
 public final class SandboxGateways implements AutoCloseable
 {
-    private static final String PARTICIPANT = "sandbox-gateway";
+    static final String PARTICIPANT = "sandbox-gateway";
+
     private static final MasterKey MASTER_KEY = new MasterKey("the keys of a sandbox are no secret");
     // A client may stand at a breakpoint, or wait for a long step of the clock.
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
@@ -56,6 +57,8 @@ public final class SandboxGateways implements AutoCloseable
     private final Path fixDirectory;
     // Of late answers. One that outlived the gateways would keep them in memory.
     private final Set<CompletableFuture<Void>> timers = ConcurrentHashMap.newKeySet();
+    // Of orders whose answer is on its way from the venue, and is to be lost or late.
+    private final Map<Long, Outcome> outcomesByClientSeq = new ConcurrentHashMap<>();
     private Gateway marketData;
     private volatile ClientGateway trading;
     private boolean isClosed;
@@ -83,6 +86,7 @@ public final class SandboxGateways implements AutoCloseable
         {
             marketData = launchMarketData();
             trading = launchTrading();
+            sandbox.outcomes().courier(this::onOutcome);
             Waiting.until(() -> marketData.isReady() ? null : "the market data gateway to start");
         }
         catch (final IOException | RuntimeException e)
@@ -234,12 +238,24 @@ public final class SandboxGateways implements AutoCloseable
         }
     }
 
+    private void onOutcome(final long clientSeq, final Outcome outcome)
+    {
+        if (outcome.kind() == Outcome.Kind.DROPPED_STREAM)
+        {
+            dropStreams();
+        }
+        else
+        {
+            outcomesByClientSeq.put(clientSeq, outcome);
+        }
+    }
+
     private void endTimers()
     {
         timers.forEach(timer -> timer.complete(null));
     }
 
-    /** The sandbox as the client gateway sees it. It brings about the outcomes that lie between client and venue. */
+    /** The sandbox as the client gateway sees it. It loses and delays answers. */
     private final class Embedded implements EmbeddedVenue
     {
         private final Clock clock = sandbox.clock().withZone(ZoneOffset.UTC);
@@ -263,36 +279,20 @@ public final class SandboxGateways implements AutoCloseable
         }
 
         @Override
-        public <T> CompletableFuture<T> onOrder(final int participantId, final Supplier<CompletableFuture<T>> placing)
+        public <T extends Report> CompletableFuture<T> onAnswer(final T answer)
         {
-            return sandbox.outcomes().takeAtGateway(participantId)
-                .map(outcome -> place(outcome, placing)).orElseGet(placing);
+            final Outcome outcome = outcomesByClientSeq.remove(answer.clientSeq());
+            return outcome == null ? CompletableFuture.completedFuture(answer) :
+                outcome.kind() == Outcome.Kind.LATE_ANSWER ? late(answer, outcome.delay()) :
+                CompletableFuture.failedFuture(new TimeoutException("the sandbox was asked to lose the answer"));
         }
 
-        private <T> CompletableFuture<T> place(final Outcome outcome, final Supplier<CompletableFuture<T>> placing)
-        {
-            return switch (outcome.kind())
-            {
-                case TOO_MANY_REQUESTS -> CompletableFuture.failedFuture(
-                    new CommandRejectedException("the sandbox was asked to refuse it", RejectReason.RATE_EXCEEDED));
-                case LOST_ANSWER -> placing.get().handle((answer, failure) -> outcome).thenCompose(done ->
-                    CompletableFuture.failedFuture(new TimeoutException("the sandbox was asked to lose the answer")));
-                case LATE_ANSWER -> late(placing.get(), outcome.delay());
-                case DROPPED_STREAM ->
-                {
-                    dropStreams();
-                    yield placing.get();
-                }
-                default -> throw new IllegalStateException(outcome.kind() + " is the venue's to bring about");
-            };
-        }
-
-        private <T> CompletableFuture<T> late(final CompletableFuture<T> answer, final Duration delay)
+        private <T> CompletableFuture<T> late(final T answer, final Duration delay)
         {
             final CompletableFuture<Void> timer = new CompletableFuture<>();
             timers.add(timer);
             return timer.completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS)
-                .thenRun(() -> timers.remove(timer)).thenCompose(over -> answer);
+                .thenRun(() -> timers.remove(timer)).thenApply(over -> answer);
         }
     }
 }

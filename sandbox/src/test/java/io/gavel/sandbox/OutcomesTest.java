@@ -8,7 +8,6 @@ import io.gavel.client.NewOrder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Liquidity;
 import io.gavel.schema.RejectReason;
-import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -188,18 +186,30 @@ class OutcomesTest
     }
 
     @Test
-    void shouldGiveAnOrderThroughAGatewayOneOutcomeOnly()
+    void shouldGiveARepeatedIdNoOutcome()
     {
-        venue.operator().addParticipant("gateway", Sandbox.PASSWORD.toCharArray(), Role.GATEWAY).join();
-        final GavelClient gateway =
-            GavelClient.connect(venue.sandbox().context("gateway")).onBehalfOf(alice.participantId());
-        venue.outcomes().next(Outcome.lostAnswer());
-        venue.outcomes().next(Outcome.rejection());
+        alice.place(lift(alice).clOrdId("filled")).join();
+        venue.outcomes().next(Outcome.halt());
 
-        assertEquals(Optional.of(Outcome.lostAnswer()), venue.outcomes().takeAtGateway(alice.participantId()));
-        assertFalse(gateway.placeOrder(lift(alice)).join().isRejected());
-        assertEquals(Optional.empty(), venue.outcomes().takeAtGateway(alice.participantId()));
-        assertTrue(gateway.placeOrder(lift(alice)).join().isRejected());
+        assertEquals(RejectReason.DUPLICATE_CL_ORD_ID,
+            alice.place(lift(alice).clOrdId("filled")).join().rejectReason());
+
+        assertEquals(List.of(Outcome.halt()), venue.outcomes().waiting());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BUY, 320.03", "SELL, 319.97", "BUY, 300"})
+    void shouldLeaveTheBookAndTheFillsAloneForAnOrderWithoutFunds(final Side side, final String price)
+    {
+        venue.outcomes().next(Outcome.partialFill(0.01));
+        venue.outcomes().next(Outcome.fillBeforeCancel());
+        final long eventSeq = venue.sandbox().eventSeq();
+
+        assertEquals(RejectReason.INSUFFICIENT_BALANCE,
+            alice.place(NewOrder.limit("AAPL", side, 10_001, price)).join().rejectReason());
+
+        assertEquals(2, venue.outcomes().waiting().size());
+        assertEquals(eventSeq + 1, venue.sandbox().eventSeq());
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.gavel.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.RiskLimit;
+import io.gavel.schema.Scope;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.fix.FixClient;
 import org.agrona.CloseHelper;
@@ -8,8 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import quickfix.SessionID;
 
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,11 +26,22 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
+import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -96,7 +111,7 @@ class SandboxGatewaysTest
 
         assertEquals(429, refused.statusCode());
         assertEquals("1", refused.headers().firstValue("Retry-After").orElseThrow());
-        assertEquals(0, get("/v2/orders?status=all").size());
+        assertEquals(0, get("/v2/orders").size());
         assertEquals(200, order("first").join().statusCode());
     }
 
@@ -145,12 +160,23 @@ class SandboxGatewaysTest
     @Test
     void shouldReportAFixOrderWhoseAnswerWasLostAtTheNextLogon() throws IOException
     {
+        final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        final StreamHandler handler = new StreamHandler(errors, new SimpleFormatter());
+        final Logger log = Logger.getLogger(FixClient.class.getPackageName());
+        handler.setLevel(Level.SEVERE);
+        log.addHandler(handler);
         sandbox.outcomes().next(Outcome.lostAnswer());
         try (FixClient fix = logOn())
         {
             fix.send(FIX_ORDER);
             assertThrows(EOFException.class, () -> report(fix));
         }
+        finally
+        {
+            log.removeHandler(handler);
+            handler.close();
+        }
+        assertTrue(errors.toString(StandardCharsets.UTF_8).contains("the venue's answer did not come"));
         assertEquals(1, get("/v2/orders").size());
 
         try (FixClient fix = logOn())
@@ -176,6 +202,89 @@ class SandboxGatewaysTest
             assertEquals("0", report(fix).get(150));
             assertTrue(System.nanoTime() - sentNs >= Duration.ofMillis(200).toNanos());
         }
+    }
+
+    @Test
+    void shouldGivePipelinedOrdersTheirOutcomesInTurn() throws IOException
+    {
+        final Map<String, String> expected = new TreeMap<>();
+        for (int i = 0; i < 40; i++)
+        {
+            sandbox.outcomes().next(i % 2 == 0 ? Outcome.lateAnswer(Duration.ofMillis(1)) : Outcome.rejection());
+            expected.put("order" + (10 + i), i % 2 == 0 ? "0" : "8");
+        }
+        final Map<String, String> reported = new TreeMap<>();
+        try (FixClient fix = logOn())
+        {
+            for (final String id : expected.keySet())
+            {
+                fix.send(FIX_ORDER.replace("first", id));
+            }
+            while (reported.size() < expected.size())
+            {
+                final FixClient.Wire report = report(fix);
+                reported.put(report.get(11), report.get(150));
+            }
+        }
+
+        assertEquals(expected, reported);
+        assertEquals(List.of(), sandbox.outcomes().waiting());
+    }
+
+    @Test
+    void shouldPassAnOutcomeByThatDoesNotFitAndKeepTheTradersOwnRate()
+    {
+        sandbox.operator().risk()
+            .setLimit(RiskLimit.orderRate(Scope.PARTICIPANT, sandbox.trader("alice").participantId(), 1, 2)).join();
+        sandbox.operator().day().halt("AAPL").join();
+        sandbox.outcomes().next(Outcome.partialFill(0.5));
+        sandbox.outcomes().next(Outcome.tooManyRequests());
+
+        assertEquals(429, order("first").join().statusCode());
+
+        assertEquals(List.of(Outcome.partialFill(0.5)), sandbox.outcomes().waiting());
+        assertEquals(List.of(false, false, true),
+            Stream.of("a", "b", "c").map(id -> order(id).join().statusCode() == 429).toList());
+    }
+
+    @Test
+    void shouldLeaveNoThreadAndNoFileBehind(@TempDir final Path temporary) throws IOException
+    {
+        // The first round starts what the JVM keeps for good.
+        tradeAndClose();
+        final Set<Thread> threads = Thread.getAllStackTraces().keySet();
+        final String usual = System.setProperty("java.io.tmpdir", temporary.toString());
+        try
+        {
+            for (int i = 0; i < 3; i++)
+            {
+                sandbox = Sandbox.start();
+                start();
+                assertNotEquals(0, temporary.toFile().list().length);
+                tradeAndClose();
+            }
+        }
+        finally
+        {
+            System.setProperty("java.io.tmpdir", usual);
+        }
+
+        assertEquals(List.of(), List.of(temporary.toFile().list()));
+        await().pollInSameThread().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertEquals(List.of(),
+            Thread.getAllStackTraces().keySet().stream().filter(thread -> !threads.contains(thread))
+            .map(Thread::getName).filter(name -> !name.matches("(HttpClient|ForkJoinPool.commonPool)-.*")).toList()));
+    }
+
+    private void tradeAndClose() throws IOException
+    {
+        stream("/v1/stream");
+        json(order("rest").join());
+        try (FixClient fix = logOn())
+        {
+            fix.send(FIX_ORDER);
+            report(fix);
+        }
+        close();
     }
 
     @Test

@@ -171,7 +171,7 @@ final class Link extends ApplicationAdapter
         {
             if (e.getCause() instanceof TimeoutException timeout)
             {
-                log.log(Level.WARNING, "disconnected, as the venue's answer did not come: " + timeout);
+                log.log(Level.ERROR, "disconnected, as the venue's answer did not come: " + timeout);
             }
             else
             {

@@ -50,7 +50,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -148,8 +147,7 @@ final class OrderEntry
             default -> send(GavelClient::massCancel, MassCancel.all()
                 .symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()));
         };
-        final Supplier<CompletableFuture<Report>> sending = () -> service.command(participantId, deadline, command);
-        return (request.is(MsgType.ORDER_SINGLE) ? service.newOrder(participantId, sending) : sending.get())
+        return service.command(participantId, deadline, command).thenCompose(service::delivered)
             .handle((answer, failure) -> outcome(request, answer, failure, afterSeq)).thenCompose(outcome -> outcome);
     }
 
