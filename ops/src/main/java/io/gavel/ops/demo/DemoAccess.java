@@ -4,7 +4,12 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.VenuePointer;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,6 +19,8 @@ public record DemoAccess(
     String url, String apiKey, String secret, String fixAddress, String fixCompId, String fixDirectory)
 {
     static final String FILE_NAME = "demo.json";
+
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
 
     /** Where the file of this project is. */
     public static Path ofProject()
@@ -34,12 +41,57 @@ public record DemoAccess(
         Secrets.write(file, json());
     }
 
+    /**
+     * Call it before {@link #write}. It gives what undoes that: the file of before comes back if its venue still
+     * answers, and a file that is another demo's by then stays.
+     */
+    public Closeable undoing(final Path file)
+    {
+        final Optional<DemoAccess> before = read(file).filter(other -> !url.equals(other.url));
+        return () ->
+        {
+            if (read(file).equals(Optional.of(this)) && before.filter(DemoAccess::isAnswering).isPresent())
+            {
+                before.get().write(file);
+            }
+            remove(file);
+        };
+    }
+
     /** Removes the file, unless it is another demo's by now. */
-    public void remove(final Path file) throws IOException
+    private void remove(final Path file) throws IOException
     {
         if (Files.exists(file) && json().equals(Files.readString(file)))
         {
             Files.deleteIfExists(file);
+        }
+    }
+
+    /** Nothing for a file that is missing or damaged, which no script could use either. */
+    private static Optional<DemoAccess> read(final Path file)
+    {
+        try
+        {
+            return Optional.ofNullable(Output.JSON.readValue(Files.readAllBytes(file), DemoAccess.class));
+        }
+        catch (final IOException e)
+        {
+            return Optional.empty();
+        }
+    }
+
+    // Demos and sandboxes listen on loopback.
+    private boolean isAnswering()
+    {
+        try (Socket socket = new Socket())
+        {
+            final int port = URI.create(String.valueOf(url)).getPort();
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MS);
+            return true;
+        }
+        catch (final IOException | IllegalArgumentException e)
+        {
+            return false;
         }
     }
 

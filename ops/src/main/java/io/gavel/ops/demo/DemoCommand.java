@@ -12,6 +12,7 @@ import io.gavel.sandbox.crowd.Crowd;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -62,6 +63,7 @@ public final class DemoCommand extends GavelCommand
     private boolean leavesDeadNodes;
 
     private final DemoVenues others = new DemoVenues();
+    private Closeable accessFile;
     private volatile boolean isInterrupted;
 
     @Override
@@ -90,6 +92,7 @@ public final class DemoCommand extends GavelCommand
                 demo.leaveDeadNodes();
             }
             final Path pointer = VenuePointer.ofProject();
+            accessFile = demo.access().undoing(pointer.resolveSibling(DemoAccess.FILE_NAME));
             final Thread hook = new Thread(() -> onSignal(demo, pointer), "demo-signal");
             Runtime.getRuntime().addShutdownHook(hook);
             demo.access().write(pointer.resolveSibling(DemoAccess.FILE_NAME));
@@ -111,10 +114,10 @@ public final class DemoCommand extends GavelCommand
         }
     }
 
-    private static void removeFiles(final Demo demo, final Path pointer) throws IOException
+    private void removeFiles(final Demo demo, final Path pointer) throws IOException
     {
         VenuePointer.remove(pointer, demo.venue().venueFile());
-        demo.access().remove(pointer.resolveSibling(DemoAccess.FILE_NAME));
+        accessFile.close();
     }
 
     private void progress(final String line)

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -97,7 +98,8 @@ public final class SandboxCommand extends GavelCommand
             market(), recording(), time, seed, Objects.requireNonNullElse(rate, RATE), speed.doubleValue(), trader);
         final SandboxServer server = new SandboxServer(scenario, port, fixPort);
         final DemoAccess access = server.current().access();
-        final Runnable end = () -> CloseHelper.closeAll(() -> access.remove(DemoAccess.ofProject()), server);
+        final Closeable accessFile = access.undoing(DemoAccess.ofProject());
+        final Runnable end = () -> CloseHelper.closeAll(accessFile, server);
         final Thread hook = new Thread(end, "sandbox-signal");
         Runtime.getRuntime().addShutdownHook(hook);
         try

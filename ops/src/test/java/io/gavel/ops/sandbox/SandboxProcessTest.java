@@ -3,6 +3,7 @@ package io.gavel.ops.sandbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.demo.DemoAccess;
 import io.gavel.reference.FlowCommand;
 import io.gavel.trading.NodeClients;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +90,22 @@ class SandboxProcessTest
         assertTrue(status.get("replayOver").asBoolean(), status::toString);
         assertFalse(Files.exists(home.resolve(".gavel/demo.json")));
         assertNothingLeft();
+    }
+
+    @Test
+    void shouldGiveARunningDemoItsFileBack() throws IOException, InterruptedException
+    {
+        try (ServerSocket demo = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+        {
+            new DemoAccess("http://127.0.0.1:" + demo.getLocalPort(), "key", "secret", "", "", "")
+                .write(home.resolve(".gavel/demo.json"));
+            final String before = read(".gavel/demo.json");
+
+            start("--rate", "0", "--for", "1s");
+
+            assertEquals(0, process.waitFor(), read("err"));
+            assertEquals(before, read(".gavel/demo.json"));
+        }
     }
 
     @Test
