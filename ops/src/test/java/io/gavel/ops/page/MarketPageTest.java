@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.interactions.Actions;
 
 /** The market page in a real browser, against a sandbox. */
 @Tag("slow")
@@ -147,12 +146,7 @@ class MarketPageTest extends PageFixture
         listAppleAndMicrosoft();
         open("#MSFT");
         until(true, () -> text("#candles-legend").startsWith("14:31"));
-        final WebElement chart = browser().findElement(By.id("candles-chart"));
-        for (int x = chart.getSize().width / 2; !text("#candles-legend").startsWith("14:30"); x -= 3)
-        {
-            assertTrue(x > 0, text("#candles-legend"));
-            new Actions(browser()).moveToElement(chart, x, 0).perform();
-        }
+        pointAtCandle("14:30");
         final String legend = text("#candles-legend");
 
         trade("MSFT", Side.BUY, "8", "170.09");

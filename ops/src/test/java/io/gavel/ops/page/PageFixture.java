@@ -16,6 +16,9 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -29,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A browser, and a sandbox with a market data gateway. The line between them can fail. */
 abstract class PageFixture extends BrowserFixture
@@ -127,6 +131,17 @@ abstract class PageFixture extends BrowserFixture
         assertFalse(trader.client().massCancel(MassCancel.all().symbol(symbol)).join().isRejected());
         order(symbol, Side.BUY == aggressor ? Side.SELL : Side.BUY, quantity, price);
         order(symbol, aggressor, quantity, price);
+    }
+
+    /** Moves the pointer from the right until the legend shows the candle of this time. */
+    void pointAtCandle(final String time)
+    {
+        final WebElement chart = browser().findElement(By.id("candles-chart"));
+        for (int x = chart.getSize().width / 2; !text("#candles-legend").startsWith(time); x -= 3)
+        {
+            assertTrue(x > 0, text("#candles-legend"));
+            new Actions(browser()).moveToElement(chart, x, 0).perform();
+        }
     }
 
     static void done(final CompletableFuture<AdminReport> answer)

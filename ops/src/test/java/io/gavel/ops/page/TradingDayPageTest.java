@@ -150,6 +150,8 @@ class TradingDayPageTest extends PageFixture
         assertTrue(attribute(".trade:last-child", "class").contains("corrected"));
         until("170.02", () -> text("#instrument-last"));
         until("14:31  O 170.02  H 170.02  L 170.02  C 170.02  V 0", () -> text("#candles-legend"));
+        pointAtCandle("14:30");
+        assertEquals("14:30  O 170.02  H 170.02  L 170.02  C 170.02  V 5", text("#candles-legend"));
         assertNothingFromElsewhereAndNoError();
     }
 }
