@@ -26,7 +26,10 @@ import java.util.function.Consumer;
 final class Engine implements EngineOutput
 {
     private static final long NO_SESSION = -1;
-    private static final long CAPACITY_BYTES = 128L << 20;
+    private static final long CAPACITY_BYTES_MIN = 16L << 20;
+    private static final long CAPACITY_BYTES_MAX = 128L << 20;
+    // What the heap holds beside the state: the events, the gateways, and the trades that can be busted.
+    private static final long BASE_BYTES = 136L << 20;
     private static final long EVENT_BYTES_MAX = 32L << 20;
 
     private final Logons logons = new Logons();
@@ -46,7 +49,14 @@ final class Engine implements EngineOutput
         nowNs = startNs;
         exchange = new Exchange(this, behaviour);
         exchange.onNewLeadershipTerm(nowNs, behaviour);
-        execute(NO_SESSION, new NodeNotice(Runtime.getRuntime().maxMemory(), CAPACITY_BYTES, false).encode());
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        execute(NO_SESSION, new NodeNotice(heapBytes, capacityBytes(heapBytes), false).encode());
+    }
+
+    // Half of what is left: the rest is for garbage, and for the copy of an array that grows.
+    private static long capacityBytes(final long heapBytes)
+    {
+        return Math.max(CAPACITY_BYTES_MIN, Math.min(CAPACITY_BYTES_MAX, (heapBytes - BASE_BYTES) / 2));
     }
 
     synchronized long open(final int participantId, final Consumer<byte[]> receiver)
@@ -172,6 +182,11 @@ final class Engine implements EngineOutput
     Venue venue()
     {
         return exchange.venue();
+    }
+
+    synchronized boolean canDeposit(final int assetId, final long amountMinor)
+    {
+        return venue().accounts().balances().canDeposit(assetId, amountMinor);
     }
 
     synchronized long businessHash()

@@ -46,7 +46,7 @@ public final class Sandbox implements AutoCloseable
         clients = new Clients(engine, new Ingress(engine, outcomes, house));
         clock = new VenueClock(engine, clients);
         operator = GavelClient.connect(context(Limits.FIRST_OPERATOR_NAME).connectionId(OPERATOR_CONNECTION));
-        setup = new Setup(this, operator);
+        setup = new Setup(this, engine, operator);
     }
 
     /** An empty venue whose clock is held at {@link #START}, with seed 0. */
@@ -78,9 +78,16 @@ public final class Sandbox implements AutoCloseable
         clients.flush();
         final Listing listing = operator.instrument(market.symbol());
         final Ladder ladder = Ladder.of(market, listing);
-        synchronized (engine)
+        try
         {
-            ladder.quote(maker, engine.venue().instruments().get(listing.instrumentId()));
+            synchronized (engine)
+            {
+                ladder.quote(maker, engine.venue().instruments().get(listing.instrumentId()));
+            }
+        }
+        catch (final InnerSession.Refusal e)
+        {
+            throw new IllegalArgumentException(e.getMessage() + ". The book may lack its orders", e);
         }
         clock.catchUp();
     }

@@ -25,12 +25,14 @@ final class Setup
 
     private final Map<String, Trader> traders = new HashMap<>();
     private final Sandbox sandbox;
+    private final Engine engine;
     private final GavelClient client;
     private final GavelOperator operator;
 
-    Setup(final Sandbox sandbox, final GavelClient client)
+    Setup(final Sandbox sandbox, final Engine engine, final GavelClient client)
     {
         this.sandbox = sandbox;
+        this.engine = engine;
         this.client = client;
         operator = client.operator().because(HouseTrader.WHY);
     }
@@ -78,6 +80,7 @@ final class Setup
 
     synchronized Trader add(final String name, final Map<String, BigDecimal> funds)
     {
+        check(!name.startsWith("sandbox-"), "name '" + name + "': those that begin so are the sandbox's own");
         final List<Asset> assets = client.assets().join();
         funds.forEach((symbol, amount) ->
         {
@@ -85,6 +88,8 @@ final class Setup
             check(assets.contains(asset), "asset '" + symbol + "': the sandbox has none of this symbol");
             check(amount != null && asset.toMinor(amount, symbol) > 0,
                 amount + " " + symbol + ": expected an amount above zero");
+            check(engine.canDeposit(asset.assetId(), asset.toMinor(amount, symbol)),
+                amount.toPlainString() + " " + symbol + ": more than the venue has room for");
         });
         final int participantId =
             (int)done("add " + name, operator.addParticipant(name, Sandbox.PASSWORD.toCharArray(), Role.TRADER));

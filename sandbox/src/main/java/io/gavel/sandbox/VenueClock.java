@@ -43,7 +43,7 @@ public final class VenueClock implements InstantSource
     private final Clients clients;
     private long turnCount;
     private volatile double speed;
-    private volatile RuntimeException failure;
+    private volatile Throwable failure;
     private Thread runner;
 
     VenueClock(final Engine engine, final Clients clients)
@@ -103,6 +103,7 @@ public final class VenueClock implements InstantSource
             {
                 throw new IllegalArgumentException("the clock shows " + now() + ", and can't go back to " + time);
             }
+            checkFailure();
             clients.flush();
             stepTo(timeNs, false);
             catchUp();
@@ -154,10 +155,20 @@ public final class VenueClock implements InstantSource
 
     private void act(final Actor actor, final long untilNs)
     {
-        final long nextNs = actor.step(nowNs(), untilNs);
-        if (nextNs != Actor.NEVER)
+        try
         {
-            turns.add(new Turn(Math.max(nextNs, nowNs() + 1), turnCount++, actor));
+            final long nextNs = actor.step(nowNs(), untilNs);
+            if (nextNs != Actor.NEVER)
+            {
+                turns.add(new Turn(Math.max(nextNs, nowNs() + 1), turnCount++, actor));
+            }
+        }
+        catch (final RuntimeException | AssertionError e)
+        {
+            // It gets no more turns, and the market must not go on without it unnoticed.
+            failure = e;
+            speed = 0;
+            throw e;
         }
     }
 
@@ -231,7 +242,7 @@ public final class VenueClock implements InstantSource
         }
     }
 
-    /** Throws what has stopped the running clock, if anything has. */
+    /** Throws what has stopped the clock, if anything has: an actor's failure, for example. */
     public void checkFailure()
     {
         engine.checkRunning();

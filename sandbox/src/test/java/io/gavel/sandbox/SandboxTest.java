@@ -126,6 +126,22 @@ class SandboxTest
     }
 
     @Test
+    void shouldRememberAnActorThatFailedUnderAHeldClock()
+    {
+        try (Sandbox sandbox = Sandbox.start())
+        {
+            final VenueClock clock = sandbox.clock();
+            final long startNs = clock.nowNs();
+            clock.schedule((nowNs, untilNs) -> nowNs == startNs ? nowNs + 1 : Long.parseLong("broken"));
+            assertThrows(NumberFormatException.class, () -> clock.advance(Duration.ofSeconds(1)));
+
+            assertTrue(assertThrows(IllegalStateException.class, () -> clock.advance(Duration.ofSeconds(1)))
+                .getMessage().contains("broken"));
+            assertEquals(startNs + 1, clock.nowNs());
+        }
+    }
+
+    @Test
     void shouldFillOrdersThatANewBookCrosses()
     {
         final Trader alice = venue.trader("alice");

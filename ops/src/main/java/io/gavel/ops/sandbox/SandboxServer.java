@@ -12,21 +12,26 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Serves one sandbox after the other on the same ports, with the routes that steer it. For any thread. */
 final class SandboxServer implements AutoCloseable
 {
+    // For the answer to a reset, which the server of before has to carry.
+    private static final long RETIREMENT_S = 2;
+
     private final Scenario scenario;
     private final SandboxGateways.Settings settings = new SandboxGateways.Settings();
     private final ProcessDirectory directory =
         ProcessDirectory.create(Path.of(System.getProperty("java.io.tmpdir")), "gavel-sandbox-");
     // One call steers at a time, and none of them holds up a thread of the gateway.
-    private final ExecutorService steering = Executors.newSingleThreadExecutor(task -> new Thread(task, "steering"));
+    private final ScheduledThreadPoolExecutor steering =
+        new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "steering"));
     private ServedSandbox current;
-    // The one before, whose server has carried the answer to its reset.
+    // The one before, until its server has carried the answer to its reset.
     private ServedSandbox retired;
+    private int resetCount;
     private CommandFailure failure;
     private boolean isClosed;
 
@@ -34,6 +39,7 @@ final class SandboxServer implements AutoCloseable
     SandboxServer(final Scenario scenario, final int port, final int fixPort) throws IOException, InterruptedException
     {
         this.scenario = scenario;
+        steering.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         settings.port = port;
         settings.fixPort = fixPort;
         settings.fixDirectory = directory.path().resolve("fix");
@@ -75,11 +81,24 @@ final class SandboxServer implements AutoCloseable
             retired = current;
             retired.closeExcept(client);
             begin();
+            final int number = ++resetCount;
+            steering.schedule(() -> dropRetired(number), RETIREMENT_S, TimeUnit.SECONDS);
         }
         catch (final IOException | InterruptedException | RuntimeException e)
         {
             failure = new CommandFailure("the sandbox could not begin anew: " + Errors.describe(e), e);
             throw failure;
+        }
+    }
+
+    private synchronized void dropRetired(final int resetNumber)
+    {
+        if (resetNumber == resetCount && !isClosed)
+        {
+            CloseHelper.close(
+                e -> failure = new CommandFailure("the sandbox of before did not end: " + Errors.describe(e), e),
+                retired);
+            retired = null;
         }
     }
 

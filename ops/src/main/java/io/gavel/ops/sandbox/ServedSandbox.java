@@ -17,12 +17,15 @@ import java.math.BigDecimal;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A sandbox with its market and its gateways, from a start or a reset to the next. */
 final class ServedSandbox implements AutoCloseable
 {
+    private static final List<String> OWN_PREFIXES = List.of("sandbox-", "crowd-", "replay-");
+
     private final Sandbox sandbox;
     private final DemoAccess access;
     private SandboxGateways gateways;
@@ -39,6 +42,7 @@ final class ServedSandbox implements AutoCloseable
         {
             Plan.withPassword(scenario.market(), sandbox.operatorClient(), Sandbox.PASSWORD, fixDirectory)
                 .run(sandbox.operator().because("sandbox"));
+            sandbox.operator().participants().join().forEach(each -> checkName(each.name()));
             populate(scenario);
             gateways = SandboxGateways.start(sandbox, settings);
             final Access first = trader(scenario.trader(), null);
@@ -95,6 +99,7 @@ final class ServedSandbox implements AutoCloseable
      */
     Access trader(final String name, final Map<String, BigDecimal> balances)
     {
+        checkName(name);
         final boolean isNew =
             sandbox.operator().participants().join().stream().noneMatch(each -> each.name().equals(name));
         if (balances != null && !isNew)
@@ -110,6 +115,15 @@ final class ServedSandbox implements AutoCloseable
             sandbox.trader(name);
         }
         return gateways.access(name);
+    }
+
+    private static void checkName(final String name)
+    {
+        if (OWN_PREFIXES.stream().anyMatch(name::startsWith))
+        {
+            throw new IllegalArgumentException(
+                "name '" + name + "': those that begin with one of " + OWN_PREFIXES + " are the sandbox's own");
+        }
     }
 
     /** Who else trades, for a person. */

@@ -1,10 +1,12 @@
 package io.gavel.ops.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelOperator;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.demo.DemoAccess;
 import io.gavel.ops.yaml.YamlFile;
+import io.gavel.sandbox.Sandbox;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,11 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,7 @@ import java.util.List;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
@@ -50,10 +55,15 @@ class SandboxServerTest
     @BeforeAll
     static void start() throws IOException, InterruptedException
     {
-        final MarketFile market = MarketFile.of(YamlFile.parse("market.yaml", MARKET), Path.of("market.yaml"));
-        server = new SandboxServer(new Scenario(market, null, Instant.parse(START), 7, 20, 0, "bob"), 0, 0);
+        server = serve(MARKET);
         bob = server.current().access();
         firstEventSeq = server.current().sandbox().eventSeq();
+    }
+
+    private static SandboxServer serve(final String yaml) throws IOException, InterruptedException
+    {
+        final MarketFile market = MarketFile.of(YamlFile.parse("market.yaml", yaml), Path.of("market.yaml"));
+        return new SandboxServer(new Scenario(market, null, Instant.parse(START), 7, 20, 0, "bob"), 0, 0);
     }
 
     @AfterAll
@@ -182,6 +192,41 @@ class SandboxServerTest
     }
 
     @Test
+    void shouldSayWhyTheVenueRefusesABook() throws IOException
+    {
+        steer("book", "{'symbol': 'AAPL', 'mid': '320'}");
+        final GavelOperator operator = server.current().sandbox().operator();
+        operator.disableParticipant(operator.participants().join().stream()
+            .filter(each -> "sandbox-maker".equals(each.name())).findAny().orElseThrow().participantId()).join();
+
+        final HttpResponse<String> refused = post("book", "{'symbol': 'AAPL', 'mid': '321'}");
+
+        assertEquals(400, refused.statusCode());
+        assertTrue(refused.body().contains("sandbox-maker"), refused.body());
+    }
+
+    @Test
+    void shouldRefuseAMarketFileThatTakesANameOfItsOwn()
+    {
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> serve("participants: [{name: sandbox-maker}]")
+            .close()).getMessage().contains("the sandbox's own"));
+    }
+
+    @Test
+    void shouldLetGoOfTheSandboxOfBeforeAReset() throws IOException
+    {
+        final WeakReference<Sandbox> before = new WeakReference<>(server.current().sandbox());
+
+        steer("reset", "");
+
+        await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(500)).until(() ->
+        {
+            System.gc();
+            return before.get() == null;
+        });
+    }
+
+    @Test
     void shouldNotBeSteeredByAWebPage() throws IOException
     {
         final HttpResponse<String> refused = send(request("/sandbox/clock").header("Origin", bob.url())
@@ -222,6 +267,10 @@ class SandboxServerTest
         traders  | {'name': 'bob', 'balances': {'USD': 1}}           | bob is there already
         traders  | {'name': 'eve', 'balances': {'EUR': 1}}           | EUR
         traders  | {'name': 'eve', 'balances': {'USD': '1e30'}}      | USD
+        traders  | {'name':'eve','balances':{'USD':920000000000000}} | room for
+        traders  | {'name': 'sandbox-maker'}                         | the sandbox's own
+        traders  | {'name': 'crowd-maker1'}                          | the sandbox's own
+        traders  | {'name': 'replay-buyer'}                          | the sandbox's own
         traders  | {'name': 'eve', 'balances': 5}                    | balances: expected an object
         reset    | {'seed': 1}                                       | unknown field seed
         """)
