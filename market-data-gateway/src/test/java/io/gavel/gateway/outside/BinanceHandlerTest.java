@@ -203,7 +203,7 @@ class BinanceHandlerTest
             assertEquals(FeedStatus.State.LIVE, rig.state(), "seed " + FeedRig.SEED);
 
             // A new connection forgets the ids that were made up.
-            rig.server.client.close();
+            rig.server.hangUp();
             rig.await(() -> FeedStatus.State.STALE == rig.state());
             rig.pass(30_000);
             acknowledge();

@@ -66,7 +66,7 @@ class FeedTest
     @Test
     void shouldGiveUpAVenueThatSendsHeartbeatsButNoInstruments()
     {
-        rig.server.client.close();
+        rig.server.hangUp();
         rig.await(() -> State.STALE == rig.state());
         rig.pass(250);
         rig.request();
