@@ -85,7 +85,7 @@ public final class GavelClient implements AutoCloseable
     {
         checkJvm();
         final ClientSettings settings = context.conclude();
-        final InProcessVenue venue = context.inProcess;
+        final InProcessVenue venue = context instanceof InProcessVenue.Source source ? source.venue() : null;
         final ClientCore core = venue == null ? ClientCore.of(settings) : ClientCore.of(settings, venue);
         core.start();
         final long firstIdMs = venue == null ? System.currentTimeMillis() : venue.firstIdMs(settings.participant());
@@ -623,14 +623,13 @@ public final class GavelClient implements AutoCloseable
         }
     }
 
-    /** How to connect: what has no default is members, participant and password. */
-    public static final class Context
+    /** How to connect: what has no default is members, participant and password. Only the sandbox extends it. */
+    public static class Context
     {
         /** To ask for no report from before connecting. */
         public static final long FROM_NOW = -1;
 
         private String members;
-        private InProcessVenue inProcess;
         private SSLContext tls;
         private String participant;
         private char[] password;
@@ -670,18 +669,6 @@ public final class GavelClient implements AutoCloseable
         public String members()
         {
             return members;
-        }
-
-        /**
-         * Connects to a venue in this JVM. The members then only name it. A sandbox's contexts have this set.
-         *
-         * @param venue null for one that is reached over the network.
-         * @return this.
-         */
-        public Context inProcess(final InProcessVenue venue)
-        {
-            this.inProcess = venue;
-            return this;
         }
 
         /** How gateways are trusted; default: as the JVM trusts. Their certificates must name their hosts. */

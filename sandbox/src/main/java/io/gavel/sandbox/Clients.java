@@ -1,5 +1,6 @@
 package io.gavel.sandbox;
 
+import io.gavel.client.GavelClient;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Transport;
@@ -27,6 +28,20 @@ final class Clients implements InProcessVenue
     {
         this.engine = engine;
         this.ingress = ingress;
+    }
+
+    GavelClient.Context context()
+    {
+        return new Context();
+    }
+
+    private final class Context extends GavelClient.Context implements InProcessVenue.Source
+    {
+        @Override
+        public InProcessVenue venue()
+        {
+            return Clients.this;
+        }
     }
 
     @Override

@@ -123,8 +123,7 @@ public final class Sandbox implements AutoCloseable
     /** What {@link GavelClient#connect} needs to reach this venue, with {@link #PASSWORD}. */
     public GavelClient.Context context(final String participant)
     {
-        return new GavelClient.Context().inProcess(clients).members(MEMBERS).participant(participant)
-            .password(PASSWORD.toCharArray());
+        return clients.context().members(MEMBERS).participant(participant).password(PASSWORD.toCharArray());
     }
 
     public VenueClock clock()

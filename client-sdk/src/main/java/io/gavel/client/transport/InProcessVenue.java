@@ -6,6 +6,12 @@ import io.gavel.venue.ScramSha256;
 /** A venue in the client's own JVM. It also decides what a client leaves to chance, so that a run can be repeated. */
 public interface InProcessVenue
 {
+    /** A client's context that has this leads to such a venue. So the SDK's own interface names no transport. */
+    interface Source
+    {
+        InProcessVenue venue();
+    }
+
     /** The way to the venue for one client. */
     Transport transport(ClientSettings settings);
 
