@@ -207,6 +207,17 @@ public final class Gavel implements Runnable
     /** Runs one command, and gives its exit status. */
     public static int execute(final Caller caller, final PrintWriter out, final PrintWriter err, final String... args)
     {
+        return commandLineFor(args, out, err, GavelClient::connect, caller).execute(args);
+    }
+
+    /** As much of the command line as these arguments need. */
+    static CommandLine commandLineFor(
+        final String[] args,
+        final PrintWriter out,
+        final PrintWriter err,
+        final VenueOptions.Connector connector,
+        final Caller caller)
+    {
         // Reading the options of all commands takes longer than most commands do.
         for (final Class<?> type : Gavel.class.getAnnotation(Command.class).subcommands())
         {
@@ -214,11 +225,11 @@ public final class Gavel implements Runnable
                 type != CompletionCommand.class && type != ShellCommand.class)
             {
                 final CommandLine one = new CommandLine(
-                    CommandSpec.create().name("gavel"), new Factory(GavelClient::connect, caller)).addSubcommand(type);
-                return configure(one, out, err, caller).execute(args);
+                    CommandSpec.create().name("gavel"), new Factory(connector, caller)).addSubcommand(type);
+                return configure(one, out, err, caller);
             }
         }
-        return commandLine(out, err, GavelClient::connect, caller).execute(args);
+        return commandLine(out, err, connector, caller);
     }
 
     /**
@@ -239,7 +250,7 @@ public final class Gavel implements Runnable
      * @param out where results go.
      * @param err where progress and errors go.
      */
-    static CommandLine commandLine(
+    private static CommandLine commandLine(
         final PrintWriter out, final PrintWriter err, final VenueOptions.Connector connector, final Caller caller)
     {
         final CommandLine commandLine = new CommandLine(new Gavel(), new Factory(connector, caller));

@@ -12,8 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,8 +96,7 @@ class DeploymentFilesTest
 
     private void assertParses(final String command)
     {
-        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        assertDoesNotThrow(() -> Gavel.commandLine(nowhere, nowhere).parseArgs(command.split("\\s+")), command);
+        assertDoesNotThrow(() -> Run.parse(command.split("\\s+")), command);
     }
 
     private Path extract(final String file, final String regex) throws IOException

@@ -273,8 +273,7 @@ class GavelTest
             for (final String example : examples)
             {
                 assertTrue(example.startsWith("./" + name), name + ": " + example);
-                assertDoesNotThrow(() -> Gavel.commandLine(Run.nowhere(), Run.nowhere())
-                    .parseArgs(Run.words(example.substring("./gavel ".length()))), example);
+                assertDoesNotThrow(() -> Run.parse(Run.words(example.substring("./gavel ".length()))), example);
             }
             checkExamples(each);
         }

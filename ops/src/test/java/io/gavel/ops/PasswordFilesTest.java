@@ -101,9 +101,11 @@ class PasswordFilesTest
     private int run(final String registered, final Path file, final String... command)
     {
         final Caller caller = new Caller(Map.of("XDG_CONFIG_HOME", directory.toString()), false, null, null);
-        return Gavel.commandLine(Run.nowhere(), new PrintWriter(err, true), logon -> connect(registered, logon), caller)
-            .execute(Stream.concat(Stream.of(command), Stream.of("--members", "127.0.0.1:9000", "--participant",
-                "operator", "--password-file", file.toString())).toArray(String[]::new));
+        final String[] words = Stream.concat(Stream.of(command), Stream.of("--members", "127.0.0.1:9000",
+            "--participant", "operator", "--password-file", file.toString())).toArray(String[]::new);
+        return Gavel.commandLineFor(
+            words, Run.nowhere(), new PrintWriter(err, true), logon -> connect(registered, logon), caller)
+            .execute(words);
     }
 
     private GavelClient connect(final String registered, final GavelClient.Context logon)

@@ -2,6 +2,7 @@ package io.gavel.ops;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
 import io.gavel.client.ScriptedConnection;
 import io.gavel.client.ScriptedVenue;
 import io.gavel.ops.cli.Caller;
@@ -81,14 +82,22 @@ public record Run(int status, String out, String err)
             Files.writeString(password, "secret");
             final StringWriter out = new StringWriter();
             final StringWriter err = new StringWriter();
-            final int status = Gavel.commandLine(new PrintWriter(out), new PrintWriter(err),
-                context -> ScriptedConnection.connect(venue, context), caller).execute(all.toArray(new String[0]));
+            final String[] words = all.toArray(new String[0]);
+            final int status = Gavel.commandLineFor(words, new PrintWriter(out), new PrintWriter(err),
+                context -> ScriptedConnection.connect(venue, context), caller).execute(words);
             return new Run(status, out.toString(), err.toString());
         }
         finally
         {
             Files.delete(password);
         }
+    }
+
+    /** Reads arguments as a run does, and runs nothing. Throws where they are not understood. */
+    public static void parse(final String... arguments)
+    {
+        Gavel.commandLineFor(arguments, nowhere(), nowhere(), GavelClient::connect, Caller.PROGRAM)
+            .parseArgs(arguments);
     }
 
     /**

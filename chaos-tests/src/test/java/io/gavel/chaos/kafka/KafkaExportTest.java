@@ -6,6 +6,7 @@ import io.gavel.events.VenueEvents;
 import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.EventNode;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.schema.*;
 import io.gavel.venue.ArchiveCredentials;
@@ -429,7 +430,7 @@ class KafkaExportTest
     {
         final StringWriter said = new StringWriter();
         final PrintWriter out = new PrintWriter(said, true);
-        final int status = Gavel.commandLine(out, out).execute(Stream.concat(Stream.of("kafka-export",
+        final int status = Gavel.execute(Caller.PROGRAM, out, out, Stream.concat(Stream.of("kafka-export",
             "--members=" + members, "--bootstrap=" + broker.secureBootstrap(), "--prefix=" + prefix, "--partitions=1",
             "--consumer=none"), Stream.of(options)).toArray(String[]::new));
         return new Ended(status, said.toString());

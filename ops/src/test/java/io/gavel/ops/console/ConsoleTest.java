@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.released.ReleasedList;
 import io.gavel.schema.Side;
@@ -412,7 +413,7 @@ class ConsoleTest
         final String password = Files.writeString(directory.resolve("password"), PASSWORD).toString();
         final StringWriter text = new StringWriter();
         final PrintWriter out = new PrintWriter(text, true);
-        final ToIntFunction<String> why = order -> Gavel.commandLine(out, out).execute("why", order,
+        final ToIntFunction<String> why = order -> Gavel.execute(Caller.PROGRAM, out, out, "why", order,
             "--members", rig.venue.cluster().membersText(), "--participant", "rita", "--password-file", password);
 
         assertEquals(0, why.applyAsInt("too-dear"), text::toString);

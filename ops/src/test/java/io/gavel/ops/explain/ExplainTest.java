@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
@@ -113,8 +114,8 @@ class ExplainTest
 
     private int explain(final String... arguments)
     {
-        return Gavel.commandLine(new PrintWriter(out, true), new PrintWriter(err, true))
-            .execute(Stream.concat(Stream.of("explain"), Stream.of(arguments)).toArray(String[]::new));
+        return Gavel.execute(Caller.PROGRAM, new PrintWriter(out, true), new PrintWriter(err, true),
+            Stream.concat(Stream.of("explain"), Stream.of(arguments)).toArray(String[]::new));
     }
 
     private static void signal(final String words) throws IOException, InterruptedException

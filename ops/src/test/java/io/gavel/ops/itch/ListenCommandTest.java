@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.gavel.itch.ItchType;
 import io.gavel.itch.receiver.ScriptedFeed;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,7 @@ class ListenCommandTest
 
     private int run(final String... args)
     {
-        return Gavel.commandLine(new PrintWriter(out, true), new PrintWriter(err, true))
-            .execute(Stream.concat(Stream.of("itch", "listen"), Stream.of(args)).toArray(String[]::new));
+        return Gavel.execute(Caller.PROGRAM, new PrintWriter(out, true), new PrintWriter(err, true),
+            Stream.concat(Stream.of("itch", "listen"), Stream.of(args)).toArray(String[]::new));
     }
 }

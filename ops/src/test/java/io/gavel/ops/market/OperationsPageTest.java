@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.client.TradingHours;
-import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +42,7 @@ class OperationsPageTest
         assertTrue(commands.size() > 15, commands::toString);
         for (final String command : commands)
         {
-            assertDoesNotThrow(
-                () -> Gavel.commandLine(Run.nowhere(), Run.nowhere()).parseArgs(Run.words(command)), command);
+            assertDoesNotThrow(() -> Run.parse(Run.words(command)), command);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gavel.ops.replay;
 
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.itch.ItchWriter;
 import io.gavel.schema.Side;
 import java.io.IOException;
@@ -84,6 +85,6 @@ class ReplayItchCommandTest
         final String[] all = new String[arguments.length + 1];
         all[0] = "replay-itch";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return Gavel.commandLine(new PrintWriter(out, true), new PrintWriter(err, true)).execute(all);
+        return Gavel.execute(Caller.PROGRAM, new PrintWriter(out, true), new PrintWriter(err, true), all);
     }
 }

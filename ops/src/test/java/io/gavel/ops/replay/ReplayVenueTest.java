@@ -2,6 +2,7 @@ package io.gavel.ops.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.itch.ItchWriter;
 import io.gavel.ops.venue.LocalVenue;
@@ -136,7 +137,7 @@ class ReplayVenueTest
     {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        return Gavel.commandLine(new PrintWriter(out, true), new PrintWriter(err, true)).execute(arguments);
+        return Gavel.execute(Caller.PROGRAM, new PrintWriter(out, true), new PrintWriter(err, true), arguments);
     }
 
     private String lastLine()

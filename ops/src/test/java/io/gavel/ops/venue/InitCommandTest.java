@@ -2,7 +2,6 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.gateway.GatewayContext;
-import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
 import org.junit.jupiter.api.Test;
@@ -41,7 +40,7 @@ class InitCommandTest
             GatewayContext.load(machine.resolve("gateway.properties"));
             for (final FolderProcess process : FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)))
             {
-                Gavel.commandLine(Run.nowhere(), Run.nowhere()).parseArgs(process.command().toArray(String[]::new));
+                Run.parse(process.command().toArray(String[]::new));
             }
             assertEquals("3g", FolderProcess.read(machine.resolve(VenueFolder.PROCESSES)).get(0).heap());
             assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
