@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
@@ -38,6 +39,7 @@ public final class TestCluster implements AutoCloseable
     private static final int BASE_PORT_MIN = 20_000;
     private static final int BASE_PORT_MAX = 32_000;
     private static final int PORT_BLOCK_TRIES = 1_000;
+    private static final AtomicBoolean IS_JVM_WARM = new AtomicBoolean();
 
     private final Path dir;
     private final Members members;
@@ -298,19 +300,20 @@ public final class TestCluster implements AutoCloseable
     }
 
     /**
-     * The configuration of a node.
+     * The configuration of a node. Only the first of this JVM warms up, as the others run the same compiled code.
      *
      * @param nodeId of the node.
      * @return not concluded yet.
      */
     public NodeContext context(final int nodeId)
     {
-        return new NodeContext()
+        final NodeContext context = new NodeContext()
             .set(NodeSetting.NODE_ID, Integer.toString(nodeId))
             .set(NodeSetting.MEMBERS, members.toString())
             .set(NodeSetting.DATA_DIR, dataDir(nodeId).toString())
             .set(NodeSetting.AERON_DIR, aeronDir(nodeId))
             .set(NodeSetting.OPERATOR_VERIFIER, verifier);
+        return IS_JVM_WARM.getAndSet(true) ? context.set(NodeSetting.WARM_UP, "0ms") : context;
     }
 
     private String aeronDir(final int nodeId)
