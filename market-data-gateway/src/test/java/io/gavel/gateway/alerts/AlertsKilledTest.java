@@ -165,8 +165,8 @@ class AlertsKilledTest
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Victim.class.getName(),
-            directory.toString()));
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
+            System.getProperty("java.class.path"), Victim.class.getName(), directory.toString()));
         final Process victim = new ProcessBuilder(command).inheritIO().start();
         try
         {
