@@ -78,6 +78,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private AlertAccess alerts = AlertAccess.NONE;
     private FeedCounters counters;
     private Feeds feeds;
+    private LeaderWatch leader;
     private boolean isClosed;
 
     private Gateway(final GatewayContext context)
@@ -152,7 +153,13 @@ public final class Gateway implements Monitored, AutoCloseable
             .aeron(driver.aeron()).members(context.members()).listener(republisher).from(from)
             .credentials(context.credentials()).beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged());
         counters = feed.counters();
-        itch.start(driver, context.members(), context.credentials());
+        leader = new LeaderWatch(context.members());
+        if (context.itch().isEnabled() || !context.feeds().isEmpty())
+        {
+            leader.start();
+        }
+        republisher.leaderless(leader::isLeaderless);
+        itch.start(driver, context.members(), context.credentials(), leader::isLeaderless);
         consumer = NamedConsumer.ofEvents(driver.aeron(), context.members(), context.credentials(), context.consumer(),
             () -> Math.min(Math.min(checkpoints.position(), history.position()), itch.position()));
         driver.feeds(republisher.sleeper());
@@ -476,7 +483,7 @@ public final class Gateway implements Monitored, AutoCloseable
             }
             // Clients are told by the runner's thread.
             CloseHelper.quietCloseAll(
-                monitor, consumer, runner, itch, history, outsideHistory, server, alerts.desk(), driver, lock);
+                leader, monitor, consumer, runner, itch, history, outsideHistory, server, alerts.desk(), driver, lock);
         }
     }
 

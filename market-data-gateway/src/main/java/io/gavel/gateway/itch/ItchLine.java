@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * A gateway's line of the ITCH feed. It follows the venue on a thread of its own, from a checkpoint of its own, so that
@@ -69,7 +70,11 @@ public final class ItchLine implements AutoCloseable
      *
      * @throws GatewayConfigurationException where a socket cannot be had.
      */
-    public void start(final FeedDriver driver, final Members members, final ArchiveCredentials credentials)
+    public void start(
+        final FeedDriver driver,
+        final Members members,
+        final ArchiveCredentials credentials,
+        final BooleanSupplier isLeaderless)
     {
         if (settings.isEnabled())
         {
@@ -79,6 +84,7 @@ public final class ItchLine implements AutoCloseable
                     ItchSettings.REQUEST_PORT + " and " + ItchSettings.SNAPSHOT_PORT);
             }
             publisher = new ItchPublisher(settings, SystemNanoClock.INSTANCE, from, counters);
+            publisher.leaderless(isLeaderless);
             final EventFeed feed = new EventFeed(new EventFeed.Context()
                 .aeron(driver.aeron()).members(members).credentials(credentials).listener(publisher).from(stored)
                 .beginWithSnapshot(REPLAY_MAX_BYTES).resumeWhenPurged().stopOnFailure());

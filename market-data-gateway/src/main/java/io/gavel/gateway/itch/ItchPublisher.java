@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +47,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     private SnapshotServer snapshots;
     private EventTranslator translator;
     private FeedState feedState = FeedState.CATCHING_UP;
+    private BooleanSupplier isLeaderless = () -> false;
     private boolean hasCaughtUp;
     // Whether receivers may know its session. An outage does not change that.
     private boolean hasBeenLive;
@@ -98,6 +100,17 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
         hasCaughtUp = false;
         hasBeenLive = false;
         feedState = FeedState.CATCHING_UP;
+    }
+
+    /** While this holds it sends no heartbeats, so that receivers take the books for stale. */
+    void leaderless(final BooleanSupplier condition)
+    {
+        isLeaderless = condition;
+    }
+
+    private boolean isLive()
+    {
+        return FeedState.LIVE == feedState && !isLeaderless.getAsBoolean();
     }
 
     /** Whether so much waits to be sent that the next events should wait too. */
@@ -176,13 +189,13 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
             store.skipUnsent();
         }
         final int work = sender.sendMessages(nowNs) + answerRequests(nowNs) + answerQuestion();
-        if (FeedState.LIVE == feedState)
+        if (isLive())
         {
             sender.sendHeartbeatIfDue(nowNs);
         }
-        if (counters.isLive != (FeedState.LIVE == feedState))
+        if (counters.isLive != isLive())
         {
-            counters.isLive = FeedState.LIVE == feedState;
+            counters.isLive = isLive();
         }
         counters.eventSeq.lazySet(eventSeq);
         counters.nextSequence.lazySet(state().nextSequence);
@@ -243,7 +256,7 @@ public final class ItchPublisher implements EventListener, Agent, AutoCloseable
     /** For any thread: the fields of the directory. They are written by the caller, not by the publisher's thread. */
     CompletableFuture<Json.Fields> directory()
     {
-        return ask(() -> new DirectoryJson(settings, requestPort(), snapshotPort(), FeedState.LIVE == feedState,
+        return ask(() -> new DirectoryJson(settings, requestPort(), snapshotPort(), isLive(),
             state().name, state().nextSequence, eventSeq, state().directory()));
     }
 

@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -70,6 +71,8 @@ public final class Republisher implements EventListener, MarketListener
     private boolean wasLive;
     private boolean isRestored;
     private boolean hasVenue = true;
+    private BooleanSupplier isLeaderless = () -> false;
+    private boolean wasLeaderless;
     private long staleSinceNs = System.nanoTime();
     private long nextSecondNs = System.nanoTime();
     private volatile boolean isClosed;
@@ -196,12 +199,24 @@ public final class Republisher implements EventListener, MarketListener
         return doWork(System.nanoTime());
     }
 
+    /** While this holds, our own venue does not count for the consolidated quote. Before the feed thread begins. */
+    public void leaderless(final BooleanSupplier condition)
+    {
+        isLeaderless = condition;
+    }
+
     /** As {@link #doWork()}, at a time of {@link System#nanoTime()}. */
     public int doWork(final long nowNs)
     {
         if (!hasVenue && outside.isAnyCurrent() != isLive())
         {
             onStateChange(outside.isAnyCurrent() ? FeedState.LIVE : FeedState.DISCONNECTED, -1);
+        }
+        if (wasLeaderless != isLeaderless.getAsBoolean())
+        {
+            wasLeaderless = !wasLeaderless;
+            outside.onHomeState(isLive() && !wasLeaderless);
+            topics.onFeedState();
         }
         // Before the questions: a subscription begins with what was told last.
         int work = topics.tick(nowNs);
@@ -297,7 +312,7 @@ public final class Republisher implements EventListener, MarketListener
             markets.onEvent(templateId, buffer, offset, seq);
             if (InstrumentDelistedDecoder.TEMPLATE_ID == templateId)
             {
-                outside.onHomeState(isLive());
+                outside.onHomeState(isLive() && !wasLeaderless);
             }
         }
         catch (final InconsistentBookException e)
@@ -315,7 +330,7 @@ public final class Republisher implements EventListener, MarketListener
         state = newState;
         node = newNode;
         isUnproven &= newNode < 0;
-        outside.onHomeState(isLive());
+        outside.onHomeState(isLive() && !wasLeaderless);
         topics.onFeedState();
         if (FeedState.LIVE == newState && !wasLive)
         {
@@ -402,7 +417,7 @@ public final class Republisher implements EventListener, MarketListener
     public void onRenamed(final Market market)
     {
         topics.handOver(market, null);
-        outside.onHomeState(isLive());
+        outside.onHomeState(isLive() && !wasLeaderless);
     }
 
     /** {@inheritDoc} */

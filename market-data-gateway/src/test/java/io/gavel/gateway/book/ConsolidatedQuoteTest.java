@@ -303,6 +303,23 @@ class ConsolidatedQuoteTest
     }
 
     @Test
+    void shouldLeaveOurVenueOutWhileItHasNoLeader()
+    {
+        outside.list("EAST", "AAPL", 2, 0);
+        events.instrument(AAPL, "AAPL", 1).added(AAPL, 1, Side.BUY, 10_001, 5);
+        publish();
+        republisher.onStateChange(FeedState.LIVE, 0);
+
+        republisher.leaderless(() -> true);
+        republisher.doWork();
+        assertEquals(null, quote().bid());
+
+        republisher.leaderless(() -> false);
+        republisher.doWork();
+        assertEquals("HOME", quote().bid().venue());
+    }
+
+    @Test
     void shouldBeLiveWithoutAVenueWhileAnOutsideMarketIsCurrent()
     {
         republisher.withoutVenue();

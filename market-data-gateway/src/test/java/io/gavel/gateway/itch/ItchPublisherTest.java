@@ -108,6 +108,17 @@ class ItchPublisherTest
     }
 
     @Test
+    void shouldSendNoHeartbeatsWhileTheVenueHasNoLeader() throws IOException
+    {
+        startLive("");
+        publisher.leaderless(() -> true);
+        assertEquals(List.of(), after(SECOND_NS));
+
+        publisher.leaderless(() -> false);
+        assertEquals(List.of("5+0"), after(0));
+    }
+
+    @Test
     void shouldKeepToItsRateAndHoldEventsBack() throws IOException
     {
         startLive("rate=1000");
