@@ -56,6 +56,11 @@ final class Browser
         options.addArguments(
             "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-dev-shm-usage",
             "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+            // What is there for a person's comfort or safety, and costs a process or a page of its own.
+            "--disable-extensions", "--disable-site-isolation-trials", "--disable-features=" + String.join(",",
+                "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "InitialWebUI", "WebUIReloadButton",
+                "PreloadTopChromeWebUI", "SpareRendererForSitePerProcess", "BackForwardCache", "RenderDocument",
+                "ProactivelySwapBrowsingInstance"),
             "--user-data-dir=" + profile, "--window-size=" + width + "," + height);
         // The driver's path is given, so that nothing looks for one to download.
         final ChromeDriverService service = new ChromeDriverService.Builder()

@@ -73,7 +73,10 @@ public abstract class BrowserFixture
             .map(Object::toString).collect(Collectors.toList()));
     }
 
-    /** Keeps pictures of the page as it is, in target/page: on a phone, a tablet and a desktop, light and dark. */
+    /**
+     * Shows the page as on a phone, a tablet and a desktop, light and dark. With {@code -Dpage.pictures=true} pictures
+     * of that are kept in target/page.
+     */
     protected static void picture(final String name) throws IOException
     {
         picture(name, 390, 1024, 1440);
@@ -94,8 +97,11 @@ public abstract class BrowserFixture
                 // The chart follows the page's size with the next frames.
                 browser.executeAsyncScript("const done = arguments[0];" +
                     "requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done)))");
-                Files.write(folder.resolve(name + "-" + scheme + "-" + width + ".png"),
-                    browser.getScreenshotAs(OutputType.BYTES));
+                if (Boolean.getBoolean("page.pictures"))
+                {
+                    Files.write(folder.resolve(name + "-" + scheme + "-" + width + ".png"),
+                        browser.getScreenshotAs(OutputType.BYTES));
+                }
             }
         }
         browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());

@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What an operator does to markets, participants and trades, in a browser. Pictures are kept in target/page. */
+/** What an operator does to markets, participants and trades, in a browser. */
 @Tag("slow")
 class TradingViewsTest extends ConsoleFixture
 {
