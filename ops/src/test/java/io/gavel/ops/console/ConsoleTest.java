@@ -388,6 +388,7 @@ class ConsoleTest
     {
         final Console.Settings settings = rig.settings(6);
         settings.idleTimeout = Duration.ofSeconds(1);
+        settings.patience = Duration.ofSeconds(1);
         try (Console console = new Console(settings);
             Socket loris = new Socket("127.0.0.1", URI.create(console.url()).getPort()))
         {

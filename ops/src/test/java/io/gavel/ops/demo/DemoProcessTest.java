@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenuePointer;
 import org.junit.jupiter.api.AfterEach;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +38,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class DemoProcessTest
 {
     private static final Duration PATIENCE = Duration.ofSeconds(180);
+    // Levels of compilers, which the demo hands on. The optimizing one doubles its work, and counts for its memory.
+    private static final int QUICK = 1;
+    private static final int OPTIMIZING = 4;
 
     @TempDir
     private Path temporary;
@@ -58,14 +61,13 @@ class DemoProcessTest
         return temporary.resolve(".gavel/venue.properties");
     }
 
-    private List<ProcessHandle> startDemo(final List<String> prefix, final String... options) throws IOException
+    private List<ProcessHandle> startDemo(final List<String> prefix, final int compilerLevel, final String... options)
+        throws IOException
     {
         final List<String> command = new ArrayList<>(prefix);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-Xmx256m", "-Dgavel.home=" + temporary, "-Djava.io.tmpdir=" + temporary, "-cp",
-            System.getProperty("java.class.path"), Gavel.class.getName(), "demo", "--symbols", "1", "--rate", "20"));
+        command.addAll(Jvm.command(Gavel.class, "-Xmx256m", "-XX:TieredStopAtLevel=" + compilerLevel,
+            "-Dgavel.home=" + temporary, "-Djava.io.tmpdir=" + temporary));
+        command.addAll(List.of("demo", "--symbols", "1", "--rate", "20"));
         command.addAll(List.of(options));
         process = new ProcessBuilder(command).redirectErrorStream(true)
             .redirectOutput(temporary.resolve("demo.log").toFile()).start();
@@ -91,7 +93,7 @@ class DemoProcessTest
     @Test
     void shouldLeaveNothingBehindWhenItIsAskedToEnd() throws Exception
     {
-        final List<ProcessHandle> children = startDemo(List.of(), "--tls");
+        final List<ProcessHandle> children = startDemo(List.of(), QUICK, "--tls");
         final Path directory = VenuePointer.read(pointer()).orElseThrow().getParent();
         assertTrue(Files.isDirectory(directory));
         final Path file = temporary.resolve(".gavel/demo.json");
@@ -125,7 +127,7 @@ class DemoProcessTest
     @Test
     void shouldTakeItsProcessesWithItWhenItIsKilled() throws Exception
     {
-        final List<ProcessHandle> children = startDemo(List.of());
+        final List<ProcessHandle> children = startDemo(List.of(), QUICK);
         process.destroyForcibly().waitFor();
         await().atMost(PATIENCE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
     }
@@ -136,7 +138,7 @@ class DemoProcessTest
         final List<String> room = List.of(
             "unshare", "--mount", "sh", "-c", "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$@\"", "sh");
         assumeTrue(canRun(room), "skipped: a /dev/shm of its own takes Linux, unshare and root");
-        final List<ProcessHandle> processes = new ArrayList<>(startDemo(room, "--for", "10s"));
+        final List<ProcessHandle> processes = new ArrayList<>(startDemo(room, OPTIMIZING, "--for", "10s"));
         processes.add(process.toHandle());
         final AtomicLong mostKiB = new AtomicLong();
         await().atMost(PATIENCE).until(() ->

@@ -5,10 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.ops.Gavel;
-import java.lang.management.ManagementFactory;
+import io.gavel.ops.venue.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -22,12 +21,8 @@ class DropCopyServeProcessTest
     @Test
     void shouldNotBeginWithWarningsOfALibrary(@TempDir final Path temporary) throws Exception
     {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-Xmx256m", "-cp", System.getProperty("java.class.path"), Gavel.class.getName(),
-            "drop-copy", "serve", "--members", "127.0.0.1:1024", "--for", "1s"));
+        final List<String> command = Jvm.command(Gavel.class, "-Xmx256m", "-XX:TieredStopAtLevel=1");
+        command.addAll(List.of("drop-copy", "serve", "--members", "127.0.0.1:1024", "--for", "1s"));
         final Path log = temporary.resolve("log");
         final Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile())
             .start();
