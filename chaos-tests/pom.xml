@@ -10,6 +10,10 @@
   <artifactId>chaos-tests</artifactId>
   <description>Drills that kill parts of a running exchange and check that nothing was lost.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
@@ -75,7 +79,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The drills' processes go without the optimizing compiler. The simulation, in the tests' own JVM, keeps it. -->
+        <!-- The drills' processes go without the optimizing compiler, and the nodes without a warm-up. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

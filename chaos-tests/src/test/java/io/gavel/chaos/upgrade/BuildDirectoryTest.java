@@ -3,7 +3,8 @@ package io.gavel.chaos.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.ops.Gavel;
+import io.gavel.chaos.drill.DrillCommands;
+import io.gavel.ops.cli.Errors;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class BuildDirectoryTest
 {
@@ -94,7 +96,9 @@ class BuildDirectoryTest
     {
         final StringWriter said = new StringWriter();
         final PrintWriter out = new PrintWriter(said, true);
-        assertEquals(2, Gavel.commandLine(out, out).execute("drill", drill, "--from", from.toString()), said::toString);
+        final CommandLine command = new CommandLine(new DrillCommands().commands().get(0)).setOut(out).setErr(out)
+            .setParameterExceptionHandler(Errors::onWrongArgument).setExecutionExceptionHandler(Errors::onFailure);
+        assertEquals(2, command.execute(drill, "--from", from.toString()), said::toString);
         assertTrue(said.toString().contains(words), said::toString);
     }
 

@@ -23,7 +23,7 @@ final class ChildProcess
     private static final long KILL_MS = 5_000;
 
     /** System property for tests whose processes end before the optimizing compiler has paid for itself. */
-    private static final String QUICK_START = "tests.quick.start";
+    static final String QUICK_START = "tests.quick.start";
 
     /** Added to a signal's number in the exit status of a process that it killed. */
     private static final int SIGNALED = 128;

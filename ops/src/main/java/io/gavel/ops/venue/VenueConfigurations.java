@@ -71,6 +71,11 @@ final class VenueConfigurations
         properties.setProperty("gavel.data.dir",
             placement.dataDirOr(directory.path().resolve(name)).toString());
         properties.setProperty("gavel.operator.verifier", operatorVerifier);
+        if (Boolean.getBoolean(ChildProcess.QUICK_START))
+        {
+            // It is for the optimizing compiler, and a third of a node's start.
+            properties.setProperty("gavel.warm.up", "0ms");
+        }
         context.nodeProperties.forEach(properties::setProperty);
         placement.properties.forEach(properties::setProperty);
         final Path config = directory.path().resolve(name + ".properties");
