@@ -231,9 +231,10 @@ public final class RecordsReader
 
     Extent extent()
     {
+        // Without the limit, PostgreSQL expects a billion rows of tables that lack statistics, and compiles the query.
         return sql.first(row -> new Extent(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)),
             "SELECT rewrites, forgotten_seq, event_seq, epoch FROM updates_state LEFT JOIN (SELECT event_seq, epoch " +
-            "FROM " + Tables.REACHED.tables() + ") AS reached ON 1 = 1").orElseThrow();
+            "FROM " + Tables.REACHED.tables() + ") AS reached ON 1 = 1 LIMIT 1").orElseThrow();
     }
 
     /** Everybody's rows behind an event, oldest first. */
