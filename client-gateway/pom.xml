@@ -126,17 +126,6 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.knowm.xchange</groupId>
-      <artifactId>xchange-binance</artifactId>
-      <version>5.2.2</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

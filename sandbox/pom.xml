@@ -43,6 +43,18 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>market-data-gateway</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>client-gateway</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
@@ -54,6 +66,17 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.knowm.xchange</groupId>
+      <artifactId>xchange-binance</artifactId>
+      <version>5.2.2</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

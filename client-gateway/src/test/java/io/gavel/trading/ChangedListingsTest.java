@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** What traders see of changes of tick and lot, of delisting, and of corporate actions. */
 @TestMethodOrder(MethodOrderer.MethodName.class)
-class ChangedListingsTest extends TwoTraders
+class ChangedListingsTest extends TwoTradersOnANode
 {
     private static final String AAPL = "symbol=AAPLUSD";
 

@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A gateway whose clock stands still in the past. */
-class HeldClockTest extends TwoTraders
+class HeldClockTest extends TwoTradersOnANode
 {
     private static final Instant HELD = Instant.parse("2020-01-30T12:00:00Z");
 

@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What is sent while the venue is away is not done after its deadline, and no answer pretends to know more. */
-class OutageTest extends TwoTraders
+class OutageTest extends TwoTradersOnANode
 {
     private static final String MARKET_BUY = "symbol=AAPLUSD&side=BUY&type=MARKET&quantity=1";
     private static final String ALPACA_BUY =

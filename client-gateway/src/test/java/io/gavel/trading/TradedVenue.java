@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,14 +28,12 @@ import java.util.function.Consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A venue of one node with both gateways, all in this JVM. Makers pay 0.1 %, takers 0.2 %. */
+/** A venue with both gateways, all in this JVM, by default of one node. Makers pay 0.1 %, takers 0.2 %. */
 public final class TradedVenue implements AutoCloseable
 {
     public static final MasterKey MASTER_KEY = new MasterKey("the master key of the tests, and no other");
 
-    private static final char[] PASSWORD = "secret".toCharArray();
-
-    private final TestCluster cluster;
+    private final Core core;
     private final AtomicInteger traders = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final GavelClient operator;
@@ -51,6 +50,70 @@ public final class TradedVenue implements AutoCloseable
     {
     }
 
+    /** What the gateways stand in front of: nodes, or a sandbox. */
+    public interface Core extends AutoCloseable
+    {
+        /** The password that participants get. */
+        char[] password();
+
+        /** How a participant logs on; the first operator too. */
+        GavelClient.Context context(String participant);
+
+        /** Tells a market data gateway where the events are. */
+        GatewayContext feed(GatewayContext marketData);
+
+        /** Null where the venue is a cluster. */
+        EmbeddedVenue embedded();
+
+        /** Is deleted when the core is closed. */
+        Path directory();
+
+        @Override
+        void close();
+    }
+
+    private record Nodes(TestCluster cluster) implements Core
+    {
+        @Override
+        public char[] password()
+        {
+            return "secret".toCharArray();
+        }
+
+        @Override
+        public GavelClient.Context context(final String participant)
+        {
+            return new GavelClient.Context().members(cluster.membersText()).participant(participant)
+                .password("operator".equals(participant) ? cluster.operatorPassword() : password())
+                .connectTimeout(Duration.ofSeconds(60));
+        }
+
+        @Override
+        public GatewayContext feed(final GatewayContext marketData)
+        {
+            return marketData.set(GatewayContext.MEMBERS, cluster.membersText())
+                .set(GatewayContext.FOLLOWER_KEY, TestCluster.FOLLOWER_KEY);
+        }
+
+        @Override
+        public EmbeddedVenue embedded()
+        {
+            return null;
+        }
+
+        @Override
+        public Path directory()
+        {
+            return cluster.dir();
+        }
+
+        @Override
+        public void close()
+        {
+            cluster.close();
+        }
+    }
+
     public TradedVenue()
     {
         this(TestCluster.launch(1));
@@ -59,8 +122,14 @@ public final class TradedVenue implements AutoCloseable
     /** On these nodes, which it closes. */
     public TradedVenue(final TestCluster nodes)
     {
-        cluster = nodes;
-        operator = GavelClient.connect(context("operator").password(cluster.operatorPassword()));
+        this(new Nodes(nodes));
+    }
+
+    /** On this core, which it closes. */
+    public TradedVenue(final Core core)
+    {
+        this.core = core;
+        operator = GavelClient.connect(context("operator"));
         done(operator().addAsset("USD", 4));
         done(operator().addAsset("AAPL", 0));
         done(operator().addAsset("BTC", 8));
@@ -68,8 +137,8 @@ public final class TradedVenue implements AutoCloseable
         done(operator().addInstrument("BTC/USD", "BTC", "USD", new BigDecimal("0.1"), new BigDecimal("0.001")));
         done(operator().ledger().setFeeAccount(done(operator().addAccount(0))));
         done(operator().ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 1_000, 2_000, 1_000)));
-        done(operator().addParticipant("web", PASSWORD, Role.GATEWAY));
-        done(operator().addParticipant("desk", PASSWORD, Role.GATEWAY));
+        done(operator().addParticipant("web", core.password(), Role.GATEWAY));
+        done(operator().addParticipant("desk", core.password(), Role.GATEWAY));
         desk = GavelClient.connect(context("desk"));
         marketData = launchMarketData(0);
         gateway = launch(settings -> {});
@@ -77,10 +146,9 @@ public final class TradedVenue implements AutoCloseable
 
     private Gateway launchMarketData(final int port)
     {
-        return Gateway.launch(new GatewayContext().set(GatewayContext.MEMBERS, cluster.membersText())
-            .set(GatewayContext.FOLLOWER_KEY, TestCluster.FOLLOWER_KEY)
+        return Gateway.launch(core.feed(new GatewayContext())
             .set(GatewayContext.HTTP_PORT, Integer.toString(port)).set(GatewayContext.REQUESTS_PER_SECOND, "0")
-            .set(GatewayContext.DATA_DIR, cluster.dir().resolve("market-data").toString()).conclude());
+            .set(GatewayContext.DATA_DIR, directory().resolve("market-data").toString()).conclude());
     }
 
     /** Ends the market data gateway, runs something, and starts it again at the same address. */
@@ -104,7 +172,8 @@ public final class TradedVenue implements AutoCloseable
         final int connection = connections.getAndIncrement();
         final ClientGateway.Settings settings = new ClientGateway.Settings();
         settings.logon = context("web").connectionId(connection);
-        settings.directory = cluster.dir().resolve("client-gateway-" + connection);
+        settings.embedded = core.embedded();
+        settings.directory = directory().resolve("client-gateway-" + connection);
         settings.masterKey = MASTER_KEY;
         settings.marketData = URI.create(marketData.url());
         settings.requestsPerSecond = 0;
@@ -123,7 +192,8 @@ public final class TradedVenue implements AutoCloseable
     /** A new one, with a key that may trade. */
     public Trader trader()
     {
-        final int id = (int)done(operator().addParticipant("t" + traders.incrementAndGet(), PASSWORD, Role.TRADER));
+        final String name = "t" + traders.incrementAndGet();
+        final int id = (int)done(operator().addParticipant(name, core.password(), Role.TRADER));
         final long accountId = done(operator().addAccount(id));
         done(operator().deposit(accountId, "USD", BigDecimal.valueOf(1_000_000)));
         done(operator().deposit(accountId, "AAPL", BigDecimal.valueOf(10_000)));
@@ -149,8 +219,7 @@ public final class TradedVenue implements AutoCloseable
 
     public GavelClient.Context context(final String participant)
     {
-        return new GavelClient.Context().members(cluster.membersText()).participant(participant).password(PASSWORD)
-            .connectTimeout(Duration.ofSeconds(60));
+        return core.context(participant);
     }
 
     public String url()
@@ -168,14 +237,20 @@ public final class TradedVenue implements AutoCloseable
         return operator.operator();
     }
 
+    public Path directory()
+    {
+        return core.directory();
+    }
+
+    /** Only of a venue on nodes. */
     public TestCluster cluster()
     {
-        return cluster;
+        return ((Nodes)core).cluster();
     }
 
     @Override
     public void close()
     {
-        CloseHelper.closeAll(gateway, marketData, desk, operator, cluster);
+        CloseHelper.closeAll(gateway, marketData, desk, operator, core);
     }
 }

@@ -7,7 +7,6 @@ import io.gavel.trading.TradedVenue.Trader;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,7 +14,10 @@ import java.math.BigDecimal;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** A venue for a class of tests. Each test has an empty book, a trader, and another who takes the other side. */
+/**
+ * A venue for a class of tests, which a subclass launches. Each test has an empty book, a trader, and another who takes
+ * the other side.
+ */
 @Tag("slow")
 @Timeout(300)
 public abstract class TwoTraders
@@ -25,12 +27,6 @@ public abstract class TwoTraders
     protected final Trader trader = venue.trader();
     protected final Trader other = venue.trader();
     protected final DialectClient client = new DialectClient(venue.url(), trader);
-
-    @BeforeAll
-    static void launchVenue()
-    {
-        venue = new TradedVenue();
-    }
 
     @AfterAll
     static void closeVenue()

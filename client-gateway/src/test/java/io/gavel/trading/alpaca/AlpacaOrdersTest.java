@@ -3,7 +3,7 @@ package io.gavel.trading.alpaca;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.schema.Side;
 import io.gavel.trading.SigningClient.Answer;
-import io.gavel.trading.TwoTraders;
+import io.gavel.trading.TwoTradersOnANode;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -17,7 +17,7 @@ import static io.gavel.trading.TradedVenue.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** An order does what Alpaca's would, and the answer says what is true. */
-class AlpacaOrdersTest extends TwoTraders
+class AlpacaOrdersTest extends TwoTradersOnANode
 {
     private static final String BUY = "{'symbol':'AAPL','side':'buy','time_in_force':'gtc',";
     private static final String BID = BUY + "'type':'limit','qty':5,'limit_price':100,'client_order_id':'x'}";

@@ -14,8 +14,12 @@ import quickfix.field.RefSeqNum;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -30,7 +34,7 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
 
     private final SessionID id;
     private final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
-    private SocketInitiator initiator;
+    private Initiator initiator;
     private volatile String logonFields;
 
     Broker(final FixVersion version, final String compId) throws IOException
@@ -47,11 +51,37 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
             "HeartBtInt", "30", "NonStopSession", "Y", "DefaultApplVerID", "9", "ValidateUserDefinedFields", "N",
             "ReconnectInterval", "1", "LogonTimeout", "60", "AppDataDictionary.FIX.5.0SP2", "FIX50SP2.xml")
             .forEach((name, value) -> settings.setString(id, name, value));
-        initiator = new SocketInitiator(
-            this, any -> store, settings, any -> new SessionLog("broker"), new DefaultMessageFactory());
+        // A later logon waits for the timer, which gives the gateway a second to let go of the session.
+        final boolean isFirst = initiator == null;
+        initiator = new Initiator(settings);
         initiator.start();
-        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10)).until(initiator::isLoggedOn);
+        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10)).until(() ->
+        {
+            if (isFirst)
+            {
+                initiator.tick();
+            }
+            return initiator.isLoggedOn();
+        });
         return this;
+    }
+
+    private final class Initiator extends SocketInitiator
+    {
+        Initiator(final SessionSettings settings) throws ConfigError
+        {
+            super(Broker.this, any -> store, settings, any -> new SessionLog("broker"), new DefaultMessageFactory());
+        }
+
+        /** Does now what its timer does once a second, such as to send the Logon. On that thread, so only one is. */
+        void tick() throws InterruptedException, ExecutionException
+        {
+            getScheduledExecutorService().submit(() ->
+            {
+                Session.lookupSession(id).next();
+                return null;
+            }).get();
+        }
     }
 
     static Message with(final Message message, final String fields)
@@ -75,6 +105,12 @@ final class Broker extends ApplicationAdapter implements AutoCloseable
             case "q|" -> "60=20260130-12:00:00|";
             default -> "";
         } + fields);
+    }
+
+    static String inSeconds(final long seconds)
+    {
+        return DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss").withZone(ZoneOffset.UTC)
+            .format(Instant.now().plusSeconds(seconds));
     }
 
     Broker send(final String... messages)

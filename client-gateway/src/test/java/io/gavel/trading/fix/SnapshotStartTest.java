@@ -94,7 +94,7 @@ class SnapshotStartTest
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);
         final long eventSeq = venue.gateway().service().eventSeq().join();
-        final String now = BrokerAtVenue.inSeconds(0);
+        final String now = Broker.inSeconds(0);
         try (SessionStore store = new SessionStore(directory, session))
         {
             store.set(SessionStore.Mark.REPORTED_SEQ, eventSeq);

@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -63,7 +64,7 @@ class MarketDataTest
     @BeforeAll
     static void launch()
     {
-        venue = new TradedVenue();
+        venue = new TradedVenue(new SandboxCore());
         gateway = CheckedClient.launch(venue, directory);
     }
 

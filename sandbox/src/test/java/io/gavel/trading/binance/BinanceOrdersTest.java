@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.FeeRates;
 import io.gavel.schema.Side;
 import io.gavel.trading.SigningClient.Answer;
-import io.gavel.trading.TwoTraders;
+import io.gavel.trading.TwoTradersOnASandbox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 /** An order does what Binance's would, and the answer says what is true. */
-class BinanceOrdersTest extends TwoTraders
+class BinanceOrdersTest extends TwoTradersOnASandbox
 {
     private static final String BID = "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=5";
     private static final String MARKET_BUY = "symbol=AAPLUSD&side=BUY&type=MARKET";

@@ -1,6 +1,6 @@
 package io.gavel.trading.fix;
 
-import io.gavel.trading.TwoTraders;
+import io.gavel.trading.TwoTradersOnASandbox;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -10,12 +10,9 @@ import quickfix.ConfigError;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 
 /** The trader of each test has a FIX session. */
-abstract class BrokerAtVenue extends TwoTraders
+abstract class BrokerAtVenue extends TwoTradersOnASandbox
 {
     @TempDir
     static Path directory;
@@ -52,11 +49,5 @@ abstract class BrokerAtVenue extends TwoTraders
         broker = new Broker(version, session.compId)
             .logOn(acceptor.port(), "553=" + trader.keyId() + "|554=" + trader.secret());
         return broker;
-    }
-
-    static String inSeconds(final long seconds)
-    {
-        return DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss").withZone(ZoneOffset.UTC)
-            .format(Instant.now().plusSeconds(seconds));
     }
 }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import static io.gavel.trading.TradedVenue.done;
+import static io.gavel.trading.fix.Broker.inSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

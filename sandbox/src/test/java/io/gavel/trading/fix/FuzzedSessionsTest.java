@@ -1,6 +1,7 @@
 package io.gavel.trading.fix;
 
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -64,11 +65,11 @@ class FuzzedSessionsTest
     @BeforeAll
     static void start()
     {
-        venue = new TradedVenue();
+        venue = new TradedVenue(new SandboxCore());
         gateway = venue.launch(settings ->
         {
             settings.fix = new FixAcceptor.Settings();
-            settings.fix.directory = venue.cluster().dir().resolve("fix");
+            settings.fix.directory = venue.directory().resolve("fix");
             sessions = new SessionRegistry(settings.fix.directory);
         });
     }

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Walks the parameters that the dialects' specifications give each served request. One that is honoured has values that
  * are wrong, and one that is not must be refused by its name. So nonsense in any of them must fail the request.
  */
-class ParametersTest extends TwoTraders
+class ParametersTest extends TwoTradersOnASandbox
 {
     private static final String NONSENSE = "~%20~";
     private static final String ORDER = "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=9";

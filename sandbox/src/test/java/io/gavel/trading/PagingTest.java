@@ -3,11 +3,14 @@ package io.gavel.trading;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
+import io.gavel.sandbox.VenueClock;
 import io.gavel.schema.Side;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -32,15 +35,27 @@ class PagingTest extends TwoTraders
     private static final int STEPS = 25;
     private static final int PAGES_MAX = 2_000;
 
+    private static VenueClock clock;
+
     private SplittableRandom random;
     private long beginMs;
+
+    @BeforeAll
+    static void launchVenue()
+    {
+        final SandboxCore core = new SandboxCore();
+        clock = core.sandbox().clock();
+        venue = new TradedVenue(core);
+    }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void shouldGiveEachRowOnce(final long seed)
     {
         random = new SplittableRandom(seed);
-        beginMs = System.currentTimeMillis();
+        // Behind the trades of the other seed.
+        clock.advance(Duration.ofMillis(1));
+        beginMs = clock.millis();
         final int trades = makeHistory();
         pageBinance(trades);
         pageMarket(trades);
@@ -58,6 +73,8 @@ class PagingTest extends TwoTraders
         int trades = 0;
         for (int step = 0; step < STEPS; step++)
         {
+            // Else the whole history could lie within a few milliseconds.
+            clock.advance(Duration.ofMillis(1));
             final int count = 1 + random.nextInt(4);
             switch (random.nextInt(5))
             {

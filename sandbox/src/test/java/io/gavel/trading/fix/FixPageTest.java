@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,8 @@ class FixPageTest
     @Test
     void shouldShowEachMessageWithTheTagsThatItHasOnTheWire(@TempDir final Path directory) throws Exception
     {
-        try (TradedVenue venue = new TradedVenue(); ClientGateway gateway = CheckedClient.launch(venue, directory))
+        try (TradedVenue venue = new TradedVenue(new SandboxCore());
+            ClientGateway gateway = CheckedClient.launch(venue, directory))
         {
             final TradedVenue.Trader bob = venue.trader();
             final SessionDefinition copy = CheckedClient.session("BOB-COPY", bob);

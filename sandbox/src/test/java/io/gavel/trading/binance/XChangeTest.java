@@ -1,7 +1,7 @@
 package io.gavel.trading.binance;
 
 import io.gavel.schema.Side;
-import io.gavel.trading.TwoTraders;
+import io.gavel.trading.TwoTradersOnASandbox;
 import org.junit.jupiter.api.Test;
 import org.knowm.xchange.Exchange;
 import org.knowm.xchange.ExchangeFactory;
@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** XChange, as Maven Central has it, with nothing changed but its address. */
-class XChangeTest extends TwoTraders
+class XChangeTest extends TwoTradersOnASandbox
 {
     private static final Instrument AAPL = new CurrencyPair("AAPL/USD");
 

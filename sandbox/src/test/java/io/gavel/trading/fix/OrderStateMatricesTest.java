@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 import static io.gavel.trading.TradedVenue.done;
+import static io.gavel.trading.fix.Broker.inSeconds;
 
 /**
  * The order state change matrices of FIX 4.4, volume 4, by their letters. Those that are left out need what the venue

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gavel.client.NewOrder;
 import io.gavel.gateway.page.BrowserFixture;
 import io.gavel.schema.Side;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -46,7 +47,7 @@ class TradingPageTest extends BrowserFixture
     @BeforeAll
     static void startVenue()
     {
-        venue = new TradedVenue();
+        venue = new TradedVenue(new SandboxCore());
         final TradedVenue.Trader maker = venue.trader();
         for (int level = 10; level < 25; level++)
         {
