@@ -10,6 +10,10 @@
   <artifactId>cluster-node</artifactId>
   <description>The matching state machine and the Aeron Cluster node around it.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>

@@ -83,8 +83,7 @@ public final class ProcessCluster implements AutoCloseable
             final List<String> command = new ArrayList<>();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-            // It lives for seconds, so neither the optimising compiler nor a warm-up would pay.
-            command.add("-XX:TieredStopAtLevel=1");
+            // It lives for seconds, so a warm-up would not pay.
             command.add("-D" + NodeSetting.WARM_UP.key() + "=0ms");
             command.add("-cp");
             command.add(System.getProperty("java.class.path"));
