@@ -17,12 +17,10 @@ import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 
 /**
  * What a follower sees of a node: an archive that records a stream of events. Survives restarts by its directory.
@@ -117,8 +115,8 @@ public final class EventNode implements AutoCloseable
         {
             archive.extendRecording(found[0], recorded, EventStream.STREAM_ID, SourceLocation.LOCAL);
         }
-        soon().until(publication::isConnected);
-        soon().until(() ->
+        Awaitility.await().until(publication::isConnected);
+        Awaitility.await().until(() ->
         {
             recordingId = archive.findLastMatchingRecording(
                 0, "alias=events", EventStream.STREAM_ID, publication.sessionId());
@@ -141,8 +139,8 @@ public final class EventNode implements AutoCloseable
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(batch);
         final long[] position = {0};
-        soon().until(() -> (position[0] = publication.offer(buffer)) > 0);
-        soon().until(() -> archive.getRecordingPosition(recordingId) >= position[0]);
+        Awaitility.await().until(() -> (position[0] = publication.offer(buffer)) > 0);
+        Awaitility.await().until(() -> archive.getRecordingPosition(recordingId) >= position[0]);
         return position[0];
     }
 
@@ -155,21 +153,14 @@ public final class EventNode implements AutoCloseable
         {
             for (final byte[] record : records)
             {
-                soon().until(() -> snapshot.offer(new UnsafeBuffer(record)) > 0);
+                Awaitility.await().until(() -> snapshot.offer(new UnsafeBuffer(record)) > 0);
             }
-            final long snapshotId = soon().until(
-                () -> archive.findLastMatchingRecording(0, "alias=snapshot", streamId, snapshot.sessionId()),
-                id -> Aeron.NULL_VALUE != id);
-            soon().until(() -> archive.getRecordingPosition(snapshotId) >= snapshot.position());
+            final long snapshotId =
+                archive.findLastMatchingRecording(0, "alias=snapshot", streamId, snapshot.sessionId());
+            Awaitility.await().until(() -> archive.getRecordingPosition(snapshotId) >= snapshot.position());
             archive.stopRecording(snapshot);
-            soon().until(() -> AeronArchive.NULL_POSITION != archive.getStopPosition(snapshotId));
+            Awaitility.await().until(() -> AeronArchive.NULL_POSITION != archive.getStopPosition(snapshotId));
         }
-    }
-
-    /** Awaitility's own pace would make each batch take a fifth of a second. */
-    private static ConditionFactory soon()
-    {
-        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1));
     }
 
     /** Ends the recording; the archive lives on. */

@@ -6,6 +6,9 @@ import io.gavel.gateway.EventNode;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,6 +31,19 @@ class EventSearchTest
 
     @TempDir
     Path directory;
+
+    @BeforeAll
+    static void pollOften()
+    {
+        Awaitility.setDefaultPollDelay(Duration.ZERO);
+        Awaitility.setDefaultPollInterval(Duration.ofMillis(1));
+    }
+
+    @AfterAll
+    static void reset()
+    {
+        Awaitility.reset();
+    }
 
     @Test
     void shouldFindEventsInTheTermThatHoldsThem() throws IOException
