@@ -78,6 +78,8 @@
     <jvm.compiler></jvm.compiler>
     <!-- JUnit tags: slow starts nodes, processes or a browser; long takes a minute of that, and is run on request. -->
     <tests.excluded>long</tests.excluded>
+    <!-- JVMs that run a module's test classes side by side. Drills and benchmarks have one, as they have deadlines. -->
+    <forkCount>2</forkCount>
     <lint.newer></lint.newer>
   </properties>
 

@@ -10,6 +10,10 @@
   <artifactId>benchmarks</artifactId>
   <description>Gavel beside its peers and its limits, in one run.</description>
 
+  <properties>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>

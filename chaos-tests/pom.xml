@@ -11,6 +11,7 @@
   <description>Drills that kill parts of a running exchange and check that nothing was lost.</description>
 
   <properties>
+    <forkCount>1</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 
