@@ -1,6 +1,7 @@
 package io.gavel.cluster;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,7 +42,7 @@ class KilledSnapshotTest
             killAmidASnapshot(cluster);
 
             cluster.start(0);
-            cluster.status().awaitLeader();
+            assertDoesNotThrow(cluster.status()::awaitLeader, cluster::outputs);
             await().atMost(BOUND).until(() -> cluster.status().number(0, "snapshotLogPosition") > 0);
             await().atMost(BOUND).until(() -> cluster.status().number(0, "openOrders") == ORDERS + 1);
             assertEquals(0, cluster.status().number(0, "errors"), cluster::outputs);
