@@ -512,7 +512,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <argLine>-Xmx1g -XX:+UseSerialGC ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- The default is the file system's order, which differs from clone to clone. -->

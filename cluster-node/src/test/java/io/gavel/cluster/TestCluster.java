@@ -36,8 +36,9 @@ public final class TestCluster implements AutoCloseable
     /** The same for a feed. */
     public static final ArchiveCredentials FOLLOWER = ArchiveCredentials.ofFollower(FOLLOWER_KEY);
 
-    private static final int BASE_PORT_MIN = 20_000;
-    private static final int BASE_PORT_MAX = 32_000;
+    // Each of two test JVMs has half of them, as it can't see the ports of the other's node that is down.
+    private static final int BASE_PORT_MIN = 20_000 + 6_000 * (Integer.getInteger("tests.fork", 0) % 2);
+    private static final int BASE_PORT_MAX = BASE_PORT_MIN + 6_000;
     private static final int PORT_BLOCK_TRIES = 1_000;
     private static final AtomicBoolean IS_JVM_WARM = new AtomicBoolean();
 
