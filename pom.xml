@@ -21,11 +21,13 @@
     <module>server-support</module>
     <module>cluster-node</module>
     <module>client-sdk</module>
+    <module>itch</module>
     <module>event-stream</module>
     <module>market-data-gateway</module>
     <module>client-gateway</module>
     <module>reporter</module>
     <module>sandbox</module>
+    <module>broker</module>
     <module>ops</module>
     <module>chaos-tests</module>
     <module>benchmarks</module>
@@ -157,6 +159,16 @@
       <dependency>
         <groupId>io.gavel</groupId>
         <artifactId>sandbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>itch</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>broker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

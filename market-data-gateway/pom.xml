@@ -24,6 +24,10 @@
       <artifactId>event-stream</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>itch</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>

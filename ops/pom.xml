@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>broker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>sandbox</artifactId>
       <exclusions>
         <exclusion>

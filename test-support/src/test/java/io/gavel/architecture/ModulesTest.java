@@ -41,11 +41,12 @@ class ModulesTest
         Map.entry("cluster-node", Set.of("server-support")),
         Map.entry("client-sdk", Set.of("schema")),
         Map.entry("event-stream", Set.of("server-support")),
-        Map.entry("market-data-gateway", Set.of("event-stream")),
+        Map.entry("itch", Set.of("schema")),
+        Map.entry("market-data-gateway", Set.of("event-stream", "itch")),
         Map.entry("client-gateway", Set.of("client-sdk", "event-stream")),
         Map.entry("reporter", Set.of("client-gateway")),
         Map.entry("sandbox", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
-        Map.entry("broker", Set.of("client-sdk")),
+        Map.entry("broker", Set.of("client-sdk", "itch")),
         // The command match holds the engine against test-support's naive one.
         Map.entry("ops", Set.of("sandbox", "broker", "test-support")));
 
