@@ -1,2 +1,2 @@
-/** The member's side of a venue. It uses only the SDK, the ITCH receiver and the venue's HTTP interfaces. */
+/** A retail broker on the SDK. Start at {@link io.gavel.broker.Broker}. */
 package io.gavel.broker;

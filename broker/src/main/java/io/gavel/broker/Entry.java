@@ -1,0 +1,26 @@
+package io.gavel.broker;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+
+/**
+ * A line of the ledger, with both its sides: the amount is credited to one account and debited to the other.
+ *
+ * @param account a customer's id, or {@link Balance#HOUSE}.
+ * @param contra  {@link Balance#HOUSE}, or an omnibus account.
+ * @param amount  below zero where the account gives.
+ * @param balance the account's, afterwards.
+ * @param orderId 0 for none.
+ * @param execId  of the venue's event that caused it; 0 for none.
+ */
+public record Entry(
+    long entryId, Instant time, Kind kind, long account, long contra, String asset, BigDecimal amount,
+    BigDecimal balance, long orderId, long execId)
+{
+    public enum Kind
+    {
+        DEPOSIT, WITHDRAWAL, TRADE, FEE, BUST, CORRECTION, SPLIT, DIVIDEND,
+        /** The house advanced what a customer owed and did not have. */
+        SHORTFALL
+    }
+}
