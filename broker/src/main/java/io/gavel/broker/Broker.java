@@ -1,124 +1,236 @@
 package io.gavel.broker;
 
+import io.gavel.broker.books.Books;
+import io.gavel.broker.books.CorporateActions;
+import io.gavel.broker.books.Requests;
+import io.gavel.broker.store.Database;
+import io.gavel.broker.venue.Dealer;
+import io.gavel.client.GavelClient;
+
 import java.math.BigDecimal;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
-/** A retail broker. */
+/**
+ * A retail broker: customers, their ledger and their orders. Any instance takes requests, and the one that leads deals
+ * with the venues. It is safe for any number of threads.
+ *
+ * <p>Each request has an idempotency key of 1 to 64 printable ASCII characters. A repeat does nothing, and gets the
+ * result as it now stands. A future completes after the commit, on the database's thread: never block there. It fails
+ * with a {@link RefusedException}. Reads block, and lists are newest first, below an id.
+ */
 public final class Broker implements AutoCloseable
 {
     public static final int PAGE_MAX = 1000;
 
-    private Broker()
+    private final BrokerSettings settings;
+    private final Database database;
+    private final Dealer dealer;
+
+    Broker(final BrokerSettings settings, final UnaryOperator<Connection> connections)
     {
+        this.settings = settings;
+        database = new Database(settings.database(), connections);
+        dealer = new Dealer(database, settings);
     }
 
+    /**
+     * Opens the database, and begins to reach the venues.
+     *
+     * @throws IllegalStateException where the database can't be used.
+     */
     public static Broker start(final BrokerSettings settings)
     {
-        return new Broker();
+        GavelClient.checkJvm();
+        return new Broker(settings, UnaryOperator.identity());
     }
 
+    /** Adds a customer. A repeat must have the same name, and keeps the first hash. */
     public CompletableFuture<Customer> openCustomer(final String key, final String name, final String passwordHash)
     {
-        throw new UnsupportedOperationException();
+        return request(requests -> requests.openCustomer(key, name, passwordHash));
     }
 
+    /** Credits a customer from the house. Bringing the money or the shares to a venue is the firm's business. */
     public CompletableFuture<Entry> deposit(
         final long customerId, final String key, final String asset, final BigDecimal amount)
     {
-        throw new UnsupportedOperationException();
+        return request(requests -> requests.move(Entry.Kind.DEPOSIT, customerId, key, asset, amount));
     }
 
+    /** Debits what a customer has available. The staff's keys are apart from the customer's own. */
     public CompletableFuture<Entry> withdraw(
         final long customerId, final String key, final String asset, final BigDecimal amount)
     {
-        throw new UnsupportedOperationException();
+        return request(requests -> requests.move(Entry.Kind.WITHDRAWAL, customerId, key, asset, amount));
     }
 
+    /** Stores an order with its hold. It is sent afterwards, and expires if it reaches no venue within a minute. */
     public CompletableFuture<Order> place(final long customerId, final String key, final OrderRequest request)
     {
-        throw new UnsupportedOperationException();
+        return wakeAfter(request(requests -> requests.place(customerId, key, request)));
     }
 
+    /** Answers CANCELING while a venue may have the order, which may then still fill. One that has ended stays so. */
     public CompletableFuture<Order> cancel(final long customerId, final String key, final long orderId)
     {
-        throw new UnsupportedOperationException();
+        return wakeAfter(request(requests -> requests.cancel(customerId, key, orderId)));
+    }
+
+    /** Passes a split or a dividend on, once, whose terms the venue did not tell. An incident names its event. */
+    public CompletableFuture<Notice> bookNotice(final String venue, final long execId, final Notice notice)
+    {
+        return database.write(sql ->
+        {
+            new CorporateActions(new Books(sql, settings)).book(venue, execId, notice);
+            return notice;
+        });
     }
 
     public Optional<Customer> customer(final String name)
     {
-        throw new UnsupportedOperationException();
+        // PostgreSQL takes no text with a NUL.
+        return name.indexOf(0) >= 0 ? Optional.empty() :
+            list(Customer.class, "SELECT * FROM customers WHERE name = ?", name).stream().findFirst();
     }
 
+    /** Those of a customer, or of {@link Balance#HOUSE}, by asset. */
     public List<Balance> balances(final long account)
     {
-        throw new UnsupportedOperationException();
+        return list(Balance.class, "SELECT * FROM balances WHERE account = ? ORDER BY asset", account);
     }
 
     public Optional<Order> order(final long customerId, final long orderId)
     {
-        throw new UnsupportedOperationException();
+        return list(Order.class, "SELECT * FROM orders WHERE order_id = ? AND customer_id = ?", orderId, customerId)
+            .stream().findFirst();
     }
 
+    /** What went to the venues for an order, oldest first. */
     public List<Child> children(final long customerId, final long orderId)
     {
-        throw new UnsupportedOperationException();
+        return list(Child.class, """
+            SELECT children.* FROM orders JOIN children USING (order_id) WHERE order_id = ? AND customer_id = ?
+            ORDER BY child_id""", orderId, customerId);
     }
 
     public List<Order> orders(final long customerId, final boolean isOpenOnly, final long beforeId, final int limit)
     {
-        throw new UnsupportedOperationException();
+        return list(Order.class, "SELECT * FROM orders WHERE customer_id = ? AND order_id < ?" +
+            (isOpenOnly ? " AND status IN ('OPEN', 'CANCELING')" : "") + " ORDER BY order_id DESC LIMIT ?", customerId,
+            beforeId, page(limit));
     }
 
     public List<Entry> entries(final long account, final long beforeId, final int limit)
     {
-        throw new UnsupportedOperationException();
+        return list(Entry.class, "SELECT * FROM entries WHERE account = ? AND entry_id < ? ORDER BY entry_id DESC " +
+            "LIMIT ?", account, beforeId, page(limit));
     }
 
     public List<Notification> notifications(final long customerId, final long beforeId, final int limit)
     {
-        throw new UnsupportedOperationException();
+        return list(Notification.class, """
+            SELECT * FROM notifications WHERE customer_id = ? AND notification_id < ?
+            ORDER BY notification_id DESC LIMIT ?""", customerId, beforeId, page(limit));
     }
 
     public List<Incident> incidents(final long beforeId, final int limit)
     {
-        throw new UnsupportedOperationException();
+        return list(Incident.class, "SELECT * FROM incidents WHERE incident_id < ? ORDER BY incident_id DESC LIMIT ?",
+            beforeId, page(limit));
     }
 
+    /** What customers may trade: the instruments of the home venue, by symbol. */
     public List<Instrument> instruments()
     {
-        throw new UnsupportedOperationException();
+        return list(Instrument.class, "SELECT * FROM instruments WHERE venue = ? AND is_listed = 1 ORDER BY symbol",
+            settings.venues().get(0).name());
     }
 
+    /** What the omnibus account at a venue has by the ledger, by asset. */
     public Map<String, BigDecimal> omnibus(final String venue)
     {
-        throw new UnsupportedOperationException();
+        return list(Balance.class, "SELECT balances.* FROM venues JOIN balances ON account = omnibus WHERE name = ?",
+            venue).stream().collect(Collectors.toMap(Balance::asset, Balance::balance, BigDecimal::add, TreeMap::new));
     }
 
+    /** The entries against an omnibus account, oldest event first. The limit counts events, so none is cut in two. */
     public List<Entry> venueEntries(final String venue, final long afterExecId, final int limit)
     {
-        throw new UnsupportedOperationException();
+        return list(Entry.class, """
+            WITH page AS (SELECT DISTINCT contra, exec_id FROM entries
+                WHERE contra = (SELECT omnibus FROM venues WHERE name = ?) AND exec_id > ?
+                ORDER BY contra, exec_id LIMIT ?)
+            SELECT entries.* FROM page JOIN entries USING (contra, exec_id) ORDER BY exec_id, entry_id""",
+            venue, afterExecId, page(limit));
     }
 
+    /** Whether the database answers and knows the home's instruments, so that orders can be taken. */
     public boolean isReady()
     {
-        return false;
+        try
+        {
+            return !list(String.class, "SELECT name FROM venues WHERE name = ?", settings.venues().get(0).name())
+                .isEmpty();
+        }
+        catch (final RefusedException unavailable)
+        {
+            return false;
+        }
     }
 
+    /** Whether this instance holds the venues' sessions. */
     public boolean isLeader()
     {
-        return false;
+        return database.term() != 0;
     }
 
+    /** For each venue "trading", or why this instance sends no order there. */
     public Map<String, String> venueStates()
     {
-        throw new UnsupportedOperationException();
+        return dealer.states();
     }
 
+    /** For the tables of whoever builds on the broker. */
+    public Database database()
+    {
+        return database;
+    }
+
+    /** Stops at once. Open orders stay at the venues, and the next instance books what has happened meanwhile. */
     @Override
     public void close()
     {
+        dealer.close();
+        database.close();
+    }
+
+    private <T> CompletableFuture<T> request(final Function<Requests, T> work)
+    {
+        return database.write(sql -> work.apply(new Requests(new Books(sql, settings))));
+    }
+
+    private CompletableFuture<Order> wakeAfter(final CompletableFuture<Order> stored)
+    {
+        stored.thenRun(dealer::wake);
+        return stored;
+    }
+
+    private <T> List<T> list(final Class<T> type, final String query, final Object... arguments)
+    {
+        return database.read(sql -> sql.list(type, query, arguments));
+    }
+
+    private static int page(final int limit)
+    {
+        RefusedException.require(limit >= 1 && limit <= PAGE_MAX, "limit: expected 1 to " + PAGE_MAX);
+        return limit;
     }
 }

@@ -51,9 +51,19 @@ public record BrokerSettings(String database, List<Venue> venues, Router router,
         }
     }
 
-    /** A venue's client gateway, and an HMAC key of the broker's participant that may read. */
-    public record Gateway(URI url, String apiKey, String secret)
+    /**
+     * A venue's client gateway, and an HMAC key of the broker's participant that may read.
+     *
+     * @param marketData the venue's market data API, which has the terms of splits and dividends.
+     */
+    public record Gateway(URI url, String apiKey, String secret, URI marketData)
     {
+        /** Where one address serves both, as in the sandbox. */
+        public Gateway(final URI url, final String apiKey, final String secret)
+        {
+            this(url, apiKey, secret, url);
+        }
+
         @Override
         public String toString()
         {

@@ -1,0 +1,239 @@
+package io.gavel.broker.books;
+
+import io.gavel.broker.Balance;
+import io.gavel.broker.Entry;
+import io.gavel.broker.Notice;
+import io.gavel.broker.Notification;
+import io.gavel.broker.RefusedException;
+import io.gavel.broker.store.Table;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import static java.math.BigDecimal.ZERO;
+
+/**
+ * Passes splits and dividends on from the house to the customers. Each customer's part is rounded down, and the house
+ * keeps the rest. A dividend is passed on as each venue pays its part, and a split when the first venue makes it.
+ */
+public final class CorporateActions
+{
+    private static final Table<Lag> LAGS =
+        new Table<>("split_lags", Lag.class, "venue, asset", row -> List.of(row.venue, row.asset));
+    // The owner of the keys by which each event is passed on once.
+    private static final long NOTICES = Long.MIN_VALUE;
+    private static final int PAGE = 5000;
+
+    private final Books books;
+
+    /** How many splits the customers are ahead of a venue, or below zero behind it. No order goes there meanwhile. */
+    private record Lag(String venue, String asset, int splits)
+    {
+    }
+
+    private record Move(long account, BigDecimal amount)
+    {
+    }
+
+    public CorporateActions(final Books books)
+    {
+        this.books = books;
+    }
+
+    /** Passes on, once, what the house got by an event whose terms the venue did not tell. */
+    public void book(final String venue, final long execId, final Notice notice)
+    {
+        RefusedException.require(notice.newShares() > 0 && notice.oldShares() > 0 && notice.cash() != null &&
+            (notice.isSplit() || notice.cash().signum() != 0), "expected a ratio above zero, or a dividend");
+        final BigDecimal cash = notice.cash().signum() == 0 ? ZERO : Requests.positive("cash", notice.cash());
+        final long account = books.sql.rows(Books.VENUES).find(venue).map(Omnibus::account).orElse(Long.MIN_VALUE);
+        if (books.sql.first(Long.class, """
+            SELECT entry_id FROM entries WHERE contra = ? AND exec_id = ? AND order_id = 0 AND asset IN (?, ?)""",
+            account, execId, notice.asset(), notice.cashAsset()).isEmpty())
+        {
+            throw new RefusedException(RefusedException.Code.NOT_FOUND,
+                "the house got neither of these assets by event " + execId + " of " + venue);
+        }
+        passOnOnce(venue, execId,
+            new Notice(notice.asset(), notice.newShares(), notice.oldShares(), cash, notice.cashAsset()));
+    }
+
+    void onPaid(final String venue, final Custody.Transfer transfer)
+    {
+        final Notice notice = transfer.notice();
+        final String shares = transfer.kind() != Entry.Kind.SPLIT ? null : notice != null ? notice.asset() :
+            transfer.amounts().keySet().stream().filter(this::isShare).findFirst().orElse(null);
+        if (shares != null)
+        {
+            final int lag = lag(venue, shares);
+            setLag(venue, shares, lag - 1);
+            if (lag > 0)
+            {
+                // The customers have this split from another venue, so a notice for this event must be refused.
+                new Requests(books).once(NOTICES, key(venue, transfer.execId()), "passed on", () -> 0L);
+                return;
+            }
+        }
+        if (notice != null && isShare(notice.asset()))
+        {
+            passOnOnce(venue, transfer.execId(), notice);
+        }
+        else
+        {
+            books.incident(venue + " moved " + transfer.amounts() + " for a " + transfer.kind() + " at event " +
+                transfer.execId() + ", and does not tell its terms. The customers get nothing until you book its " +
+                "notice" + (shares == null ? "" : ", and no order in " + shares + " goes there"));
+        }
+    }
+
+    /** A venue without a gateway shows a split only by a difference. */
+    void catchUp(final String venue, final String asset)
+    {
+        if (lag(venue, asset) > 0)
+        {
+            setLag(venue, asset, lag(venue, asset) - 1);
+        }
+    }
+
+    int lag(final String venue, final String asset)
+    {
+        return books.sql.rows(LAGS).find(venue, asset).map(Lag::splits).orElse(0);
+    }
+
+    private void passOnOnce(final String venue, final long execId, final Notice notice)
+    {
+        final String body = notice.asset() + " " + notice.newShares() + ":" + notice.oldShares() + " " +
+            Books.text(notice.cash()) + " " + notice.cashAsset();
+        new Requests(books).once(NOTICES, key(venue, execId), body, () ->
+        {
+            passOn(books.sql.rows(Books.VENUES).get(venue), execId, notice);
+            return 0L;
+        });
+    }
+
+    private void passOn(final Omnibus omnibus, final long execId, final Notice notice)
+    {
+        final String asset = notice.asset();
+        final Payout payout = new Payout(notice, new Ledger.Cause(
+            notice.isSplit() ? Entry.Kind.SPLIT : Entry.Kind.DIVIDEND, omnibus.account(), 0, execId));
+        books.orders.cancelAllIn(asset);
+
+        // Who held the shares at that event counts. Later trades may be booked already.
+        final Map<Long, BigDecimal> later = new HashMap<>();
+        for (final Move move : books.sql.list(Move.class,
+            "SELECT account, amount FROM entries WHERE contra = ? AND exec_id > ? AND asset = ?", omnibus.account(),
+            execId, asset))
+        {
+            later.merge(move.account, move.amount, BigDecimal::add);
+            later.merge(omnibus.account(), move.amount, BigDecimal::add);
+        }
+        final Function<Long, BigDecimal> heldThen =
+            account -> books.ledger.balance(account, asset).balance().subtract(later.getOrDefault(account, ZERO));
+        final List<Omnibus> venues = books.sql.list(Omnibus.class, "SELECT * FROM venues");
+        final BigDecimal here = heldThen.apply(omnibus.account());
+        final BigDecimal everywhere = venues.stream().map(Omnibus::account).map(heldThen).reduce(ZERO, BigDecimal::add);
+
+        for (List<Long> holders = holders(asset, 0); !holders.isEmpty();
+            holders = holders(asset, holders.get(holders.size() - 1)))
+        {
+            holders.forEach(customerId -> payout.pay(customerId, heldThen.apply(customerId), here, everywhere));
+        }
+        if (notice.isSplit())
+        {
+            setLag(omnibus.venue(), asset, Math.min(0, lag(omnibus.venue(), asset) + 1));
+            venues.stream().filter(other -> other.account() != omnibus.account())
+                .filter(other -> heldThen.apply(other.account()).signum() > 0 || lag(other.venue(), asset) != 0)
+                .forEach(other -> setLag(other.venue(), asset, lag(other.venue(), asset) + 1));
+        }
+        payout.chargeHouse();
+    }
+
+    private List<Long> holders(final String asset, final long afterId)
+    {
+        return books.sql.list(Long.class,
+            "SELECT account FROM balances WHERE account > ? AND asset = ? ORDER BY account LIMIT ?", afterId, asset,
+            PAGE);
+    }
+
+    private boolean isShare(final String asset)
+    {
+        return books.sql.first(String.class, "SELECT symbol FROM instruments WHERE venue = ? AND base = ? LIMIT 1",
+            books.home(), asset).isPresent();
+    }
+
+    private void setLag(final String venue, final String asset, final int splits)
+    {
+        books.sql.rows(LAGS).put(new Lag(venue, asset, splits));
+    }
+
+    private static String key(final String venue, final long execId)
+    {
+        return "notice " + venue + " " + execId;
+    }
+
+    /** What the customers get by one notice. */
+    private final class Payout
+    {
+        private final Notice notice;
+        private final Ledger.Cause cause;
+        private final int decimals;
+        private final int cashDecimals;
+        private BigDecimal sharesPaid = ZERO;
+        private BigDecimal cashPaid = ZERO;
+
+        Payout(final Notice notice, final Ledger.Cause cause)
+        {
+            this.notice = notice;
+            this.cause = cause;
+            decimals = books.decimals(notice.asset());
+            cashDecimals = notice.cash().signum() == 0 ? 0 : books.decimals(notice.cashAsset());
+        }
+
+        /** A venue that keeps a part of all the shares pays that part of each customer's dividend. */
+        void pay(final long customerId, final BigDecimal held, final BigDecimal here, final BigDecimal everywhere)
+        {
+            if (held.signum() <= 0)
+            {
+                return;
+            }
+            final String holding = Books.text(held) + " " + notice.asset();
+            if (notice.isSplit())
+            {
+                final BigDecimal old = BigDecimal.valueOf(notice.oldShares());
+                final BigDecimal scaled = held.multiply(BigDecimal.valueOf(notice.newShares()));
+                final BigDecimal shares = scaled.divide(old, decimals, RoundingMode.DOWN);
+                final BigDecimal cash = scaled.subtract(shares.multiply(old)).multiply(notice.cash())
+                    .divide(old, cashDecimals, RoundingMode.DOWN);
+                books.notify(customerId, Notification.Kind.SPLIT, 0, "A split of " + notice.newShares() + ":" +
+                    notice.oldShares() + " made your " + holding + " " + Books.text(shares) +
+                    (cash.signum() == 0 ? "" : ", and paid " + Books.text(cash) + " " + notice.cashAsset()));
+                credit(customerId, shares.subtract(held), cash);
+            }
+            else if (here.signum() > 0)
+            {
+                final BigDecimal cash =
+                    held.multiply(notice.cash()).multiply(here).divide(everywhere, cashDecimals, RoundingMode.DOWN);
+                books.notify(customerId, Notification.Kind.DIVIDEND, 0,
+                    "A dividend paid " + Books.text(cash) + " " + notice.cashAsset() + " on your " + holding);
+                credit(customerId, ZERO, cash);
+            }
+        }
+
+        void chargeHouse()
+        {
+            credit(Balance.HOUSE, sharesPaid.negate(), cashPaid.negate());
+        }
+
+        private void credit(final long account, final BigDecimal shares, final BigDecimal cash)
+        {
+            books.ledger.settle(cause, account, notice.asset(), shares);
+            books.ledger.settle(cause, account, notice.cashAsset(), cash);
+            sharesPaid = sharesPaid.add(shares);
+            cashPaid = cashPaid.add(cash);
+        }
+    }
+}

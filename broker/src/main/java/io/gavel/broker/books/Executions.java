@@ -1,0 +1,192 @@
+package io.gavel.broker.books;
+
+import io.gavel.broker.Child;
+import io.gavel.broker.Entry;
+import io.gavel.broker.Instrument;
+import io.gavel.broker.Notification;
+import io.gavel.broker.Order;
+import io.gavel.broker.OrderRequest;
+import io.gavel.broker.store.Rows;
+import io.gavel.broker.store.Table;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.Side;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+
+import static java.math.BigDecimal.ZERO;
+
+/** Books a venue's reports. A report may come again: money moves only for one beyond the stored position. */
+public final class Executions
+{
+    private static final Table<Fill> FILLS = new Table<>(
+        "fills", Fill.class, "omnibus, match_id, side", row -> List.of(row.omnibus, row.matchId, row.side));
+
+    private final Books books;
+    private final String venue;
+
+    /** A trade as it now stands, which a bust or a correction starts from. */
+    private record Fill(
+        long omnibus, long matchId, Side side, long orderId, BigDecimal quantity, BigDecimal price, BigDecimal fee)
+    {
+        BigDecimal shares()
+        {
+            return side == Side.BUY ? quantity : quantity.negate();
+        }
+
+        BigDecimal cash()
+        {
+            return shares().multiply(price).negate();
+        }
+
+        String text(final Instrument instrument)
+        {
+            return Books.text(quantity) + " " + instrument.base() + " at " + Books.text(price) + " " +
+                instrument.quote() + (fee.signum() == 0 ? "" : ", fee " + Books.text(fee));
+        }
+    }
+
+    public Executions(final Books books, final String venue)
+    {
+        this.books = books;
+        this.venue = venue;
+    }
+
+    /** Books reports in their order, and stores the position with them. */
+    public void book(final List<Execution> reports)
+    {
+        final Omnibus omnibus = books.sql.rows(Books.VENUES).get(venue);
+        long position = omnibus.execId();
+        for (final Execution report : reports)
+        {
+            book(omnibus, report, report.execId() > position);
+            position = Math.max(position, report.execId());
+        }
+        if (position != omnibus.execId())
+        {
+            books.sql.rows(Books.VENUES).put(omnibus.at(position, omnibus.transferId()));
+        }
+    }
+
+    /** The children that the venue has, or may have, beyond an id. */
+    public List<Child> working(final long afterChildId, final int limit)
+    {
+        return books.sql.list(Child.class, """
+            SELECT * FROM children WHERE venue = ? AND child_id > ? AND state IN ('UNKNOWN', 'OPEN')
+            ORDER BY child_id LIMIT ?""", venue, afterChildId, limit);
+    }
+
+    /** The ids of the children that the venue must cancel. */
+    public List<Long> canceling()
+    {
+        return books.sql.list(Long.class, """
+            SELECT child_id FROM orders CROSS JOIN children WHERE status = 'CANCELING'
+            AND children.order_id = orders.order_id AND venue || '' = ? AND state IN ('UNKNOWN', 'OPEN')""", venue);
+    }
+
+    public OrderRequest terms(final Child child)
+    {
+        return books.orders.get(child.orderId()).terms();
+    }
+
+    /**
+     * Ends the children whose last reports are lost. Their trades must have been booked.
+     *
+     * @param open the ids of the children that the venue had open before those trades were read.
+     * @return those of them that have ended here, and so must be cancelled.
+     */
+    public List<Long> endAllBut(final Set<Long> open)
+    {
+        for (final Child child : working(0, Integer.MAX_VALUE))
+        {
+            final boolean wasCanceled = books.orders.get(child.orderId()).status() == Order.Status.CANCELING;
+            final Child.State ended = wasCanceled ? Child.State.CANCELED : Child.State.EXPIRED;
+            final boolean isOpen = open.contains(child.childId());
+            books.orders.setState(child.childId(), isOpen ? Child.State.OPEN : ended, isOpen ? "" : "NOT_AT_VENUE");
+        }
+        return open.stream().filter(childId -> child(childId).state().isFinal()).toList();
+    }
+
+    private void book(final Omnibus omnibus, final Execution report, final boolean isNew)
+    {
+        final Child child = child(report.childId());
+        switch (report.type())
+        {
+            case NEW -> books.orders.setState(child.childId(), Child.State.OPEN, "");
+            case CANCELED -> books.orders.setState(child.childId(), Child.State.CANCELED, report.reason());
+            case EXPIRED -> books.orders.setState(child.childId(), Child.State.EXPIRED, report.reason());
+            case REJECTED ->
+            {
+                // Only a second try of a child can be rejected after the first was accepted.
+                if (child.state() == Child.State.UNKNOWN)
+                {
+                    books.orders.setState(child.childId(), Child.State.REJECTED, report.reason());
+                }
+            }
+            case TRADE, TRADE_CANCEL, TRADE_CORRECT ->
+            {
+                if (isNew)
+                {
+                    trade(omnibus.account(), child, report);
+                }
+            }
+            default -> books.incident(venue + " reports " + report.type() + " for order " + child.orderId());
+        }
+    }
+
+    private Child child(final long childId)
+    {
+        return books.sql.rows(Books.CHILDREN).find(childId).filter(child -> child.slice().venue().equals(venue))
+            .orElseThrow(() -> new IllegalStateException("the venue knows child order " + childId +
+                ", and the database does not: the database may be an older copy"));
+    }
+
+    private void trade(final long omnibus, final Child child, final Execution report)
+    {
+        final Order order = books.orders.get(child.orderId());
+        final Instrument instrument = books.instrument(venue, order.terms().symbol());
+        final boolean isBust = report.type() == ExecType.TRADE_CANCEL;
+        final Fill fill = new Fill(omnibus, report.matchId(), order.terms().side(), order.orderId(),
+            isBust ? ZERO : report.quantity(), report.price(), isBust ? ZERO : report.fee());
+        final Rows<Fill> fills = books.sql.rows(FILLS);
+        final Fill before = report.type() == ExecType.TRADE ? null :
+            fills.find(omnibus, fill.matchId, fill.side).filter(old -> old.orderId == fill.orderId).orElse(null);
+
+        if (report.type() == ExecType.TRADE && fill.quantity.compareTo(child.working()) <= 0)
+        {
+            books.orders.fill(child, fill.quantity, fill.price, fill.fee);
+            books.notify(order.customerId(), Notification.Kind.FILL, order.orderId(),
+                (fill.side == Side.BUY ? "Bought " : "Sold ") + fill.text(instrument));
+            settle(Entry.Kind.TRADE, order, report, instrument, fill.shares(), fill.cash());
+            settle(Entry.Kind.FEE, order, report, instrument, ZERO, fill.fee.negate());
+            fills.put(fill);
+        }
+        else if (before != null)
+        {
+            books.notify(order.customerId(), isBust ? Notification.Kind.BUST : Notification.Kind.CORRECTION,
+                order.orderId(), "Your trade of " + before.text(instrument) +
+                (isBust ? " is void" : " is corrected to " + fill.text(instrument)));
+            settle(isBust ? Entry.Kind.BUST : Entry.Kind.CORRECTION, order, report, instrument,
+                fill.shares().subtract(before.shares()),
+                fill.cash().subtract(fill.fee).subtract(before.cash()).add(before.fee));
+            fills.put(fill);
+        }
+        else
+        {
+            // The customer was told that the child has ended. The comparison of balances gives the trade to the house.
+            books.incident(venue + " reports " + report.type() + " of match " + report.matchId() + " for order " +
+                order.orderId() + ", which has no room for it: the customer is not charged");
+        }
+    }
+
+    private void settle(
+        final Entry.Kind kind, final Order order, final Execution report, final Instrument instrument,
+        final BigDecimal shares, final BigDecimal cash)
+    {
+        final Ledger.Cause cause = new Ledger.Cause(
+            kind, books.sql.rows(Books.VENUES).get(venue).account(), order.orderId(), report.execId());
+        books.ledger.settle(cause, order.customerId(), instrument.base(), shares);
+        books.ledger.settle(cause, order.customerId(), instrument.quote(), cash);
+    }
+}

@@ -1,0 +1,147 @@
+package io.gavel.broker.books;
+
+import io.gavel.broker.Balance;
+import io.gavel.broker.Customer;
+import io.gavel.broker.Entry;
+import io.gavel.broker.Notification;
+import io.gavel.broker.Order;
+import io.gavel.broker.OrderRequest;
+import io.gavel.broker.RefusedException;
+import io.gavel.broker.store.Rows;
+import io.gavel.broker.store.Table;
+import io.gavel.schema.Side;
+
+import java.math.BigDecimal;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** What customers and staff ask for. Each is done once for its key. A refused request does not use up its key. */
+public final class Requests
+{
+    private static final Table<Done> DONE =
+        new Table<>("requests", Done.class, "owner, request_key", row -> List.of(row.owner, row.key));
+    private static final Pattern KEY = Pattern.compile("[ -~]{1,64}");
+    private static final Pattern SYMBOL = Pattern.compile("[!-~]{1,64}");
+    private static final Pattern NAME = Pattern.compile("[^\\p{C}\\s]([^\\p{C}]{0,62}[^\\p{C}\\s])?");
+    private static final Pattern HASH = Pattern.compile("[ -~]{0,512}");
+    private static final int DIGITS_MAX = 18;
+
+    private final Books books;
+
+    /** The owner is the customer who asked; that id negated for staff who act for him; 0 for the firm. */
+    private record Done(long owner, String key, String body, long resultId)
+    {
+    }
+
+    public Requests(final Books books)
+    {
+        this.books = books;
+    }
+
+    public Customer openCustomer(final String key, final String name, final String passwordHash)
+    {
+        require(name, NAME, "name: expected 1 to 64 printable characters, without spaces at the ends");
+        require(passwordHash, HASH, "passwordHash: expected at most 512 printable ASCII characters");
+        final Rows<Customer> customers = books.sql.rows(Books.CUSTOMERS);
+        return customers.get(once(0, key, name, () ->
+        {
+            if (books.sql.first(Long.class, "SELECT customer_id FROM customers WHERE name = ?", name).isPresent())
+            {
+                throw new RefusedException(RefusedException.Code.CONFLICT, "another customer has this name");
+            }
+            return customers.put(new Customer(customers.nextId(), name, passwordHash)).customerId();
+        }));
+    }
+
+    /** Books a DEPOSIT or a WITHDRAWAL against the house. */
+    public Entry move(
+        final Entry.Kind kind, final long customerId, final String key, final String asset, final BigDecimal asked)
+    {
+        require(asset, SYMBOL, "asset: expected a symbol");
+        final BigDecimal amount = positive("amount", asked);
+        final String what = Books.text(amount) + " " + asset;
+        books.ledger.requireCustomer(customerId);
+        final Rows<Entry> entries = books.sql.rows(Books.ENTRIES);
+        return entries.get(once(-customerId, key, kind + " " + what, () ->
+        {
+            final int decimals = books.decimals(asset);
+            RefusedException.require(amount.scale() <= decimals, "amount: " + asset + " has " + decimals + " decimals");
+            final boolean isDeposit = kind == Entry.Kind.DEPOSIT;
+            if (!isDeposit)
+            {
+                books.ledger.requireAvailable(customerId, asset, amount);
+            }
+            books.notify(customerId, isDeposit ? Notification.Kind.DEPOSIT : Notification.Kind.WITHDRAWAL, 0,
+                (isDeposit ? "Deposited " : "Withdrew ") + what);
+            return entries.keep(books.ledger.post(new Ledger.Cause(kind, Balance.HOUSE, 0, 0), customerId, asset,
+                isDeposit ? amount : amount.negate())).entryId();
+        }));
+    }
+
+    public Order place(final long customerId, final String key, final OrderRequest asked)
+    {
+        require(asked.symbol(), SYMBOL, "symbol: expected one such as AAPL");
+        RefusedException.require(asked.side() == Side.BUY || asked.side() == Side.SELL, "side: expected BUY or SELL");
+        RefusedException.require(asked.type() != null && asked.algo() != null, "expected a type and an algo");
+        final boolean isAtMarket = asked.type() == OrderRequest.Type.MARKET && asked.price() == null;
+        final OrderRequest terms = new OrderRequest(asked.symbol(), asked.side(), asked.type(),
+            positive("quantity", asked.quantity()), isAtMarket ? null : positive("price", asked.price()), asked.algo(),
+            asked.endAt() == null ? null : asked.endAt().truncatedTo(ChronoUnit.MICROS));
+        final String body = terms.side() + " " + Books.text(terms.quantity()) + " " + terms.symbol() + " " +
+            terms.type() + (isAtMarket ? "" : " " + Books.text(terms.price())) +
+            (terms.algo() == OrderRequest.Algo.NONE && terms.endAt() == null ? "" :
+            " " + terms.algo() + " " + terms.endAt());
+        return order(customerId, key, body, () -> books.orders.place(customerId, terms));
+    }
+
+    public Order cancel(final long customerId, final String key, final long orderId)
+    {
+        return order(customerId, key, "CANCEL " + orderId, () -> books.orders.cancel(
+            books.sql.rows(Books.ORDERS).find(orderId).filter(order -> order.customerId() == customerId).orElseThrow(
+                () -> new RefusedException(RefusedException.Code.NOT_FOUND, "you have no order " + orderId)),
+            "REQUESTED"));
+    }
+
+    /** A number without trailing zeros. Its size is checked first, as 1e999999999 would take for ever to print. */
+    static BigDecimal positive(final String field, final BigDecimal number)
+    {
+        if (number == null || number.signum() <= 0 || number.scale() > DIGITS_MAX ||
+            (long)number.precision() - number.scale() > DIGITS_MAX)
+        {
+            throw new RefusedException(RefusedException.Code.INVALID,
+                field + ": expected a number above zero, with at most " + DIGITS_MAX + " digits on each side");
+        }
+        final BigDecimal stripped = number.stripTrailingZeros();
+        return stripped.setScale(Math.max(0, stripped.scale()));
+    }
+
+    private Order order(final long customerId, final String key, final String body, final Supplier<Order> action)
+    {
+        if (customerId < 1)
+        {
+            books.ledger.requireCustomer(customerId);
+        }
+        return books.sql.rows(Books.ORDERS).get(once(customerId, key, body, () -> action.get().orderId()));
+    }
+
+    /** Returns the id that the action returned, now or at the first request with the key. */
+    long once(final long owner, final String key, final String body, final Supplier<Long> action)
+    {
+        require(key, KEY, "the idempotency key: expected 1 to 64 printable ASCII characters");
+        final Rows<Done> rows = books.sql.rows(DONE);
+        final Done done = rows.find(owner, key).orElseGet(() -> rows.put(new Done(owner, key, body, action.get())));
+        if (!done.body.equals(body))
+        {
+            throw new RefusedException(
+                RefusedException.Code.CONFLICT, "this key was used for another request: " + done.body);
+        }
+        return done.resultId;
+    }
+
+    private static void require(final String text, final Pattern form, final String message)
+    {
+        RefusedException.require(text != null && form.matcher(text).matches(), message);
+    }
+}

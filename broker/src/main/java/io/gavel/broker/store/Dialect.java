@@ -1,0 +1,173 @@
+package io.gavel.broker.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+/** What differs between SQLite and PostgreSQL. */
+final class Dialect implements AutoCloseable
+{
+    private static final System.Logger LOG = System.getLogger(Dialect.class.getName());
+    private static final String SQLITE = "jdbc:sqlite:";
+    private static final int SQLITE_ERROR = 1;
+    private static final int SQLITE_CONSTRAINT = 19;
+    // PostgreSQL's advisory locks, one pair for each schema.
+    private static final String WRITE_LOCK = "hashtext('gavel broker writer'), hashtext(current_schema())";
+    private static final String LEADER_LOCK = "hashtext('gavel broker leader'), hashtext(current_schema())";
+
+    private final String url;
+    private final UnaryOperator<Connection> wrapper;
+    private final boolean isSqlite;
+    private Connection fileLock;
+
+    Dialect(final String url, final UnaryOperator<Connection> wrapper)
+    {
+        this.url = url;
+        this.wrapper = wrapper;
+        isSqlite = url.startsWith(SQLITE);
+    }
+
+    /** Whether the statement was wrong, as against the database being away, full or slow. */
+    static boolean isFaultOfStatement(final SQLException e)
+    {
+        return e.getSQLState() == null ? e.getErrorCode() == SQLITE_ERROR || e.getErrorCode() == SQLITE_CONSTRAINT :
+            e.getSQLState().matches("(22|23|42)...");
+    }
+
+    static void close(final Sql sql)
+    {
+        if (sql != null)
+        {
+            close(sql.connection());
+        }
+    }
+
+    Sql connect() throws SQLException
+    {
+        // The driver's own complaint would show the URL, with its password.
+        final Driver driver = DriverManager.getDriver(url);
+        final Properties properties = new Properties();
+        properties.putAll(isSqlite ?
+            Map.of("journal_mode", "WAL", "synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
+                "jdbc.get_generated_keys", "false") :
+            // The server ends the session of an instance that hangs, which frees its locks. Every query has an index.
+            Map.of("ApplicationName", "gavel-broker", "reWriteBatchedInserts", "true", "socketTimeout", "60",
+                "options", "-c idle_in_transaction_session_timeout=10s -c enable_seqscan=off -c jit=off"));
+        return new Sql(wrapper.apply(driver.connect(url, properties)));
+    }
+
+    Sql connectWriter() throws SQLException
+    {
+        if (isSqlite && fileLock == null)
+        {
+            lockFile();
+        }
+        final Sql sql = connect();
+        try (Statement statement = sql.connection().createStatement())
+        {
+            statement.execute(isSqlite ? "PRAGMA wal_autocheckpoint = 10000" : "SET idle_session_timeout = '10s'");
+            sql.connection().setAutoCommit(false);
+            return sql;
+        }
+        catch (final SQLException e)
+        {
+            close(sql);
+            throw e;
+        }
+    }
+
+    /** Waits for the turn to write. */
+    void begin(final Sql sql)
+    {
+        if (!isSqlite)
+        {
+            sql.select(String.class, "SELECT pg_advisory_xact_lock(" + WRITE_LOCK + ")", List.of());
+        }
+    }
+
+    boolean tryToLead(final Sql sql)
+    {
+        return isSqlite ||
+            sql.select(Long.class, "SELECT pg_try_advisory_lock(" + LEADER_LOCK + ")::int", List.of()).get(0) == 1;
+    }
+
+    void createTablesIfNone(final Sql sql) throws SQLException
+    {
+        final List<String> tables = sql.list(String.class, isSqlite ? "SELECT name FROM sqlite_master" :
+            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()");
+        if (tables.contains("broker"))
+        {
+            return;
+        }
+        if (!tables.isEmpty())
+        {
+            throw new IllegalStateException("it has the tables of something else, such as " + tables.get(0));
+        }
+        try (InputStream in = Dialect.class.getResourceAsStream("schema.sql");
+            Statement statement = sql.connection().createStatement())
+        {
+            statement.executeUpdate(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                .replace(" ID ", isSqlite ? " INTEGER " : " BIGINT ")
+                .replace(" CLUSTERED", isSqlite ? " WITHOUT ROWID" : ""));
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
+        sql.update(
+            "INSERT INTO broker VALUES (?, ?, 0, '')", Database.FORMAT, UUID.randomUUID().toString().substring(0, 8));
+    }
+
+    @Override
+    public void close()
+    {
+        if (fileLock != null)
+        {
+            close(fileLock);
+        }
+    }
+
+    // An open transaction on an empty database beside the real one: SQLite's locks hold between threads and processes.
+    private void lockFile() throws SQLException
+    {
+        final String file = url.substring(SQLITE.length());
+        if (file.isEmpty() || file.contains(":memory:") || file.contains("?"))
+        {
+            throw new IllegalStateException("expected a file's name after " + SQLITE);
+        }
+        fileLock = DriverManager.getConnection(url + ".lock?busy_timeout=0&journal_mode=OFF");
+        try (Statement statement = fileLock.createStatement())
+        {
+            statement.execute("BEGIN EXCLUSIVE");
+        }
+        catch (final SQLException e)
+        {
+            throw new IllegalStateException("another broker uses " + file + ": several instances need PostgreSQL", e);
+        }
+    }
+
+    private static void close(final Connection connection)
+    {
+        try
+        {
+            connection.close();
+        }
+        catch (final SQLException e)
+        {
+            LOG.log(WARNING, "can't close a connection to the database: " + e.getMessage());
+        }
+    }
+}

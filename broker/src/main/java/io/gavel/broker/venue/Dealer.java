@@ -1,0 +1,156 @@
+package io.gavel.broker.venue;
+
+import io.gavel.broker.BrokerSettings;
+import io.gavel.broker.books.Books;
+import io.gavel.broker.store.Database;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+/** Holds a session with each venue while this instance leads, each on a thread of its own. */
+public final class Dealer implements AutoCloseable
+{
+    private static final System.Logger LOG = System.getLogger(Dealer.class.getName());
+    private static final String TRADING = "trading";
+    private static final String STANDBY = "another instance leads";
+    private static final Duration STANDBY_PAUSE = Duration.ofMillis(20);
+    private static final Duration RETRY_MIN = Duration.ofMillis(50);
+    private static final Duration RETRY_MAX = Duration.ofSeconds(2);
+
+    final Database database;
+    final BrokerSettings settings;
+
+    private final Map<String, String> states = new ConcurrentHashMap<>();
+    private final List<Thread> threads = new ArrayList<>();
+
+    public Dealer(final Database database, final BrokerSettings settings)
+    {
+        this.database = database;
+        this.settings = settings;
+        for (final BrokerSettings.Venue venue : settings.venues())
+        {
+            states.put(venue.name(), "starting");
+            threads.add(new Thread(() -> serve(venue), "broker-venue-" + venue.name()));
+        }
+        threads.forEach(Thread::start);
+    }
+
+    /** For each venue "trading", or why no order goes there. */
+    public Map<String, String> states()
+    {
+        return new TreeMap<>(states);
+    }
+
+    /** Has the sessions look for work now. They also look by themselves, for what other instances store. */
+    public void wake()
+    {
+        threads.stream().filter(thread -> thread != Thread.currentThread()).forEach(LockSupport::unpark);
+    }
+
+    @Override
+    public void close()
+    {
+        threads.forEach(Thread::interrupt);
+        try
+        {
+            for (final Thread thread : threads)
+            {
+                thread.join();
+            }
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    boolean isTrading(final String venue)
+    {
+        return TRADING.equals(states.get(venue));
+    }
+
+    /** Notes why no order may go to a venue, or with null that they may. Returns whether that is news. */
+    boolean setObstacle(final String venue, final String obstacle)
+    {
+        final String state = obstacle == null ? TRADING : obstacle;
+        return !state.equals(states.put(venue, state));
+    }
+
+    /** Stores an incident without waiting. It is logged also where the database is away. */
+    void incident(final String text)
+    {
+        database.write(sql ->
+        {
+            new Books(sql, settings).incident(text);
+            return null;
+        }).exceptionally(unstored ->
+        {
+            LOG.log(WARNING, text);
+            return null;
+        });
+    }
+
+    /** Waits for the whole time, whoever wakes the thread, unless it is interrupted. */
+    static void pause(final Duration time)
+    {
+        try
+        {
+            Thread.sleep(time.toMillis());
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void serve(final BrokerSettings.Venue venue)
+    {
+        final Thread thread = Thread.currentThread();
+        final ClientOrderIds ids = new ClientOrderIds(database.name() + "-");
+        Duration retry = RETRY_MIN;
+        while (!thread.isInterrupted())
+        {
+            final long term = database.term();
+            if (term == 0)
+            {
+                setObstacle(venue.name(), STANDBY);
+                pause(STANDBY_PAUSE);
+                continue;
+            }
+            try
+            {
+                // Connecting fences the venue's other session, so an instance that only thinks that it leads must not.
+                database.writeAsLeader(term, sql -> null).join();
+                try (Link link = new Link(venue, ids, () -> LockSupport.unpark(thread)))
+                {
+                    new Session(this, venue, term, link, ids).run();
+                }
+            }
+            catch (final RuntimeException e)
+            {
+                retry = isTrading(venue.name()) ? RETRY_MIN : Collections.min(List.of(retry.plus(retry), RETRY_MAX));
+                onFailure(venue.name(), e instanceof CompletionException ? e.getCause() : e);
+                pause(retry);
+            }
+        }
+    }
+
+    private void onFailure(final String venue, final Throwable failure)
+    {
+        final String why = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        if (setObstacle(venue, why) && !Thread.currentThread().isInterrupted())
+        {
+            incident("no order goes to " + venue + ": " + why);
+        }
+    }
+}

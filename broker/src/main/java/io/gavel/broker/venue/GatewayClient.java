@@ -1,0 +1,171 @@
+package io.gavel.broker.venue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gavel.broker.BrokerSettings;
+import io.gavel.broker.Entry;
+import io.gavel.broker.Notice;
+import io.gavel.broker.books.Custody;
+import io.gavel.broker.books.Execution;
+import io.gavel.broker.books.Omnibus;
+import io.gavel.schema.ExecType;
+import io.gavel.venue.Epochs;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Reads a venue's records over HTTP. Each call blocks, and fails with an {@link IllegalStateException}. */
+public final class GatewayClient
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final HttpClient HTTP =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
+    private static final int ROWS_MAX = 1_000_000;
+
+    private final BrokerSettings.Gateway gateway;
+    private final Clock wallClock;
+
+    /** The clock dates the signatures, so it is the real one also where the venue's is not. */
+    public GatewayClient(final BrokerSettings.Gateway gateway, final Clock wallClock)
+    {
+        this.gateway = gateway;
+        this.wallClock = wallClock;
+    }
+
+    /** Sends a signed GET. The query is encoded already, and has no question mark. */
+    public JsonNode get(final String path, final String query)
+    {
+        final String time = Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, wallClock.instant()));
+        return send(HttpRequest.newBuilder(gateway.url().resolve(query.isEmpty() ? path : path + "?" + query))
+            .header("Gavel-Key", gateway.apiKey()).header("Gavel-Time", time)
+            .header("Gavel-Signature", sign(String.join("\n", "GET", path, query, time, ""))));
+    }
+
+    /** The trades, busts and corrections of an account's children after an event, oldest first. */
+    List<Execution> executions(final Omnibus omnibus, final Epochs epochs, final ClientOrderIds ids)
+    {
+        return after("executions", omnibus.accountId(), omnibus.execId(), epochs, row -> new Execution(
+            id(row, epochs), ExecType.valueOf(row.get("execType").asText()), ids.childId(row.path("clOrdId").asText()),
+            row.get("matchId").asLong(), decimal(row, "lastQty"), decimal(row, "lastPx"), decimal(row, "fee"), ""))
+            .stream().filter(execution -> execution.childId() != 0).toList();
+    }
+
+    /** What else has moved in an account after an event, oldest first. */
+    List<Custody.Transfer> transfers(final Omnibus omnibus, final Epochs epochs)
+    {
+        final Map<Long, Custody.Transfer> byEvent = new TreeMap<>();
+        for (final JsonNode row : after("transfers", omnibus.accountId(), omnibus.transferId(), epochs, row -> row))
+        {
+            final Entry.Kind kind = switch (row.path("corporateAction").asText())
+            {
+                case "SPLIT" -> Entry.Kind.SPLIT;
+                case "CASH_DIVIDEND" -> Entry.Kind.DIVIDEND;
+                default -> Entry.Kind.DEPOSIT;
+            };
+            byEvent.computeIfAbsent(id(row, epochs), id -> new Custody.Transfer(
+                id, kind, new TreeMap<>(), kind == Entry.Kind.DEPOSIT ? null : notice(row.get("eventSeq").asLong())))
+                .amounts().merge(row.get("asset").asText(), decimal(row, "amount"), BigDecimal::add);
+        }
+        return List.copyOf(byEvent.values());
+    }
+
+    private Notice notice(final long eventSeq)
+    {
+        return null;
+    }
+
+    // A read waits until the gateway has every event that the venue had when it was asked.
+    private <T> List<T> after(
+        final String list, final long accountId, final long afterId, final Epochs epochs,
+        final Function<JsonNode, T> reader)
+    {
+        final Deque<T> rows = new ArrayDeque<>();
+        String cursor = "";
+        while (rows.size() < ROWS_MAX)
+        {
+            final JsonNode page = get("/v1/" + list, "accountId=" + accountId + "&limit=1000" + cursor);
+            for (final JsonNode row : page.get(list))
+            {
+                if (id(row, epochs) <= afterId)
+                {
+                    return List.copyOf(rows);
+                }
+                rows.addFirst(reader.apply(row));
+            }
+            if (!page.hasNonNull("next"))
+            {
+                return List.copyOf(rows);
+            }
+            cursor = "&cursor=" + URLEncoder.encode(page.get("next").asText(), StandardCharsets.UTF_8);
+        }
+        throw new IllegalStateException("more than " + ROWS_MAX + " " + list + " were missed");
+    }
+
+    private static long id(final JsonNode row, final Epochs epochs)
+    {
+        return epochs.id(row.get("eventSeq").asLong());
+    }
+
+    private static BigDecimal decimal(final JsonNode row, final String field)
+    {
+        return new BigDecimal(row.get(field).asText());
+    }
+
+    private static JsonNode send(final HttpRequest.Builder builder)
+    {
+        final HttpRequest request = builder.timeout(TIMEOUT).build();
+        try
+        {
+            final HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+            if (answer.statusCode() != 200)
+            {
+                throw new IllegalStateException(request.uri() + " answers " + answer.statusCode() + ": " +
+                    answer.body().substring(0, Math.min(300, answer.body().length())).replaceAll("\\s+", " "));
+            }
+            return JSON.readTree(answer.body());
+        }
+        catch (final IOException e)
+        {
+            throw new IllegalStateException("can't read " + request.uri() + ": " + e, e);
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while reading " + request.uri(), e);
+        }
+    }
+
+    private String sign(final String text)
+    {
+        try
+        {
+            final Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(gateway.secret().getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalStateException(e);
+        }
+    }
+}

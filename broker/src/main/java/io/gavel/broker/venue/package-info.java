@@ -1,0 +1,2 @@
+/** The leading instance's sessions with the venues. */
+package io.gavel.broker.venue;
