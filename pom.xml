@@ -168,6 +168,12 @@
       </dependency>
       <dependency>
         <groupId>io.gavel</groupId>
+        <artifactId>itch</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
         <artifactId>broker</artifactId>
         <version>${project.version}</version>
       </dependency>
