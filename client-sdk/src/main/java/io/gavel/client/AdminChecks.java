@@ -115,9 +115,12 @@ final class AdminChecks
     /** Nanoseconds of a duration that is zero or within these bounds. */
     static long nanosOrZero(final Duration duration, final Duration least, final Duration most, final String what)
     {
-        check(duration != null && (duration.isZero() ||
-            duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0),
-            what + " " + duration + ": expected " + least + " to " + most + ", or zero for none");
+        // The sentence is made only for a wrong call: a raw timer must not allocate.
+        if (duration == null || !duration.isZero() && (duration.compareTo(least) < 0 || duration.compareTo(most) > 0))
+        {
+            throw new IllegalArgumentException(
+                what + " " + duration + ": expected " + least + " to " + most + ", or zero for none");
+        }
         return duration.toNanos();
     }
 }

@@ -26,6 +26,7 @@ import io.gavel.venue.Listing;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -35,6 +36,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import io.gavel.venue.ScramSha256;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -83,11 +85,14 @@ final class ClientCore implements AutoCloseable
 
     private static final Duration ATTEMPT_TIMEOUT_MAX = Duration.ofSeconds(3);
     private static final long ROOM_POLL_NS = 50_000;
+    private static final int RAW_POOL_MIN = 16;
+    private static final int RAW_POOL_MAX = 256;
 
     private final InstrumentCache instruments = new InstrumentCache();
     private final OrderInstruments orderInstruments = new OrderInstruments();
     private final QueryDesk queries = new QueryDesk(instruments);
     private final ManyToOneConcurrentArrayQueue<Command> commands;
+    private final Queue<RawCommand> rawPool = new ManyToManyConcurrentArrayQueue<>(RAW_POOL_MAX);
     private final BackPressure backPressure;
     private final Duration backPressureTimeout;
     private final Duration answerTimeout;
@@ -113,6 +118,10 @@ final class ClientCore implements AutoCloseable
         answerTimeout = settings.connectTimeout();
         this.journal = journal;
         this.listeners = listeners;
+        while (listeners.hasRaw() && rawPool.size() < RAW_POOL_MIN)
+        {
+            rawPool.add(new RawCommand(listeners, rawPool));
+        }
         final CommandRecovery recovery = new CommandRecovery(
             journal, settings.recovery(), listeners, instruments);
         final CommandFlow commandFlow = new CommandFlow(commands, recovery, journal);
@@ -228,7 +237,7 @@ final class ClientCore implements AutoCloseable
     <T extends Report> CommandFuture<T> submit(
         final UnsafeBuffer message, final Listing instrument, final CommandFuture<T> future)
     {
-        final Throwable over = enqueue(new Call<>(message, instrument, future), message);
+        final Throwable over = enqueue(new Call<>(message, instrument, future));
         if (over != null)
         {
             future.fail(over);
@@ -241,12 +250,19 @@ final class ClientCore implements AutoCloseable
         return listeners.hasRaw();
     }
 
-    /** Queues a command that has no future, and so throws what that would fail with. */
-    void submitRaw(final UnsafeBuffer message, final long clOrdId, final Listing instrument)
+    /** A command to write into: one that was answered, or else a new one. */
+    RawCommand rawCommand()
     {
-        final RawCommand command = new RawCommand(message, clOrdId, instrument, listeners);
-        final Throwable over = enqueue(command, message);
-        if (over != null && command.claimFailure())
+        final RawCommand pooled = rawPool.poll();
+        return pooled != null ? pooled : new RawCommand(listeners, rawPool);
+    }
+
+    /** Queues a command that has no future, and so throws what that would fail with. */
+    void submitRaw(final RawCommand command)
+    {
+        final long use = command.uses();
+        final Throwable over = enqueue(command);
+        if (over != null && command.claimFailure(use))
         {
             throw over instanceof VersionMismatchException mismatch ? mismatch :
                 new ClientClosedException("the client has ended: " + over.getMessage(), over);
@@ -254,9 +270,9 @@ final class ClientCore implements AutoCloseable
     }
 
     /** Gives why no answer may come: the client has ended, or the venue's rules are older. Else null. */
-    private Throwable enqueue(final Command command, final UnsafeBuffer message)
+    private Throwable enqueue(final Command command)
     {
-        final Throwable refusal = session.refusalOf(message);
+        final Throwable refusal = session.refusalOf(command.message());
         if (refusal != null)
         {
             return refusal;

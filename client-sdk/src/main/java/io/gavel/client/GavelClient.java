@@ -352,8 +352,12 @@ public final class GavelClient implements AutoCloseable
      */
     public CommandFuture<CommandReport> deadMansTimer(final Duration timeout)
     {
-        return submit(message(new SetDeadMansTimerEncoder())
-            .timeoutNs(AdminChecks.nanosOrZero(timeout, TIMEOUT_MIN, DURATION_MAX, "timeout")), null);
+        return submit(message(new SetDeadMansTimerEncoder()).timeoutNs(timerNs(timeout)), null);
+    }
+
+    static long timerNs(final Duration timeout)
+    {
+        return AdminChecks.nanosOrZero(timeout, TIMEOUT_MIN, DURATION_MAX, "timeout");
     }
 
     /**

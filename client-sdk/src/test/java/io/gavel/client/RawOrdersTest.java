@@ -10,6 +10,7 @@ import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Listeners;
 import io.gavel.client.session.ReportView;
+import io.gavel.schema.PostOnly;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
@@ -17,6 +18,7 @@ import io.gavel.venue.Listing;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +110,46 @@ class RawOrdersTest implements RawListener
                 assertArrayEquals(transport.sent().get(i), transport.sent().get(i + 3));
             }
         }
+    }
+
+    @Test
+    void shouldSendTheUsualBytesForPostOnlyAndTheTimerFromCommandsThatWereUsedBefore()
+    {
+        connect(new GavelClient.Context());
+        for (long id = 1; id <= 40; id++)
+        {
+            buy(Long.MAX_VALUE - id);
+            run();
+        }
+        transport.loseIn((message) -> true);
+        for (final GavelClient view : List.of(client, client.onBehalfOf(7).withDeadline(Instant.ofEpochSecond(9))))
+        {
+            transport.sent().clear();
+            view.placeOrder(NewOrder.limit("AAPL", Side.SELL, 3, "1.25").account(account)
+                .clOrdId(Long.toString(Long.MAX_VALUE)).timeInForce(TimeInForce.GTC).postOnly(PostOnly.REJECT));
+            view.deadMansTimer(Duration.ofSeconds(2));
+            view.rawOrders().place(Long.MAX_VALUE, account, apple, Side.SELL, 125, 3, TimeInForce.GTC, PostOnly.REJECT);
+            view.rawOrders().deadMansTimer(Duration.ofSeconds(2));
+            run();
+            for (int i = 0; i < 2; i++)
+            {
+                transport.sent().get(i)[8] += 2;
+                assertArrayEquals(transport.sent().get(i), transport.sent().get(i + 2));
+            }
+        }
+    }
+
+    @Test
+    void shouldTellOfATimerOnlyWhenItIsRefused()
+    {
+        connect(new GavelClient.Context());
+        client.rawOrders().deadMansTimer(Duration.ofSeconds(2));
+        client.withDeadline(Instant.ofEpochSecond(1)).rawOrders().deadMansTimer(Duration.ofSeconds(2));
+        letASecondPass();
+
+        assertEquals(List.of(), reports);
+        assertEquals(List.of("DEAD_MANS_TIMER 0 CommandRejectedException"), failures);
+        assertThrows(IllegalArgumentException.class, () -> client.rawOrders().deadMansTimer(Duration.ofMillis(999)));
     }
 
     @Test
@@ -220,6 +262,8 @@ class RawOrdersTest implements RawListener
         Stream.<Executable>of(
             () -> raw.cancel(0),
             () -> raw.replace(1, null, 1, 1),
+            () -> raw.place(1, account, apple, Side.BUY, 1, 1, TimeInForce.IOC, PostOnly.REJECT),
+            () -> raw.place(1, account, apple, Side.BUY, 1, 1, TimeInForce.DAY, null),
             () -> raw.replace(1, apple, 1L << 40, 1),
             () -> raw.place(1, 0, apple, Side.BUY, 1, 1, TimeInForce.DAY),
             () -> raw.place(1, account, apple, null, 1, 1, TimeInForce.DAY),

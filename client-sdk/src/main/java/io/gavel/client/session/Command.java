@@ -24,7 +24,7 @@ public abstract class Command
 
     private final UnsafeBuffer message;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final CommandKind kind;
+    private CommandKind kind;
     private long journalPosition = SessionJournal.NO_POSITION;
 
     /** A command of this message, header included. */
@@ -33,6 +33,25 @@ public abstract class Command
         this.message = message;
         header.wrap(message, 0);
         kind = kind();
+    }
+
+    /** A command without a message yet. */
+    Command()
+    {
+        message = new UnsafeBuffer(0, 0);
+    }
+
+    /** Takes the first bytes of an array as its message. It must be in no queue. */
+    final void wrap(final byte[] bytes, final int length)
+    {
+        message.wrap(bytes, 0, length);
+        header.wrap(message, 0);
+        kind = kind();
+    }
+
+    /** The client has no more use for it. */
+    void release()
+    {
     }
 
     private CommandKind kind()
@@ -95,6 +114,12 @@ public abstract class Command
     private OrderCancelReplaceRequestDecoder replace()
     {
         return new OrderCancelReplaceRequestDecoder().wrapAndApplyHeader(message, 0, header);
+    }
+
+    /** Its bytes, header included. */
+    public final DirectBuffer message()
+    {
+        return message;
     }
 
     /** Where the journal has it; {@link SessionJournal#NO_POSITION} where there is none. */

@@ -219,6 +219,7 @@ public final class CommandFlow
             journal.answeredTo(clientSeq);
             journal.answered(command.journalPosition());
         }
+        command.release();
     }
 
     /**

@@ -25,8 +25,15 @@ public final class Message
     /** Gives an encoder a message to write, whose header is there already. */
     public static <E extends MessageEncoderFlyweight> E message(final E encoder)
     {
-        final MutableDirectBuffer buffer = new ExpandableArrayBuffer(HEADER + encoder.sbeBlockLength() + IDS);
-        new MessageHeaderEncoder().wrap(buffer, 0)
+        return message(
+            encoder, new MessageHeaderEncoder(), new ExpandableArrayBuffer(HEADER + encoder.sbeBlockLength() + IDS));
+    }
+
+    /** The same in a buffer of zeros that the caller has. */
+    public static <E extends MessageEncoderFlyweight> E message(
+        final E encoder, final MessageHeaderEncoder header, final MutableDirectBuffer buffer)
+    {
+        header.wrap(buffer, 0)
             .blockLength(encoder.sbeBlockLength())
             .templateId(encoder.sbeTemplateId())
             .schemaId(encoder.sbeSchemaId())
@@ -44,7 +51,8 @@ public final class Message
     public static void endFields(final MessageEncoderFlyweight encoder, final int blockLength)
     {
         encoder.limit(HEADER + blockLength);
-        new MessageHeaderEncoder().wrap(encoder.buffer(), 0).blockLength(blockLength);
+        encoder.buffer().putShort(
+            MessageHeaderEncoder.blockLengthEncodingOffset(), (short)blockLength, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** What the encoder has written, header included. */
@@ -71,6 +79,14 @@ public final class Message
     public static UnsafeBuffer bytes(
         final MessageEncoderFlyweight encoder, final int onBehalfOf, final long deadlineNs, final int versionMin)
     {
+        final int length = finish(encoder, onBehalfOf, deadlineNs, versionMin);
+        return new UnsafeBuffer(encoder.buffer().byteArray(), 0, length);
+    }
+
+    /** Makes those bytes in the encoder's own buffer, and gives their length. */
+    public static int finish(
+        final MessageEncoderFlyweight encoder, final int onBehalfOf, final long deadlineNs, final int versionMin)
+    {
         int length = SchemaVersion.rewriteAsOldest(encoder.buffer(), 0, HEADER + encoder.encodedLength(),
             Math.max(versionMin, deadlineNs == 0 ? 0 : SchemaVersion.CONDITIONS));
         if (deadlineNs != 0)
@@ -83,6 +99,6 @@ public final class Message
             encoder.buffer().putInt(length, onBehalfOf, ByteOrder.LITTLE_ENDIAN);
             length += Integer.BYTES;
         }
-        return new UnsafeBuffer(encoder.buffer().byteArray(), 0, length);
+        return length;
     }
 }
