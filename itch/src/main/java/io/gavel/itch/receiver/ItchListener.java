@@ -40,6 +40,14 @@ public interface ItchListener
     {
     }
 
+    /**
+     * A line's packet has been taken, and no later one has been read. This is the earliest time to act on it: a replace
+     * is two messages, which nearly always share a packet.
+     */
+    default void onPacketEnd()
+    {
+    }
+
     /** The state has changed. A receiver begins stale. */
     default void onState(final ItchReceiver.State state)
     {

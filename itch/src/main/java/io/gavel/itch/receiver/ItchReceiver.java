@@ -39,6 +39,7 @@ public final class ItchReceiver implements AutoCloseable
     private final List<DatagramChannel> lines = new ArrayList<>();
     private final ItchCounters counters = new ItchCounters();
     private final NanoClock clock;
+    private final ItchListener listener;
     private final ItchBooks books;
     private final Sequencer sequencer;
     private final Retransmission retransmission;
@@ -57,6 +58,7 @@ public final class ItchReceiver implements AutoCloseable
 
     private ItchReceiver(final Context context, final ItchListener listener)
     {
+        this.listener = listener;
         clock = context.clock;
         books = new ItchBooks(listener, context.ordersMax);
         sequencer = new Sequencer(context.lines.size(), context.silence.toNanos(), books, listener, counters);
@@ -129,6 +131,7 @@ public final class ItchReceiver implements AutoCloseable
             for (int i = 0; i < PACKETS_PER_POLL && null != lines.get(line).receive(bytes.clear()); i++)
             {
                 sequencer.onPacket(line, packet, bytes.position(), nowNs);
+                listener.onPacketEnd();
                 work++;
             }
         }
