@@ -34,6 +34,7 @@ import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
 import io.gavel.ops.itch.ItchCommand;
+import io.gavel.ops.maker.VenueMakerCommand;
 import io.gavel.ops.kafka.KafkaExportCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
@@ -148,6 +149,7 @@ import java.time.Instant;
         BookCommand.class,
         TradesCommand.class,
         ItchCommand.class,
+        VenueMakerCommand.class,
         OrderCommand.class,
         WhyCommand.class,
         AccountCommand.class,

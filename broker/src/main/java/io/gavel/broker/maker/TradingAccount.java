@@ -1,0 +1,127 @@
+package io.gavel.broker.maker;
+
+import io.gavel.client.AccountSummary;
+import io.gavel.client.CommandReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.MassCancel;
+import io.gavel.client.RawOrders;
+import io.gavel.schema.PostOnly;
+import io.gavel.schema.Side;
+import io.gavel.schema.TimeInForce;
+import io.gavel.venue.Listing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/** The maker's account at the venue, for one instrument. All its orders are post-only, and under the timer. */
+final class TradingAccount implements AutoCloseable
+{
+    private static final long ANSWER_SECONDS = 10;
+    private static final long IDS_PER_RUN = 1_000_000_000;
+
+    private final GavelClient client;
+    private final RawOrders orders;
+    private final Listing listing;
+    private final long accountId;
+    private final Duration timer;
+    private final long renewalIntervalNs;
+    private final Position position;
+    private long renewalNs;
+    private long nextClOrdId;
+
+    /** Cancels what an earlier run has left: the renewed timer would keep it open. Then it reads the holding. */
+    TradingAccount(final GavelClient client, final Listing listing, final MakerSettings settings)
+    {
+        this.client = client;
+        this.listing = listing;
+        orders = client.rawOrders();
+        accountId = settings.accountId != null ? settings.accountId : onlyAccount();
+        timer = settings.timer;
+        renewalIntervalNs = timer.toNanos() / 3;
+        // No other run begins at this event, so the ids are unique without a clock or a file.
+        nextClOrdId = cancelAll().eventSeq() % IDS_PER_RUN * IDS_PER_RUN + 1;
+        final long lots = answer(client.account(accountId)).balance(listing.base().symbol()).balance()
+            .divideToIntegralValue(listing.lot()).longValueExact();
+        position = new Position(listing, settings.targetLots == null ? 0 : lots - settings.targetLots);
+    }
+
+    private long onlyAccount()
+    {
+        final List<Long> ids = answer(client.accounts()).stream().map(AccountSummary::accountId).toList();
+        if (ids.size() != 1)
+        {
+            throw new IllegalArgumentException("the participant has " + ids.size() + " accounts: give --account");
+        }
+        return ids.get(0);
+    }
+
+    Position position()
+    {
+        return position;
+    }
+
+    /** To be called from the loop that trades, before its orders: a timer that another thread renews guards nothing. */
+    void renewTimer(final long nowNs)
+    {
+        if (nowNs >= renewalNs)
+        {
+            orders.deadMansTimer(timer);
+            renewalNs = nowNs + renewalIntervalNs;
+        }
+    }
+
+    /** Gives the order's id. */
+    long place(final Side side, final long priceTicks, final long lots)
+    {
+        orders.place(nextClOrdId, accountId, listing, side, priceTicks, lots, TimeInForce.DAY, PostOnly.REJECT);
+        return nextClOrdId++;
+    }
+
+    void replace(final long clOrdId, final long priceTicks, final long lots)
+    {
+        orders.replace(clOrdId, listing, priceTicks, lots);
+    }
+
+    void cancel(final long clOrdId)
+    {
+        orders.cancel(clOrdId);
+    }
+
+    /** Cancels the quotes. The timer is stopped only once they are gone. */
+    @Override
+    public void close()
+    {
+        if (cancelAll().resultId() == 0)
+        {
+            answer(client.deadMansTimer(Duration.ZERO));
+        }
+    }
+
+    private CommandReport cancelAll()
+    {
+        final CommandReport report =
+            answer(client.massCancel(MassCancel.all().account(accountId).symbol(listing.symbol())));
+        if (report.isRejected())
+        {
+            throw new IllegalStateException(
+                "the venue refuses to cancel the orders of account " + accountId + ": " + report.rejectReason());
+        }
+        return report;
+    }
+
+    private static <T> T answer(final CompletableFuture<T> future)
+    {
+        try
+        {
+            return future.copy().orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
+        }
+        catch (final CompletionException e)
+        {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(
+                "the venue has not answered in " + ANSWER_SECONDS + " s; the timer cancels any quote", e);
+        }
+    }
+}

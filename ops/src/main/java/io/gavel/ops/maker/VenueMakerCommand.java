@@ -1,0 +1,50 @@
+package io.gavel.ops.maker;
+
+import io.gavel.broker.maker.Maker;
+import io.gavel.broker.maker.MakerCommand;
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.io.IOException;
+import java.net.URI;
+
+/** The maker's command, which finds its venue and its password as every other command does. */
+@Command(name = "maker")
+public final class VenueMakerCommand extends MakerCommand
+{
+    // No other command takes it, and the timer covers all orders of a connection.
+    private static final int CONNECTION_ID = 13;
+
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private VenueOptions venue;
+
+    @Override
+    protected GavelClient.Context logon() throws IOException
+    {
+        return venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID));
+    }
+
+    @Override
+    protected URI gateway() throws IOException
+    {
+        return venue.gateway(output);
+    }
+
+    @Override
+    protected void print(final Maker maker)
+    {
+        final String profit = maker.profit().stripTrailingZeros().toPlainString();
+        final String inventory = maker.inventory().toPlainString();
+        output.print(
+            Output.object().put("profit", profit).put("inventory", inventory)
+            .put("audit", maker.auditFile().toString()).put("chart", maker.chartFile().toString()),
+            "profit " + profit + ", inventory " + inventory + "\naudit " + maker.auditFile() + "\nchart " +
+            maker.chartFile());
+    }
+}

@@ -1,0 +1,2 @@
+/** Gives the market maker's command a venue. */
+package io.gavel.ops.maker;

@@ -1,0 +1,125 @@
+package io.gavel.ops.maker;
+
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.NewOrder;
+import io.gavel.ops.Gavel;
+import io.gavel.ops.Run;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.Shares;
+import io.gavel.ops.venue.VenueContext;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class VenueMakerCommandTest
+{
+    private static final char[] PASSWORD = "alices-secret".toCharArray();
+    private static final Duration BOUND = Duration.ofSeconds(90);
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --timer 500ms      | --timer in seconds 0.5: expected 1 to 3600
+        --lots 101         | --lots 101: expected 1 to 100
+        --max-loss -1      | --max-loss -1: expected
+        --max-rate 0       | --max-rate 0: expected 1 to
+        --k 0              | k 0: expected
+        --gamma NaN        | gamma NaN: expected
+        --lines 127.0.0.1  | --lines: expected host:port
+        """)
+    void shouldRefuseAWrongOptionBeforeItLooksForAVenue(final String option, final String sentence)
+    {
+        final Run run = Run.of(("maker AAPL " + option).split(" "));
+
+        assertEquals(2, run.status());
+        assertTrue(run.err().contains(sentence), run.err());
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldLoseItsQuotesByTheTimerWhenItIsKilled() throws Exception
+    {
+        try (LocalVenue venue = LocalVenue.start(new VenueContext().nodes(1).withItch().directoryIn(folder));
+            GavelClient operator = venue.connectOperator())
+        {
+            final GavelOperator desk = operator.operator();
+            Shares.list(desk, "AAPL", new BigDecimal("0.01"));
+            final long own = fund(desk, VenueOptions.done(desk.addParticipant("alice", PASSWORD, Role.TRADER)));
+            final long others = fund(desk, operator.participantId());
+            operator.placeOrder(NewOrder.limit("AAPL", Side.BUY, 1, "319.00").account(others)).join();
+            operator.placeOrder(NewOrder.limit("AAPL", Side.SELL, 1, "321.00").account(others)).join();
+            venue.putPassword("alice", PASSWORD, true);
+            venue.awaitGateway(BOUND);
+
+            final Process maker = start("maker", "AAPL", "--timer", "1s", "--venue", venue.venueFile().toString(),
+                "--audit", folder.toString());
+            try (GavelClient alice = GavelClient.connect(logon(venue)))
+            {
+                await().atMost(BOUND).failFast(() -> assertTrue(maker.isAlive(), Files.readString(log())))
+                    .until(() -> alice.openOrders(own).join().size() == 2);
+                maker.destroyForcibly().waitFor();
+                await().atMost(BOUND).until(() -> alice.openOrders(own).join().isEmpty());
+            }
+            finally
+            {
+                maker.destroyForcibly();
+            }
+
+            final List<ExecutionReport> reports = new CopyOnWriteArrayList<>();
+            GavelClient.connect(logon(venue).connectionId(13).lastReportSeq(0).executionListener(reports::add)).close();
+            assertEquals(List.of(CancelReason.DEAD_MAN, CancelReason.DEAD_MAN),
+                reports.stream().skip(reports.size() - 2).map(ExecutionReport::cancelReason).toList());
+        }
+    }
+
+    private static long fund(final GavelOperator desk, final long participantId) throws InterruptedException
+    {
+        final long accountId = VenueOptions.done(desk.addAccount((int)participantId));
+        VenueOptions.done(desk.deposit(accountId, Shares.CURRENCY, BigDecimal.valueOf(100_000)));
+        VenueOptions.done(desk.deposit(accountId, "AAPL", BigDecimal.valueOf(100)));
+        return accountId;
+    }
+
+    private static GavelClient.Context logon(final LocalVenue venue)
+    {
+        return new GavelClient.Context().members(venue.members().toString()).participant("alice").password(PASSWORD);
+    }
+
+    private Process start(final String... arguments) throws IOException
+    {
+        final List<String> command = new ArrayList<>(List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:TieredStopAtLevel=1",
+            "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
+            Gavel.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log().toFile()).start();
+    }
+
+    private Path log()
+    {
+        return folder.resolve("maker.log");
+    }
+}
