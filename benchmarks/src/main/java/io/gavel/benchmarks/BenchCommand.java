@@ -14,6 +14,7 @@ import io.gavel.benchmarks.fix.FixCommand;
 import io.gavel.benchmarks.idle.IdleCommand;
 import io.gavel.benchmarks.ipc.IpcCommand;
 import io.gavel.benchmarks.itch.ItchCommand;
+import io.gavel.benchmarks.maker.MakerBenchmark;
 import io.gavel.benchmarks.observed.ObservedCommand;
 import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.reports.ReportsCommand;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Command;
     subcommands = {AlertsCommand.class, AllCommand.class, ClusterCommand.class, DayCommand.class,
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
-        IdleCommand.class, IpcCommand.class, ItchCommand.class, ObservedCommand.class,
+        IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,
         RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class})
 public final class BenchCommand extends CommandGroup
 {
