@@ -40,6 +40,7 @@ final class Engine implements EngineOutput
     private final Exchange exchange;
     private long lastSessionId;
     private volatile long nowNs;
+    private volatile long commandGapNs;
     private volatile long eventSeq;
     private volatile RuntimeException end;
 
@@ -90,7 +91,14 @@ final class Engine implements EngineOutput
 
     synchronized void execute(final long sessionId, final DirectBuffer message)
     {
+        nowNs += commandGapNs;
         enter(() -> exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs));
+    }
+
+    /** Sets the time that passes before each message. */
+    void commandGapNs(final long gapNs)
+    {
+        commandGapNs = gapNs;
     }
 
     /** Moves the time to the next timer or to the limit, whichever is first, and fires what is due then. */

@@ -26,6 +26,8 @@ public final class VenueClock implements InstantSource
     private static final Instant EARLIEST = Instant.parse("1971-01-01T00:00:00Z");
     private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    // Clients page by time, so the commands between two ticks must not share one.
+    private static final long COMMAND_GAP_NS = TimeUnit.MICROSECONDS.toNanos(1);
     // A clock that can't keep its speed falls behind, and does not make up for it.
     private static final long TICK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
     // Followers must not get so far behind that the events which they need are forgotten.
@@ -85,7 +87,7 @@ public final class VenueClock implements InstantSource
         {
             throw new IllegalArgumentException("duration " + duration + ": expected zero or more, up to " + LATEST);
         }
-        move(() -> advanceTo(now().plus(duration)));
+        move(() -> catchUpTo(nanos(now().plus(duration))));
     }
 
     /**
@@ -103,11 +105,16 @@ public final class VenueClock implements InstantSource
             {
                 throw new IllegalArgumentException("the clock shows " + now() + ", and can't go back to " + time);
             }
-            checkFailure();
-            clients.flush();
-            stepTo(timeNs, false);
-            catchUp();
+            catchUpTo(timeNs);
         });
+    }
+
+    private void catchUpTo(final long timeNs)
+    {
+        checkFailure();
+        clients.flush();
+        stepTo(timeNs, false);
+        catchUp();
     }
 
     /** Waits as {@link #advanceTo} does, and leaves the time as it is. */
@@ -155,6 +162,8 @@ public final class VenueClock implements InstantSource
 
     private void act(final Actor actor, final long untilNs)
     {
+        // An actor does the same under a running clock as under a held one.
+        engine.commandGapNs(0);
         try
         {
             final long nextNs = actor.step(nowNs(), untilNs);
@@ -170,6 +179,15 @@ public final class VenueClock implements InstantSource
             speed = 0;
             throw e;
         }
+        finally
+        {
+            spaceCommands();
+        }
+    }
+
+    private void spaceCommands()
+    {
+        engine.commandGapNs(speed > 0 ? COMMAND_GAP_NS : 0);
     }
 
     private void awaitFollowers(final long eventSeq)
@@ -206,10 +224,12 @@ public final class VenueClock implements InstantSource
         }
         speed = 0;
         Waiting.until(() -> runner == null || !runner.isAlive() ? null : "the clock to stop");
+        spaceCommands();
         if (newSpeed > 0)
         {
             checkFailure();
             speed = newSpeed;
+            spaceCommands();
             runner = new Thread(this::keepTime, "gavel-sandbox-clock");
             runner.setDaemon(true);
             runner.start();

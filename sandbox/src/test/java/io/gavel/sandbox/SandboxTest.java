@@ -126,6 +126,20 @@ class SandboxTest
     }
 
     @Test
+    void shouldGiveEachCommandATimeOfItsOwnOnlyWhileTheClockRuns()
+    {
+        final Trader alice = venue.trader("alice");
+        venue.clock().run(1e-9);
+        IntStream.range(0, 20).forEach((i) -> alice.buy("AAPL", 1, "1").join());
+        venue.clock().run(0);
+        IntStream.range(0, 20).forEach((i) -> alice.buy("AAPL", 1, "1").join());
+        venue.clock().catchUp();
+
+        assertEquals(40, alice.reports().size());
+        assertEquals(20, alice.reports().stream().mapToLong((report) -> report.timeNs() / 1_000).distinct().count());
+    }
+
+    @Test
     void shouldRememberAnActorThatFailedUnderAHeldClock()
     {
         try (Sandbox sandbox = Sandbox.start())

@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /**
  * A sandbox behind a {@link TradedVenue}. Its clock runs from the present, because other venues' clients ask by the
- * time of day. On a busy machine it falls behind. It moves in ticks, so successive commands may have the same time.
+ * time of day. On a busy machine it falls behind.
  */
 public final class SandboxCore implements TradedVenue.Core, EmbeddedVenue
 {

@@ -8,6 +8,7 @@ import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.NodeClients;
 import io.gavel.trading.OrderId;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Requests;
@@ -58,7 +59,7 @@ class AlpacaDialectTest
     @BeforeAll
     static void launch()
     {
-        venue = new TradedVenue();
+        venue = new TradedVenue(new SandboxCore());
     }
 
     @AfterAll

@@ -5,6 +5,7 @@ import io.gavel.schema.KeyRights;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.NodeClients;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.keys.NewKey;
@@ -37,7 +38,7 @@ import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Binance's clients, as npm has them, against a venue. The scripts in {@code src/test/node} have the assertions. */
+/** Binance's clients, as npm has them, against a venue. The scripts of {@link NodeClients} have the assertions. */
 @Tag("slow")
 @Timeout(600)
 class BinanceClientsTest
@@ -53,7 +54,7 @@ class BinanceClientsTest
     static void launch() throws IOException
     {
         NodeClients.install();
-        venue = new TradedVenue();
+        venue = new TradedVenue(new SandboxCore());
     }
 
     @AfterAll
