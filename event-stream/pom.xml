@@ -79,6 +79,20 @@
 
   <build>
     <plugins>
+      <!-- Tests that mostly wait for Aeron's timers ask to run side by side. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+            </configurationParameters>
+          </properties>
+        </configuration>
+      </plugin>
       <!-- The gateways are tested with its events and its database server. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -40,6 +41,8 @@ public final class TestCluster implements AutoCloseable
     private static final int BASE_PORT_MIN = 20_000 + 6_000 * (Integer.getInteger("tests.fork", 0) % 2);
     private static final int BASE_PORT_MAX = BASE_PORT_MIN + 6_000;
     private static final int PORT_BLOCK_TRIES = 1_000;
+    // Blocks follow each other, so that tests which run side by side never get the same one.
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 16));
     private static final AtomicBoolean IS_JVM_WARM = new AtomicBoolean();
 
     private final Path dir;
@@ -121,8 +124,8 @@ public final class TestCluster implements AutoCloseable
         final int blockLength = size * Members.PORTS_PER_NODE;
         for (int i = 0; i < PORT_BLOCK_TRIES; i++)
         {
-            final int base = ThreadLocalRandom.current().nextInt(BASE_PORT_MIN, BASE_PORT_MAX - blockLength);
-            if (isFree(base, blockLength))
+            final int base = BASE_PORT_MIN + NEXT_PORT.getAndAdd(blockLength) % (BASE_PORT_MAX - BASE_PORT_MIN);
+            if (base + blockLength <= BASE_PORT_MAX && isFree(base, blockLength))
             {
                 final StringBuilder text = new StringBuilder();
                 for (int node = 0; node < size; node++)

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Following the event stream of nodes that die, fall behind, contradict each other and come back. */
 @Tag("slow")
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 class EventFeedTest
 {
     private static final long IDLE_NS = 100_000;
@@ -98,8 +101,11 @@ class EventFeedTest
 
     private void follow(final EventFeed.Context context)
     {
-        SourceSelector.NEXT_FIRST_NODE.set(0);
-        followNext(context);
+        synchronized (SourceSelector.NEXT_FIRST_NODE)
+        {
+            SourceSelector.NEXT_FIRST_NODE.set(0);
+            followNext(context);
+        }
     }
 
     private void followNext(final EventFeed.Context context)
@@ -195,12 +201,15 @@ class EventFeedTest
         second.start();
         publishToBoth(1);
         final List<Integer> followed = new ArrayList<>();
-        for (int i = 0; i < 2; i++)
+        synchronized (SourceSelector.NEXT_FIRST_NODE)
         {
-            followNext(new EventFeed.Context().nodesMax(1));
-            workUntil(() -> FeedState.LIVE == feed.counters().state());
-            followed.add(feed.counters().node());
-            feed.onClose();
+            for (int i = 0; i < 2; i++)
+            {
+                followNext(new EventFeed.Context().nodesMax(1));
+                workUntil(() -> FeedState.LIVE == feed.counters().state());
+                followed.add(feed.counters().node());
+                feed.onClose();
+            }
         }
         assertEquals(List.of(0, 1), followed.stream().sorted().toList());
     }
