@@ -7,14 +7,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class VenueFeedTest
@@ -75,6 +78,13 @@ class VenueFeedTest
         assertTrue(book.apply(json.readTree(message.formatted("update", 1, 6))));
         assertFalse(book.apply(json.readTree(message.formatted("update", 1, 8))));
         assertFalse(book.apply(json.readTree(message.formatted("update", 2, 7))));
+    }
+
+    @Test
+    void shouldRefuseAnAddressThatIsNoHttpUrl()
+    {
+        assertThrows(IllegalArgumentException.class,
+            () -> new SmartRouter(Map.of("HOME", URI.create("localhost:8080")), System::nanoTime));
     }
 
     private static void awaitAsks(final VenueFeed feed, final String expected)
