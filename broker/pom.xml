@@ -69,6 +69,13 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>cluster-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>event-stream</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,5 +1,6 @@
 package io.gavel.ops;
 
+import io.gavel.broker.web.BrokerCommand;
 import io.gavel.client.GavelClient;
 import io.gavel.monitoring.LogFormat;
 import io.gavel.ops.apply.ApplyCommand;
@@ -122,6 +123,7 @@ import java.time.Instant;
         ClientGatewayCommand.class,
         FixCommand.class,
         ConsoleCommand.class,
+        BrokerCommand.class,
         ReporterCommand.class,
         ReportCommand.class,
         StatusCommand.class,

@@ -15,6 +15,7 @@ import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Requests;
+import io.gavel.trading.v1.TraderReports;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.ProcessDirectory;
@@ -74,6 +75,8 @@ public final class SandboxGateways implements AutoCloseable
         public Path fixDirectory;
         /** Routes that are served beside the gateways' own. */
         public Function<Requests, List<Dialect>> dialects = requests -> List.of();
+        /** Serves {@code /v1/reports}; null for no reports. */
+        public TraderReports reports;
     }
 
     private SandboxGateways(final Sandbox sandbox, final Settings settings) throws IOException
@@ -141,6 +144,7 @@ public final class SandboxGateways implements AutoCloseable
         gateway.directory = directory.path().resolve("trading");
         gateway.masterKey = MASTER_KEY;
         gateway.marketData = URI.create(marketData.url());
+        gateway.reports = settings.reports;
         gateway.port = settings.port;
         gateway.requestsPerSecond = 0;
         gateway.idleTimeout = IDLE_TIMEOUT;

@@ -55,3 +55,10 @@ CREATE TABLE instruments (
     PRIMARY KEY (venue, symbol));
 
 CREATE TABLE split_lags (venue TEXT, asset TEXT, splits INTEGER, PRIMARY KEY (venue, asset));
+
+CREATE TABLE tokens (hash TEXT PRIMARY KEY, customer_id BIGINT NOT NULL, expires_at BIGINT NOT NULL) CLUSTERED;
+CREATE INDEX tokens_of_customer ON tokens (customer_id, expires_at);
+
+CREATE TABLE reconciliations (run_id ID PRIMARY KEY, run_at BIGINT, venue TEXT, outcome TEXT, detail TEXT);
+
+CREATE TABLE breaks (run_id BIGINT, asset TEXT, books TEXT, statement TEXT, PRIMARY KEY (run_id, asset));

@@ -13,6 +13,8 @@ public final class Examples
         demo
         demo --for 60s --symbols 3
         demo --venues 3
+        demo --broker
+        broker serve --config broker.properties
         sandbox
         sandbox market.yaml --speed 0 --seed 7
         sandbox --replay morning.itch --speed 60 --for 60s

@@ -15,7 +15,7 @@ public final class Tasks
         Start a venue: demo sandbox plan init up
         Set up the market: apply export asset instrument calendar day-roll collar fees corporate-action
         Let people in: participant account limit key credential
-        Trade: order why book trades itch fix maker
+        Trade: order why book trades itch fix broker maker
         Run the day: phase halt resume kill release bust correct close-day
         After the trade: report
         Watch: status top doctor capacity hash explain

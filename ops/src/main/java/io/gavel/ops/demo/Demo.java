@@ -25,7 +25,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,7 @@ final class Demo implements AutoCloseable
     private DemoCrowd crowd;
     private VenueKeeper keeper;
     private Console console;
+    private volatile DemoBroker broker;
     private DemoAccounts.Funded person;
     private NewKey apiKey;
     private long startNs;
@@ -145,6 +148,22 @@ final class Demo implements AutoCloseable
         settings.supervisor = venue;
         settings.follower = venue.follower();
         console = new Console(settings);
+    }
+
+    /** Starts a retail broker that is a member of this venue and of the others. */
+    void startBroker() throws IOException, InterruptedException
+    {
+        progress.accept("starting the retail broker");
+        final Map<String, LocalVenue> all = new LinkedHashMap<>(Map.of("GAVEL", venue));
+        all.putAll(others.byName());
+        broker = new DemoBroker(market, venue.directory().resolve("broker"));
+        broker.start(all);
+    }
+
+    /** Lines about the retail broker; empty where there is none. */
+    String describeBroker()
+    {
+        return broker == null ? "" : broker.describe();
     }
 
     /** Where the venue's operator logs on. */
@@ -296,7 +315,7 @@ final class Demo implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(keeper, console, others, crowd);
+        CloseHelper.closeAll(broker, keeper, console, others, crowd);
         venue.close();
     }
 }

@@ -56,6 +56,9 @@ public final class DemoCommand extends GavelCommand
     @Option(names = "--tls", description = "Serve page, APIs and SDK over TLS, too, with a self-signed certificate.")
     private boolean isTls;
 
+    @Option(names = "--broker", description = "Run a retail broker too, and print its page and a customer's logon.")
+    private boolean hasBroker;
+
     @Option(names = "--keep", description = "Leave data, configurations and logs on disk at the end.")
     private boolean isKept;
 
@@ -90,6 +93,10 @@ public final class DemoCommand extends GavelCommand
             if (leavesDeadNodes)
             {
                 demo.leaveDeadNodes();
+            }
+            if (hasBroker)
+            {
+                demo.startBroker();
             }
             final Path pointer = VenuePointer.ofProject();
             accessFile = demo.access().undoing(pointer.resolveSibling(DemoAccess.FILE_NAME));
@@ -169,6 +176,7 @@ public final class DemoCommand extends GavelCommand
             context.gatewayProperty(ItchSettings.REQUEST_PORT) + ", snapshots on port " +
             context.gatewayProperty(ItchSettings.SNAPSHOT_PORT) + "\n" +
             (venues > 1 ? "Other venues: " + access.url() + "/v1/consolidated/AAPL\n" + others.describe() : "") +
+            demo.describeBroker() +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -77,6 +79,13 @@ final class DemoVenues implements AutoCloseable
             keepers.add(venue.keeper(named));
         }
         traders.forEach(DemoCrowd::start);
+    }
+
+    Map<String, LocalVenue> byName()
+    {
+        final Map<String, LocalVenue> named = new LinkedHashMap<>();
+        venues.forEach(venue -> named.put(NAMES.get(named.size()), venue));
+        return named;
     }
 
     /** A line for each, with its directory. */

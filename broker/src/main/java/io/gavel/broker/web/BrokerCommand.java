@@ -1,0 +1,53 @@
+package io.gavel.broker.web;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ./gavel broker}: a group of one command. */
+@Command(
+    name = "broker",
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Run a retail broker, which trades for its customers in one account at each venue.",
+    subcommands = BrokerCommand.Serve.class)
+public final class BrokerCommand
+{
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help and end.")
+    private boolean isHelp;
+
+    @Command(name = "serve", description = "Serve the customers' page and REST, until Ctrl-C.")
+    static final class Serve implements Callable<Integer>
+    {
+        @Spec
+        private CommandSpec spec;
+
+        @Option(names = "--config", required = true, paramLabel = "FILE",
+            description = "The settings, as docs/member/broker.md lists them.")
+        private Path config;
+
+        @Option(names = "--json", description = "Print the address as one JSON document.")
+        private boolean isJson;
+
+        @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help and end.")
+        private boolean isHelp;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException
+        {
+            try (BrokerServer server = BrokerServer.start(SettingsFile.read(config)))
+            {
+                Runtime.getRuntime().addShutdownHook(new Thread(server::close, "broker-signal"));
+                spec.commandLine().getOut().println(isJson ?
+                    Json.MAPPER.writeValueAsString(Map.of("url", server.url())) : "The broker serves " + server.url());
+                spec.commandLine().getOut().flush();
+                Thread.currentThread().join();
+                return 0;
+            }
+        }
+    }
+}

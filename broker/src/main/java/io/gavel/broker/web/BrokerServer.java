@@ -1,0 +1,109 @@
+package io.gavel.broker.web;
+
+import io.gavel.broker.Broker;
+import io.gavel.broker.BrokerSettings;
+import io.gavel.broker.Customer;
+import io.gavel.broker.Router;
+import io.gavel.broker.route.SmartRouter;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/** A broker with all around it: its router, REST, the page and the daily reconciliation. */
+public final class BrokerServer implements AutoCloseable
+{
+    private SmartRouter router;
+    private Broker broker;
+    private Logons logons;
+    private Reconciler reconciler;
+    private List<Route> routes;
+    private WebServer web;
+    private boolean isClosed;
+
+    private BrokerServer()
+    {
+    }
+
+    /**
+     * Begins to serve, also while the venues are away.
+     *
+     * @throws IOException where the port can't be had.
+     */
+    public static BrokerServer start(final ServerSettings settings) throws IOException
+    {
+        if (settings.staffSecret == null || settings.staffSecret.isBlank())
+        {
+            throw new IllegalArgumentException("the staff's secret is missing");
+        }
+        final BrokerServer server = new BrokerServer();
+        try
+        {
+            server.open(settings);
+            return server;
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            server.close();
+            throw e;
+        }
+    }
+
+    private void open(final ServerSettings settings) throws IOException
+    {
+        router = settings.marketData.isEmpty() ? null : new SmartRouter(settings.marketData, System::nanoTime);
+        broker = Broker.start(new BrokerSettings(
+            settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock));
+        logons = new Logons(broker, settings);
+        reconciler = new Reconciler(broker, settings);
+        routes = Stream.of(
+            new PublicRoutes(broker, settings.marketData.get(settings.venues.get(0).name())).routes(),
+            new CustomerRoutes(broker, logons).routes(),
+            new StaffRoutes(broker, logons, reconciler).routes()).flatMap(List::stream).toList();
+        web = new WebServer(settings, logons, routes);
+    }
+
+    /** Where it listens, without a slash at the end. */
+    public String url()
+    {
+        return web.url();
+    }
+
+    public Broker broker()
+    {
+        return broker;
+    }
+
+    /** Opens a customer who can log on, as the staff's route does. */
+    public CompletableFuture<Customer> openCustomer(final String key, final String name, final String password)
+    {
+        return logons.hash(password).thenCompose(hash -> broker.openCustomer(key, name, hash));
+    }
+
+    /** A token for a customer whom the firm has identified in its own way. */
+    public CompletableFuture<String> token(final Customer customer)
+    {
+        return logons.issue(customer).thenApply(Logons.Token::token);
+    }
+
+    List<Route> routes()
+    {
+        return routes;
+    }
+
+    Reconciler reconciler()
+    {
+        return reconciler;
+    }
+
+    @Override
+    public synchronized void close()
+    {
+        if (!isClosed)
+        {
+            isClosed = true;
+            CloseHelper.closeAll(web, reconciler, logons, broker, router);
+        }
+    }
+}

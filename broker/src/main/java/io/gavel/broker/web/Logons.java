@@ -1,0 +1,152 @@
+package io.gavel.broker.web;
+
+import io.gavel.broker.Broker;
+import io.gavel.broker.Customer;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Customers' passwords and tokens. The database has only hashes of both, and serves every instance. */
+final class Logons implements AutoCloseable
+{
+    static final Duration TOKEN_LIFE = Duration.ofHours(12);
+    static final int TOKENS_MAX = 16;
+    private static final int PASSWORD_LENGTH_MIN = 10;
+    private static final int PASSWORD_LENGTH_MAX = 256;
+    private static final int WAITING_MAX = 32;
+
+    // One thread hashes, so a flood of logons leaves the other cores to the orders.
+    private final ExecutorService hasher = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
+        new ArrayBlockingQueue<>(WAITING_MAX), task -> new Thread(task, "broker-passwords"));
+    private final Broker broker;
+    private final Clock clock;
+    private final int iterations;
+    private final Throttle guessesOfName;
+    private final Throttle guessesOfAddress;
+
+    record Token(String token, Instant expiresAt)
+    {
+    }
+
+    Logons(final Broker broker, final ServerSettings settings)
+    {
+        this.broker = broker;
+        clock = settings.clock;
+        iterations = settings.passwordIterations;
+        guessesOfName = new Throttle("wrong passwords for this name", 5, Duration.ofMinutes(1), clock);
+        guessesOfAddress = new Throttle("wrong passwords from this address", 30, Duration.ofSeconds(2), clock);
+    }
+
+    CompletableFuture<Token> logOn(final String name, final String password, final String address)
+    {
+        return check(name, password, address).thenCompose(this::issue);
+    }
+
+    /** Gives the customer whose password it is. A wrong name takes as long, and gets the same answer. */
+    private CompletableFuture<Customer> check(final String name, final String password, final String address)
+    {
+        final Optional<Customer> customer = broker.customer(name);
+        // A guess counts before it is checked, or many at once would all pass.
+        guessesOfAddress.take(address);
+        guessesOfName.take(name);
+        return CompletableFuture.supplyAsync(() ->
+        {
+            if (customer.isEmpty())
+            {
+                Secrets.hashPassword(password, iterations, Secrets.random());
+            }
+            final Customer found = customer.filter(each -> Secrets.fits(password, each.passwordHash()))
+                .orElseThrow(Logons::wrongPassword);
+            guessesOfAddress.giveBack(address);
+            guessesOfName.giveBack(name);
+            return found;
+        }, hasher);
+    }
+
+    private static Problem wrongPassword()
+    {
+        return new Problem(401, "WRONG_PASSWORD", "the name or the password is wrong");
+    }
+
+    /** Stores a new token, unless the password has changed since the customer was read. */
+    CompletableFuture<Token> issue(final Customer customer)
+    {
+        final Token token =
+            new Token(Secrets.random(), clock.instant().plus(TOKEN_LIFE).truncatedTo(ChronoUnit.MICROS));
+        final long id = customer.customerId();
+        return broker.database().write(sql ->
+        {
+            sql.update("DELETE FROM tokens WHERE customer_id = ? AND hash NOT IN " +
+                "(SELECT hash FROM tokens WHERE customer_id = ? ORDER BY expires_at DESC LIMIT ?)",
+                id, id, TOKENS_MAX - 1);
+            return sql.update("INSERT INTO tokens SELECT ?, customer_id, ? FROM customers " +
+                "WHERE customer_id = ? AND password_hash = ?",
+                stored(token.token()), token.expiresAt(), id, customer.passwordHash());
+        }).thenApply(count -> Optional.of(token).filter(each -> count == 1).orElseThrow(Logons::wrongPassword));
+    }
+
+    /** Refuses a token that is unknown, ended or expired. */
+    long customerOf(final String token)
+    {
+        return broker.database().read(sql -> sql.first(Long.class,
+            "SELECT customer_id FROM tokens WHERE hash = ? AND expires_at > ?", stored(token), clock.instant()))
+            .orElseThrow(() -> new Problem(401, "UNAUTHORIZED",
+                "expected the header Authorization: Bearer, and a current token of POST /v1/session"));
+    }
+
+    CompletableFuture<?> logOff(final String token)
+    {
+        return broker.database().write(sql -> sql.update("DELETE FROM tokens WHERE hash = ?", stored(token)))
+            .thenApply(count -> Map.of());
+    }
+
+    CompletableFuture<?> changePassword(
+        final long customerId, final String password, final String newPassword, final String address)
+    {
+        final String name = broker.database()
+            .read(sql -> sql.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", customerId)).get(0);
+        return check(name, password, address).thenCompose(customer -> setPassword(customerId, newPassword));
+    }
+
+    /** Ends all of the customer's tokens too. */
+    CompletableFuture<?> setPassword(final long customerId, final String password)
+    {
+        return hash(password).thenCompose(hash -> broker.database().write(sql ->
+        {
+            sql.update("UPDATE customers SET password_hash = ? WHERE customer_id = ?", hash, customerId);
+            sql.update("DELETE FROM tokens WHERE customer_id = ?", customerId);
+            return Map.of();
+        }));
+    }
+
+    /** Of a new password. */
+    CompletableFuture<String> hash(final String password)
+    {
+        if (password.length() < PASSWORD_LENGTH_MIN || password.length() > PASSWORD_LENGTH_MAX)
+        {
+            throw Problem.invalid(
+                "a password has " + PASSWORD_LENGTH_MIN + " to " + PASSWORD_LENGTH_MAX + " characters");
+        }
+        return CompletableFuture.supplyAsync(
+            () -> Secrets.hashPassword(password, iterations, Secrets.random()), hasher);
+    }
+
+    private static String stored(final String token)
+    {
+        return Secrets.text(Secrets.sha256(token));
+    }
+
+    @Override
+    public void close()
+    {
+        hasher.shutdownNow();
+    }
+}

@@ -1,0 +1,155 @@
+package io.gavel.broker.web;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.gavel.broker.Broker;
+import io.gavel.broker.BrokerSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Compares the books with each venue's statement once in each UTC day, and stores what it finds. */
+final class Reconciler implements AutoCloseable
+{
+    private static final System.Logger LOGGER = System.getLogger(Reconciler.class.getName());
+    private static final Duration RETRY = Duration.ofHours(1);
+    private static final int LOOKS = 5;
+
+    private final ScheduledExecutorService thread =
+        Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "broker-reconciler"));
+    private final Broker broker;
+    private final ServerSettings settings;
+    private CompletableFuture<List<Run>> requested = completedFuture(List.of());
+
+    /** Public, as the database reads it by reflection. */
+    public enum Outcome
+    {
+        AGREED, BREAKS, FAILED
+    }
+
+    /** The detail says what was compared, or why nothing was. */
+    record Head(long runId, Instant time, String venue, Outcome outcome, String detail)
+    {
+    }
+
+    record Run(@JsonUnwrapped Head head, List<Statement.Break> breaks)
+    {
+    }
+
+    Reconciler(final Broker broker, final ServerSettings settings)
+    {
+        this.broker = broker;
+        this.settings = settings;
+        thread.scheduleWithFixedDelay(this::reconcileWhatIsDue, 1, 1, TimeUnit.MINUTES);
+    }
+
+    /** Who asks while it is under way gets the same result. */
+    synchronized CompletableFuture<List<Run>> reconcileNow()
+    {
+        if (requested.isDone())
+        {
+            requested =
+                CompletableFuture.supplyAsync(() -> settings.venues.stream().map(this::reconcile).toList(), thread);
+        }
+        return requested;
+    }
+
+    void reconcileWhatIsDue()
+    {
+        try
+        {
+            settings.venues.stream().filter(venue -> broker.isLeader() && isDue(venue)).forEach(this::reconcile);
+        }
+        catch (final RuntimeException e)
+        {
+            LOGGER.log(System.Logger.Level.WARNING, "can't store a reconciliation, and will try again: " + e);
+        }
+    }
+
+    private boolean isDue(final BrokerSettings.Venue venue)
+    {
+        final Instant now = settings.clock.instant();
+        final Optional<Head> last = broker.database().read(sql -> sql.first(Head.class,
+            "SELECT * FROM reconciliations WHERE venue = ? AND run_at >= ? ORDER BY run_id DESC LIMIT 1",
+            venue.name(), now.truncatedTo(ChronoUnit.DAYS)));
+        return last.isEmpty() || last.get().outcome == Outcome.FAILED && !last.get().time.plus(RETRY).isAfter(now);
+    }
+
+    private Run reconcile(final BrokerSettings.Venue venue)
+    {
+        try
+        {
+            // The reporter and the books each follow the venue at their own pace. What passes is no break.
+            for (int look = 1; true; look++)
+            {
+                final Statement statement = Statement.fetch(venue);
+                final List<Statement.Break> breaks = lastingBreaks(statement, venue.name());
+                if (breaks.isEmpty() || look == LOOKS)
+                {
+                    return store(venue.name(), breaks.isEmpty() ? Outcome.AGREED : Outcome.BREAKS,
+                        statement.closing().size() + " balances of the statement of " + statement.day(), breaks);
+                }
+            }
+        }
+        catch (final IllegalStateException | IllegalArgumentException e)
+        {
+            return store(venue.name(), Outcome.FAILED, e.getMessage(), List.of());
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            throw Problem.unavailable("the broker is closing");
+        }
+    }
+
+    private List<Statement.Break> lastingBreaks(final Statement statement, final String venue)
+        throws InterruptedException
+    {
+        if (statement.breaks(broker.database(), venue, settings.clock.instant()).isEmpty())
+        {
+            return List.of();
+        }
+        Thread.sleep(settings.reconciliationPatience.toMillis() / LOOKS);
+        return statement.breaks(broker.database(), venue, settings.clock.instant());
+    }
+
+    private Run store(
+        final String venue, final Outcome outcome, final String detail, final List<Statement.Break> breaks)
+    {
+        LOGGER.log(outcome == Outcome.AGREED ? System.Logger.Level.INFO : System.Logger.Level.ERROR,
+            "reconciliation with " + venue + ": " + outcome + ", " + detail + (breaks.isEmpty() ? "" : ": " + breaks));
+        final Instant now = settings.clock.instant().truncatedTo(ChronoUnit.MICROS);
+        return broker.database().write(sql ->
+        {
+            final long runId = sql.list(Long.class, "SELECT MAX(run_id) FROM reconciliations").get(0) + 1;
+            final Head head = new Head(runId, now, venue, outcome, detail);
+            sql.update("INSERT INTO reconciliations VALUES (?, ?, ?, ?, ?)", head);
+            breaks.forEach(each -> sql.update("INSERT INTO breaks VALUES (?, ?, ?, ?)", runId, each));
+            return new Run(head, breaks);
+        }).join();
+    }
+
+    /** Newest first. */
+    List<Run> runs(final long beforeId, final int limit)
+    {
+        return broker.database().read(sql -> sql
+            .list(Head.class, "SELECT * FROM reconciliations WHERE run_id < ? ORDER BY run_id DESC LIMIT ?",
+                beforeId, limit)
+            .stream().map(head -> new Run(head, sql.list(Statement.Break.class,
+                "SELECT asset, books, statement FROM breaks WHERE run_id = ? ORDER BY asset", head.runId)))
+            .toList());
+    }
+
+    @Override
+    public void close()
+    {
+        thread.shutdownNow();
+    }
+}

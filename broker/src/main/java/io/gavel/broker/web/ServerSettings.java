@@ -1,0 +1,40 @@
+package io.gavel.broker.web;
+
+import io.gavel.broker.BrokerSettings;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+
+/** How a {@link BrokerServer} runs. Database, venues and the staff's secret have no default. */
+public final class ServerSettings
+{
+    /** A JDBC URL, as {@link BrokerSettings} takes it. */
+    public String database;
+    /** The first is the home. */
+    public List<BrokerSettings.Venue> venues = new ArrayList<>();
+    /** The market data API of each venue by its name, for router and prices. Empty to use only the home. */
+    public Map<String, URI> marketData = new LinkedHashMap<>();
+    /** What the staff's routes ask for. */
+    public String staffSecret;
+
+    public String host = "127.0.0.1";
+    /** 0 for any that is free. */
+    public int port;
+    /** Null for none. */
+    public SSLContext tls;
+    /** The addresses of load balancers, whose X-Forwarded-For is believed. */
+    public Set<String> proxies = Set.of();
+    /** Of each customer; ten times as many after a quiet time. */
+    public int requestsPerSecond = 100;
+    /** Of the hash of a new password. */
+    public int passwordIterations = Secrets.ITERATIONS;
+    /** How long the books and a statement may differ before that is a break. */
+    public Duration reconciliationPatience = Duration.ofSeconds(10);
+    public Clock clock = Clock.systemUTC();
+}

@@ -1,0 +1,208 @@
+package io.gavel.broker.web;
+
+import io.gavel.broker.BrokerSettings;
+import io.gavel.client.GavelClient;
+import io.gavel.text.TextFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+/** Reads a broker's settings. Paths count from the file's folder, and secrets are in files of their own. */
+public final class SettingsFile
+{
+    private static final int PORT_DEFAULT = 8060;
+    private static final int STAFF_SECRET_LENGTH_MIN = 32;
+
+    private final Path file;
+    private final Properties values;
+    private final Set<String> known = new TreeSet<>(List.of("database", "host", "port", "proxies",
+        "password.iterations", "requests.per.second", "staff.secret.file", "tls.keystore", "tls.password.file",
+        "venues"));
+
+    private SettingsFile(final Path file) throws IOException
+    {
+        this.file = file;
+        values = TextFile.properties(file);
+    }
+
+    /**
+     * Reads the file, and those that it names.
+     *
+     * @throws IllegalArgumentException where a key is unknown, missing or wrong.
+     */
+    public static ServerSettings read(final Path file) throws IOException
+    {
+        return new SettingsFile(file).settings();
+    }
+
+    private ServerSettings settings() throws IOException
+    {
+        final List<String> venues = List.of(text("venues").split("[\\s,]+"));
+        refuseUnknownKeys(venues);
+
+        final ServerSettings settings = new ServerSettings();
+        final String database = has("database") ? text("database") : "broker.db";
+        settings.database = database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + file.resolveSibling(database);
+        settings.host = has("host") ? text("host") : settings.host;
+        settings.port = number("port", PORT_DEFAULT, 0, 65_535);
+        settings.proxies = has("proxies") ? addresses("proxies") : Set.of();
+        settings.tls = has("tls.keystore") || has("tls.password.file") ? tls() : null;
+        settings.requestsPerSecond = number("requests.per.second", settings.requestsPerSecond, 1, 1_000_000);
+        settings.passwordIterations = number("password.iterations", settings.passwordIterations, 1, 10_000_000);
+        settings.staffSecret = secret("staff.secret.file");
+        if (settings.staffSecret.length() < STAFF_SECRET_LENGTH_MIN || !settings.staffSecret.matches("[!-~]+"))
+        {
+            throw wrong("staff.secret.file", "expected a file with " + STAFF_SECRET_LENGTH_MIN +
+                " or more ASCII characters without spaces, as from openssl rand -hex 32");
+        }
+        for (final String name : venues)
+        {
+            settings.venues.add(venue(name));
+            settings.marketData.put(name, marketData(name));
+        }
+        return settings;
+    }
+
+    private void refuseUnknownKeys(final List<String> venues)
+    {
+        venues.forEach(venue -> Stream.of("members", "trust", "participant", "password.file", "account", "gateway",
+            "api.key", "api.secret.file", "market.data").forEach(key -> known.add(venue + "." + key)));
+        for (final String key : values.stringPropertyNames())
+        {
+            if (!known.contains(key))
+            {
+                throw wrong(key, "unknown key: expected one of " + String.join(", ", known));
+            }
+        }
+    }
+
+    private BrokerSettings.Venue venue(final String name) throws IOException
+    {
+        final String members = text(name + ".members");
+        final String participant = text(name + ".participant");
+        final String password = secret(name + ".password.file");
+        final Path trust = has(name + ".trust") ? path(name + ".trust") : null;
+        final Supplier<GavelClient.Context> logon = () ->
+        {
+            final GavelClient.Context context =
+                new GavelClient.Context().members(members).participant(participant).password(password.toCharArray());
+            return trust == null ? context : context.trust(trust);
+        };
+        // What the SDK refuses is refused now, and not at each connect.
+        logon.get();
+
+        final boolean hasGateway = has(name + ".gateway") || has(name + ".api.key") || has(name + ".api.secret.file");
+        final BrokerSettings.Gateway gateway = !hasGateway ? null : new BrokerSettings.Gateway(
+            url(name + ".gateway"), text(name + ".api.key"), secret(name + ".api.secret.file"), marketData(name));
+        return new BrokerSettings.Venue(name, logon, number(name + ".account", 1, Long.MAX_VALUE), gateway);
+    }
+
+    private URI marketData(final String name)
+    {
+        final boolean isOfGateway = has(name + ".gateway") && !has(name + ".market.data");
+        return url(name + (isOfGateway ? ".gateway" : ".market.data"));
+    }
+
+    private SSLContext tls() throws IOException
+    {
+        final Path keyStore = path("tls.keystore");
+        final char[] password = secret("tls.password.file").toCharArray();
+        try
+        {
+            final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
+            final SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), null, null);
+            return context;
+        }
+        catch (final GeneralSecurityException | IOException e)
+        {
+            throw wrong("tls.keystore", "expected a PKCS #12 file that opens by tls.password.file: " + e.getMessage());
+        }
+    }
+
+    private boolean has(final String key)
+    {
+        return values.containsKey(key);
+    }
+
+    private String text(final String key)
+    {
+        final String text = TextFile.strip(values.getProperty(key, ""));
+        if (text.isEmpty())
+        {
+            throw wrong(key, "a value is missing");
+        }
+        return text;
+    }
+
+    private int number(final String key, final int byDefault, final int min, final int max)
+    {
+        return has(key) ? (int)number(key, min, max) : byDefault;
+    }
+
+    private long number(final String key, final long min, final long max)
+    {
+        final String text = text(key);
+        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < min || Long.parseLong(text) > max)
+        {
+            throw wrong(key, "expected a whole number from " + min + " to " + max + ", not '" + text + "'");
+        }
+        return Long.parseLong(text);
+    }
+
+    private URI url(final String key)
+    {
+        final String text = text(key);
+        if (!text.matches("https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:[0-9]{1,5})?/?"))
+        {
+            throw wrong(key, "expected http://HOST:PORT or https://HOST:PORT");
+        }
+        return URI.create(text.replaceFirst("/$", ""));
+    }
+
+    private Set<String> addresses(final String key) throws UnknownHostException
+    {
+        final Set<String> addresses = new HashSet<>();
+        for (final String host : text(key).split("[\\s,]+"))
+        {
+            addresses.add(InetAddress.getByName(host).getHostAddress());
+        }
+        return addresses;
+    }
+
+    private Path path(final String key)
+    {
+        final Path path = file.resolveSibling(text(key));
+        if (!Files.isReadable(path))
+        {
+            throw wrong(key, "can't read " + path);
+        }
+        return path;
+    }
+
+    private String secret(final String key) throws IOException
+    {
+        return TextFile.read(path(key)).lines().findFirst().filter(line -> !line.isBlank())
+            .orElseThrow(() -> wrong(key, "the first line of that file is empty"));
+    }
+
+    private IllegalArgumentException wrong(final String key, final String why)
+    {
+        return new IllegalArgumentException(file + ": " + key + ": " + why);
+    }
+}

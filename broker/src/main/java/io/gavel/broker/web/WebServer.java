@@ -1,0 +1,220 @@
+package io.gavel.broker.web;
+
+import static io.gavel.broker.web.Route.Caller.CUSTOMER;
+import static io.gavel.broker.web.Route.Caller.STAFF;
+
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpResponseException;
+import io.javalin.http.HttpStatus;
+import io.javalin.util.JavalinException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.EagerContentHandler;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/** Serves the routes and the page. It checks who calls before a route sees the request. */
+final class WebServer implements AutoCloseable
+{
+    private static final int THREADS = 16;
+    private static final int CONNECTIONS_MAX = 10_000;
+    private static final int BACKLOG = 1_024;
+    private static final int BODY_BYTES_MAX = 4_096;
+    private static final long IDLE_TIMEOUT_MS = 30_000;
+    private static final String JSON = "application/json";
+    private static final String PROBLEM = "application/problem+json";
+    // They tell of each start, and forget their level where nobody holds them.
+    private static final List<Logger> TALKATIVE =
+        List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
+
+    private final QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
+    private final ServerSettings settings;
+    private final Logons logons;
+    private final Throttle requests;
+    private final Javalin server;
+
+    WebServer(final ServerSettings settings, final Logons logons, final List<Route> routes) throws IOException
+    {
+        this.settings = settings;
+        this.logons = logons;
+        requests = new Throttle("requests", 10L * settings.requestsPerSecond,
+            Duration.ofSeconds(1).dividedBy(settings.requestsPerSecond), settings.clock);
+        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
+        server = Javalin.create(config ->
+        {
+            configure(config);
+            addFile(config, "/", "index.html", "text/html; charset=utf-8");
+            addFile(config, "/page.css", "page.css", "text/css");
+            addFile(config, "/page.js", "page.js", "text/javascript");
+            addFile(config, "/v1/openapi.json", "openapi.json", JSON);
+            routes.forEach(route ->
+                config.routes.addHttpHandler(route.method(), route.path(), context -> serve(route, context)));
+        });
+        try
+        {
+            server.start();
+        }
+        catch (final JavalinException e)
+        {
+            throw new IOException("cannot serve on " + settings.host + ":" + settings.port +
+                ": choose another port or host, or end the process that has it", e);
+        }
+    }
+
+    private void configure(final JavalinConfig config)
+    {
+        config.startup.showJavalinBanner = false;
+        config.startup.showOldJavalinVersionWarning = false;
+        config.startup.startupWatcherEnabled = false;
+        config.http.prefer405over404 = true;
+        config.http.compressionStrategy = CompressionStrategy.NONE;
+        threads.setName("broker-http");
+        threads.setReservedThreads(0);
+        config.jetty.threadPool = threads;
+        config.jetty.addConnector(this::connector);
+        // A request gets a thread once its body is there, so no thread waits for a slow client.
+        config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
+            new EagerContentHandler.RetainedContentLoaderFactory(BODY_BYTES_MAX, 0, true))));
+        config.jetty.modifyServer(jetty -> jetty.setErrorHandler(WebServer::refuseEarly));
+        config.routes.exception(HttpResponseException.class, WebServer::refuse);
+        config.routes.exception(Exception.class, WebServer::refuse);
+    }
+
+    private ServerConnector connector(final Server jetty, final HttpConfiguration http)
+    {
+        http.setSendServerVersion(false);
+        SslContextFactory.Server tls = null;
+        if (settings.tls != null)
+        {
+            tls = new SslContextFactory.Server();
+            tls.setSslContext(settings.tls);
+            http.addCustomizer(new SecureRequestCustomizer(false));
+        }
+        final ServerConnector connector = new ServerConnector(jetty, tls, new HttpConnectionFactory(http));
+        connector.setHost(settings.host);
+        connector.setPort(settings.port);
+        connector.setAcceptQueueSize(BACKLOG);
+        connector.setIdleTimeout(IDLE_TIMEOUT_MS);
+        jetty.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, connector));
+        return connector;
+    }
+
+    private static void addFile(final JavalinConfig config, final String path, final String name, final String type)
+    {
+        config.routes.get(path, context -> typed(context, type)
+            .header("Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'")
+            .result(WebServer.class.getResourceAsStream(name)));
+    }
+
+    private void serve(final Route route, final Context context)
+    {
+        final Call call = new Call(context, admit(route.caller(), context), address(context));
+        context.queryParamMap().forEach((name, values) ->
+        {
+            if (values.size() > 1 || !List.of(route.parameters()).contains(name))
+            {
+                throw Problem.invalid(
+                    "unknown or repeated parameter '" + name + "': expected " + List.of(route.parameters()));
+            }
+        });
+        final Object answer = route.handler().apply(call);
+        if (answer instanceof CompletableFuture<?> later)
+        {
+            // The thread that completes it writes to the database, and must not wait for a client.
+            context.future(() -> later.whenCompleteAsync((document, failure) -> send(context, document), threads));
+        }
+        else
+        {
+            send(context, answer);
+        }
+    }
+
+    /** Gives the customer's id on a customer's route, and else one that no account has. */
+    private long admit(final Route.Caller caller, final Context context)
+    {
+        if (caller == CUSTOMER)
+        {
+            final long customerId = logons.customerOf(Call.bearer(context));
+            requests.take(Long.toString(customerId));
+            return customerId;
+        }
+        if (caller == STAFF && !Secrets.areEqual(settings.staffSecret, Call.bearer(context)))
+        {
+            throw new Problem(401, "UNAUTHORIZED", "expected the header Authorization: Bearer, and the staff's secret");
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private String address(final Context context)
+    {
+        final String peer = context.req().getRemoteAddr().replace("[", "").replace("]", "");
+        if (!settings.proxies.contains(peer))
+        {
+            return peer;
+        }
+        // The proxy appends its own client. What stands before that, the client may have made up.
+        final String forwarded = String.join(",", Collections.list(context.req().getHeaders("X-Forwarded-For")));
+        return forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
+    }
+
+    private static void send(final Context context, final Object document)
+    {
+        typed(context, JSON).result(Json.bytes(document));
+    }
+
+    private static void refuse(final Exception failure, final Context context)
+    {
+        final Problem.Document problem = Problem.of(failure).document();
+        if (problem.status() == HttpStatus.UNAUTHORIZED.getCode())
+        {
+            context.header("WWW-Authenticate", "Bearer");
+        }
+        typed(context, PROBLEM).status(problem.status()).result(Json.bytes(problem));
+    }
+
+    /** Answers what reaches no route. Jetty closes the connection, and a client must not send into it. */
+    private static boolean refuseEarly(final Request request, final Response response, final Callback callback)
+    {
+        final Problem problem = new Problem(response.getStatus(), "INVALID",
+            "expected HTTP/1.1 with a path in UTF-8, and a body of at most " + BODY_BYTES_MAX + " bytes");
+        response.getHeaders().put("Content-Type", PROBLEM).put("Connection", "close");
+        response.write(true, ByteBuffer.wrap(Json.bytes(problem.document())), callback);
+        return true;
+    }
+
+    private static Context typed(final Context context, final String type)
+    {
+        return context.contentType(type).header("Cache-Control", "no-store")
+            .header("X-Content-Type-Options", "nosniff");
+    }
+
+    String url()
+    {
+        final String host = settings.host.contains(":") ? "[" + settings.host + "]" : settings.host;
+        return (settings.tls == null ? "http://" : "https://") + host + ":" + server.port();
+    }
+
+    @Override
+    public void close()
+    {
+        server.stop();
+    }
+}

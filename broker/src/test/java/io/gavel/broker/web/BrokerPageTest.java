@@ -1,0 +1,97 @@
+package io.gavel.broker.web;
+
+import static io.gavel.broker.web.ServedBroker.PASSWORD;
+import static io.gavel.broker.web.ServedBroker.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.gavel.gateway.page.BrowserFixture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+
+/** The customer's page in Chromium, as wide as a small phone. */
+@Tag("slow")
+@Timeout(90)
+class BrokerPageTest extends BrowserFixture
+{
+    private static final int PHONE_WIDTH = 360;
+
+    @Test
+    void shouldLetACustomerTradeOnAPhone(@TempDir final Path directory) throws IOException
+    {
+        try (ServedBroker broker = new ServedBroker(directory))
+        {
+            final String token = broker.customer("carol", "10000");
+            browser().executeCdpCommand("Emulation.setDeviceMetricsOverride",
+                Map.of("width", PHONE_WIDTH, "height", 740, "deviceScaleFactor", 1, "mobile", true));
+            browser().get(broker.server.url());
+
+            submit("logon", Map.of("name", "carol", "password", "not hers"));
+            awaitText("logon-result", "the name or the password is wrong");
+            submit("logon", Map.of("password", PASSWORD));
+            awaitText("bid", "319.99");
+            awaitText("ask", "320.01");
+
+            submit("ticket", Map.of("quantity", "1000", "price", "300"));
+            awaitText("order-result", "Not placed: ");
+            loseTheNextOrdersAnswer();
+            submit("ticket", Map.of("quantity", "10"));
+            awaitText("order-result", "No answer");
+            submit("ticket", Map.of());
+            awaitText("order-result", "is placed");
+            awaitText("balances", "3000 held for orders");
+            assertEquals(1, broker.get(token, "/v1/orders").get("items").size());
+
+            eventually(() -> (Boolean)browser().executeScript(
+                "document.querySelector('#orders button')?.click(); return orders.innerText.includes('canceled')"));
+            browser().findElement(By.cssSelector("#type [value=MARKET]")).click();
+            submit("ticket", Map.of("quantity", "2"));
+            awaitText("balances", "2 AAPL");
+            awaitText("ledger", "-640.02 USD, trade");
+            awaitText("notifications", "320.01");
+            assertEquals((long)PHONE_WIDTH, browser().executeScript("return document.documentElement.scrollWidth"));
+            picture("broker", PHONE_WIDTH, 1024);
+
+            browser().findElement(By.id("log-off")).click();
+            awaitText("logon", "Password");
+            assertFalse(browser().getPageSource().contains("AAPL"));
+            leavePage();
+        }
+    }
+
+    private static void loseTheNextOrdersAnswer()
+    {
+        browser().executeScript("""
+            const real = window.fetch;
+            window.fetch = async (url, request) => {
+              const response = await real(url, request);
+              if (request.method !== 'POST') return response;
+              window.fetch = real;
+              throw new Error('lost');
+            };""");
+    }
+
+    private static void submit(final String form, final Map<String, String> fields)
+    {
+        fields.forEach((name, text) ->
+        {
+            final WebElement field = browser().findElement(By.cssSelector("#" + form + " [name=" + name + "]"));
+            field.clear();
+            field.sendKeys(text);
+        });
+        browser().findElement(By.cssSelector("#" + form + " button")).click();
+    }
+
+    private static void awaitText(final String id, final String text)
+    {
+        eventually(() -> (Boolean)browser().executeScript("const found = document.getElementById(arguments[0]);" +
+            "return !!found?.checkVisibility() && found.innerText.includes(arguments[1])", id, text));
+    }
+}
