@@ -12,6 +12,8 @@
 
   <properties>
     <forkCount>1</forkCount>
+    <!-- The tests check answers and no figure. Compiling and collecting for exact figures took half of their time. -->
+    <jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+DisableExplicitGC</jvm.compiler>
   </properties>
 
   <dependencies>
