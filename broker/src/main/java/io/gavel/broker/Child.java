@@ -13,6 +13,7 @@ import static java.math.BigDecimal.ZERO;
 public record Child(
     long childId, long orderId, Instant storedAt, Router.Slice slice, BigDecimal filled, State state, String reason)
 {
+    /** How far a child has come. */
     public enum State
     {
         /** No report has come: the venue may or may not have it. */

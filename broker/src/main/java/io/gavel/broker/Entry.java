@@ -17,6 +17,7 @@ public record Entry(
     long entryId, Instant time, Kind kind, long account, long contra, String asset, BigDecimal amount,
     BigDecimal balance, long orderId, long execId)
 {
+    /** Why the amount moved. */
     public enum Kind
     {
         DEPOSIT, WITHDRAWAL, TRADE, FEE, BUST, CORRECTION, SPLIT, DIVIDEND,

@@ -17,6 +17,7 @@ public record Order(
     long orderId, long customerId, Instant placedAt, OrderRequest terms, Hold hold, Progress progress, Status status,
     String reason, Instant wakeAt)
 {
+    /** How far an order has come. A market order that leaves a rest is EXPIRED. */
     public enum Status
     {
         OPEN,

@@ -14,6 +14,7 @@ import java.time.Instant;
 public record OrderRequest(
     String symbol, Side side, Type type, BigDecimal quantity, BigDecimal price, Algo algo, Instant endAt)
 {
+    /** What becomes of the part that does not trade at once. */
     public enum Type
     {
         /** Trades what it can, and never rests. */
@@ -22,6 +23,7 @@ public record OrderRequest(
         LIMIT
     }
 
+    /** How an order is spread over time: not at all, evenly, or as the volume of earlier days. */
     public enum Algo
     {
         NONE, TWAP, VWAP

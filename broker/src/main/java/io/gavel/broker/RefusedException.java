@@ -5,6 +5,7 @@ public final class RefusedException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
+    /** Why not. */
     public enum Code
     {
         INVALID,

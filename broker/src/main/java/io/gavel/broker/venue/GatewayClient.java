@@ -33,14 +33,20 @@ import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
+import static java.lang.System.Logger.Level.WARNING;
+import static java.math.BigDecimal.ZERO;
+
 /** Reads a venue's records over HTTP. Each call blocks, and fails with an {@link IllegalStateException}. */
 public final class GatewayClient
 {
+    private static final System.Logger LOG = System.getLogger(GatewayClient.class.getName());
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final HttpClient HTTP =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
     private static final int ROWS_MAX = 1_000_000;
+    private static final int NOTICE_TRIES = 50;
+    private static final Duration NOTICE_PAUSE = Duration.ofMillis(100);
 
     private final BrokerSettings.Gateway gateway;
     private final Clock wallClock;
@@ -89,8 +95,48 @@ public final class GatewayClient
         return List.copyOf(byEvent.values());
     }
 
+    /** The terms of the action that an event belongs to; null where the market data API does not tell them in time. */
     private Notice notice(final long eventSeq)
     {
+        String problem = "it has not reached that event";
+        for (int i = 0; i < NOTICE_TRIES; i++)
+        {
+            try
+            {
+                final JsonNode answer =
+                    send(HttpRequest.newBuilder(gateway.marketData().resolve("/v1/marketdata/corporateActions")));
+                if (answer.get("eventSeq").asLong() >= eventSeq)
+                {
+                    return notice(answer.get("actions"), eventSeq);
+                }
+            }
+            catch (final IllegalStateException e)
+            {
+                problem = e.getMessage();
+            }
+            Dealer.pause(NOTICE_PAUSE);
+        }
+        if (Thread.currentThread().isInterrupted())
+        {
+            throw new IllegalStateException("interrupted while reading the terms of event " + eventSeq);
+        }
+        LOG.log(WARNING, "the market data API does not tell the terms of event " + eventSeq + ": " + problem);
+        return null;
+    }
+
+    private static Notice notice(final JsonNode actions, final long eventSeq)
+    {
+        for (final JsonNode action : actions)
+        {
+            final long endSeq = action.get("endSeq").asLong();
+            if (action.get("beginSeq").asLong() < eventSeq && (endSeq == 0 || eventSeq < endSeq))
+            {
+                final boolean hasCash = action.hasNonNull("cashAsset");
+                return new Notice(action.get("asset").asText(), action.get("newShares").asInt(),
+                    action.get("oldShares").asInt(), hasCash ? decimal(action, "cash") : ZERO,
+                    action.get("cashAsset").asText(""));
+            }
+        }
         return null;
     }
 

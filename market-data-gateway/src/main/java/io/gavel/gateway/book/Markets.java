@@ -31,6 +31,7 @@ public final class Markets
     private final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Market> byId = new Int2ObjectHashMap<>();
     private final Map<String, Market> bySymbol = new TreeMap<>();
+    private final CorporateActions actions = new CorporateActions();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AssetAddedDecoder assetAdded = new AssetAddedDecoder();
     private final InstrumentAddedDecoder instrumentAdded = new InstrumentAddedDecoder();
@@ -113,6 +114,10 @@ public final class Markets
                 onRenamed(new InstrumentRenamedDecoder().wrap(buffer, body, length, version));
             case AssetRenamedDecoder.TEMPLATE_ID ->
                 onRenamed(new AssetRenamedDecoder().wrap(buffer, body, length, version));
+            case CorporateActionBeganDecoder.TEMPLATE_ID ->
+                onActionBegan(new CorporateActionBeganDecoder().wrap(buffer, body, length, version));
+            case CorporateActionEndedDecoder.TEMPLATE_ID ->
+                actions.onEnded(new CorporateActionEndedDecoder().wrap(buffer, body, length, version).eventSeq());
             case CollarSetDecoder.TEMPLATE_ID -> onCollarSet(collarSet.wrap(buffer, body, length, version));
             case InstrumentSetDecoder.TEMPLATE_ID ->
                 onInstrumentSet(instrumentSet.wrap(buffer, body, length, version));
@@ -162,6 +167,11 @@ public final class Markets
     private void onDelisted(final InstrumentDelistedDecoder event)
     {
         market(event.instrumentId(), event.eventSeq(), event.timeNs()).delist();
+    }
+
+    private void onActionBegan(final CorporateActionBeganDecoder event)
+    {
+        actions.onBegan(event, assets.get(event.cashAssetId()));
     }
 
     private void onAdjusted(final InstrumentAdjustedDecoder event)
@@ -225,9 +235,16 @@ public final class Markets
         beforeChange = newBeforeChange;
     }
 
+    /** The newest splits and dividends. */
+    public CorporateActions actions()
+    {
+        return actions;
+    }
+
     /** Forgets everything: the events begin anew. */
     public void clear()
     {
+        actions.clear();
         assets.clear();
         byId.clear();
         bySymbol.clear();

@@ -2,6 +2,7 @@ package io.gavel.gateway.republish;
 
 import io.gavel.events.LostEvents;
 import io.gavel.gateway.book.InconsistentBookException;
+import io.gavel.gateway.book.CorporateActions;
 import io.gavel.gateway.book.Market;
 import io.gavel.gateway.book.MarketListener;
 import io.gavel.gateway.book.Markets;
@@ -444,6 +445,12 @@ public final class Republisher implements EventListener, MarketListener
     {
         return !hasOutside ? markets.all() : Stream.concat(markets.all().stream(), outside.all().stream())
             .sorted(Comparator.comparing(market -> market.instrument().symbol())).toList();
+    }
+
+    /** The newest splits and dividends, newest first, for a question. */
+    public List<CorporateActions.Action> corporateActions()
+    {
+        return markets.actions().list();
     }
 
     /**

@@ -1,0 +1,154 @@
+package io.gavel.broker;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.CorporateActionDesk;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Splits, dividends and deposits at the venue. Its omnibus account has 1,000 shares, all of them the customers'. */
+class CorporateActionsTest
+{
+    private Firm firm;
+    private long alice;
+    private long bob;
+
+    @BeforeEach
+    void open(@TempDir final Path directory)
+    {
+        firm = new Firm(Firm.sqlite(directory));
+    }
+
+    @AfterEach
+    void audit()
+    {
+        try (Firm closing = firm)
+        {
+            closing.audit();
+        }
+    }
+
+    @Test
+    void shouldPassEachOnOnceAndLeaveTheRoundingToTheHouse()
+    {
+        firm.withGateway();
+        start();
+        final Order order = firm.rest(alice, Firm.limit(Side.SELL, 999, "500"));
+
+        dividend(firm, "0.3333333");
+        firm.awaitBalances(alice, "AAPL 999, USD 500332.999966");
+        assertEquals("CORPORATE_ACTION", firm.await(order, Order.Status.CANCELED).reason());
+        firm.broker.close();
+        split(firm, 3, 2);
+        dividend(firm, "1");
+        Firm.accepted(firm.sandbox.operator().ledger().deposit(firm.omnibus.accountId(), "USD", BigDecimal.TEN, 0));
+        firm.start();
+        firm.broker.close();
+        firm.start();
+
+        assertEquals("AAPL 1498, USD 501860.999966", firm.balances(alice));
+        assertEquals("AAPL 1, USD 500031.333333", firm.balances(bob));
+        assertEquals("AAPL 1, USD -48.999999", firm.balances(Balance.HOUSE));
+        assertEquals(List.of("A dividend paid 0.333333 USD on your 1 AAPL",
+            "A split of 3:2 made your 1 AAPL 1, and paid 30 USD", "A dividend paid 1 USD on your 1 AAPL"),
+            firm.notified(bob));
+        assertEquals("", firm.incidents());
+    }
+
+    @Test
+    void shouldSplitOnceForTwoVenuesAndShareOutWhatEachPays(@TempDir final Path unused)
+    {
+        try (Firm second = new Firm(Firm.sqlite(unused)).withGateway())
+        {
+            final List<List<String>> offered = new CopyOnWriteArrayList<>();
+            firm.withGateway().otherVenues.add(second.venue("AWAY"));
+            firm.router = (order, children, now, venues) ->
+            {
+                offered.add(venues.stream().map(funds -> funds.instrument().venue()).toList());
+                return Router.Plan.NOTHING;
+            };
+            start();
+            final long carol = firm.customer("1000000", 1000);
+
+            split(firm, 2, 1);
+            firm.awaitBalances(carol, "AAPL 2000, USD 1000000");
+            routeOne(carol);
+            split(second, 2, 1);
+            Firm.until(() -> "2000".equals(Firm.text(firm.broker.omnibus("AWAY").get("AAPL"))));
+            routeOne(carol);
+            dividend(firm, "1");
+            firm.awaitBalances(carol, "AAPL 2000, USD 1001000");
+            dividend(second, "1");
+            firm.awaitBalances(carol, "AAPL 2000, USD 1002000");
+
+            assertEquals(List.of(List.of("HOME"), List.of("HOME", "AWAY")), offered);
+            assertEquals("", firm.balances(Balance.HOUSE));
+        }
+    }
+
+    @Test
+    void shouldBookTheStaffsNoticeOnceForThoseWhoHeldTheSharesThen()
+    {
+        start();
+        dividend(firm, "2");
+        Firm.until(() -> firm.incidents().contains("book its notice"));
+        final long execId = firm.broker.entries(Balance.HOUSE, Long.MAX_VALUE, 1).get(0).execId();
+        firm.rest(bob, Firm.limit(Side.BUY, 9, "100"));
+        firm.await(firm.place(alice, Firm.limit(Side.SELL, 9, "100")), Order.Status.FILLED);
+        final Notice notice = new Notice("AAPL", 1, 1, Firm.number("2"), "USD");
+
+        Firm.refused(RefusedException.Code.NOT_FOUND, firm.broker.bookNotice(Firm.HOME, execId - 1, notice));
+        firm.broker.bookNotice(Firm.HOME, execId, notice).join();
+        firm.broker.bookNotice(Firm.HOME, execId, notice).join();
+        Firm.refused(RefusedException.Code.CONFLICT,
+            firm.broker.bookNotice(Firm.HOME, execId, new Notice("AAPL", 1, 1, BigDecimal.TEN, "USD")));
+
+        assertEquals("AAPL 10, USD 499101.7003", firm.balances(bob));
+        assertEquals("", firm.balances(Balance.HOUSE));
+    }
+
+    private void start()
+    {
+        firm.start();
+        alice = firm.customer("500000", 999);
+        bob = firm.customer("500000", 1);
+    }
+
+    private void routeOne(final long customerId)
+    {
+        firm.awaitTrading();
+        firm.await(firm.place(customerId, Firm.limit(Side.SELL, 1, "100")), Order.Status.EXPIRED);
+    }
+
+    private static void split(final Firm at, final int newShares, final int oldShares)
+    {
+        finish(at, at.sandbox.operator().corporateActions().split("AAPL", newShares, oldShares, payment(at, "60"), 0));
+    }
+
+    private static void dividend(final Firm at, final String amount)
+    {
+        finish(at, at.sandbox.operator().corporateActions().payDividend("AAPL", payment(at, amount), 0));
+    }
+
+    private static CorporateActionDesk.Payment payment(final Firm at, final String amount)
+    {
+        return new CorporateActionDesk.Payment(at.street.accountId(), Firm.number(amount), "USD");
+    }
+
+    private static void finish(final Firm at, final CompletableFuture<AdminReport> begun)
+    {
+        Firm.accepted(begun);
+        at.sandbox.clock().advance(Duration.ofSeconds(1));
+    }
+}

@@ -1,0 +1,200 @@
+package io.gavel.broker;
+
+import io.gavel.broker.books.Books;
+import io.gavel.broker.books.Custody;
+import io.gavel.broker.books.Omnibus;
+import io.gavel.broker.store.Database;
+import io.gavel.client.GavelClient;
+import io.gavel.schema.Side;
+import io.gavel.venue.Epochs;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What a broker finds when it comes back, or when its venue is not the one it left. */
+class RecoveryTest
+{
+    @TempDir
+    Path directory;
+
+    private Firm firm;
+    private long alice;
+
+    @BeforeEach
+    void start()
+    {
+        firm = new Firm(Firm.sqlite(directory));
+        firm.start();
+        alice = firm.customer("10000", 0);
+    }
+
+    @AfterEach
+    void close()
+    {
+        firm.close();
+    }
+
+    @Test
+    void shouldTakeWhatTheVenueNoLongerKeepsFromItsGateway()
+    {
+        final Order ended = firm.rest(alice, Firm.limit(Side.BUY, 5, "1"));
+        final Order resting = firm.rest(alice, Firm.limit(Side.BUY, 1300, "2"));
+        firm.broker.close();
+        firm.omnibus.client().cancelOrder(firm.omnibus.client().openOrders(0).join().stream()
+            .filter(order -> order.orderQtyLots() == 5).findAny().orElseThrow().orderId()).join();
+        firm.street.sell("AAPL", 100, "2.00").join();
+        Firm.accepted(firm.sandbox.operator().ledger().bustTrade(1));
+        IntStream.range(0, 1100).mapToObj(i -> firm.street.sell("AAPL", 1, "2.00")).toList()
+            .forEach(CompletableFuture::join);
+
+        firm.launch(UnaryOperator.identity());
+        Firm.until(() -> firm.incidents().contains("name its gateway"));
+        assertEquals("USD 10000 (2607.605 held)", firm.balances(alice));
+        firm.broker.close();
+        firm.withGateway().start();
+
+        assertEquals("AAPL 1100, USD 7799.2674 (200.2 held)", firm.balances(alice));
+        assertEquals("NOT_AT_VENUE", firm.now(ended).reason());
+        assertEquals(Order.Status.OPEN, firm.now(resting).status());
+        assertEquals(1 + 1 + 1100 + 1, firm.all(Notification.class, "notifications WHERE order_id > 0").size());
+        firm.audit();
+    }
+
+    @Test
+    void shouldSendAStoredChildOnceAndNeverLate()
+    {
+        firm.street.sell("AAPL", 100, "100.00").join();
+        final Order sent = storeWithoutSending();
+        firm.start();
+        firm.await(sent, Order.Status.FILLED);
+
+        final Order late = storeWithoutSending();
+        firm.sandbox.clock().advance(Duration.ofSeconds(61));
+        firm.start();
+
+        assertEquals("DEADLINE_PASSED", firm.await(late, Order.Status.REJECTED).reason());
+        assertEquals("AAPL 10, USD 8999", firm.balances(alice));
+        firm.audit();
+    }
+
+    @Test
+    void shouldGoOnAfterAnotherProcessTookItsConnection()
+    {
+        final Order order = firm.rest(alice, Firm.limit(Side.BUY, 10, "100"));
+
+        GavelClient.connect(firm.omnibus.context()).close();
+        firm.street.sell("AAPL", 10, "100.00").join();
+
+        firm.await(order, Order.Status.FILLED);
+        firm.audit();
+    }
+
+    @Test
+    void shouldTellTheStaffOfADifferenceThatNothingExplains()
+    {
+        firm.street.sell("AAPL", 1, "100.00").join();
+        firm.omnibus.buy("AAPL", 1, "100.00").join();
+
+        firm.audit();
+        assertTrue(firm.incidents().contains("differed from the ledger by {AAPL=1, USD=-100.1"), firm.incidents());
+        assertEquals("USD 10000", firm.balances(alice));
+    }
+
+    @Test
+    void shouldNotTradeAtAnotherVenueOrInAnotherAccount()
+    {
+        firm.street.sell("AAPL", 10, "100.00").join();
+        firm.await(firm.place(alice, Firm.limit(Side.BUY, 10, "100")), Order.Status.FILLED);
+        firm.broker.close();
+        try (Firm other = new Firm(Firm.sqlite(directory)))
+        {
+            other.launch(UnaryOperator.identity());
+            Firm.until(() -> other.incidents().contains("it is another venue"));
+
+            final Order waiting = other.place(alice, Firm.limit(Side.BUY, 1, "100"));
+            assertEquals(Order.Status.CANCELED, other.broker.cancel(alice, "c", waiting.orderId()).join().status());
+        }
+        final Omnibus omnibus = new Omnibus(Firm.HOME, -1, 2, 77, 0, 0, 10, 10);
+        assertThrows(IllegalStateException.class, () -> omnibus.resumedIn(new Epochs(78, List.of()), 20, 2));
+        assertThrows(IllegalStateException.class, () -> omnibus.resumedIn(new Epochs(77, List.of()), 20, 3));
+    }
+
+    @Test
+    void shouldNotTradeFromAnOlderCopyOfItsDatabase() throws IOException
+    {
+        firm.broker.close();
+        final byte[] copy = Files.readAllBytes(directory.resolve("broker.db"));
+        firm.start();
+        firm.rest(alice, Firm.limit(Side.BUY, 10, "100"));
+        firm.broker.close();
+        Files.write(directory.resolve("broker.db"), copy);
+
+        firm.launch(UnaryOperator.identity());
+
+        Firm.until(() -> firm.incidents().contains("the database may be an older copy"));
+    }
+
+    // The sandbox can't be restored, so this tells the books of a restore as a session would.
+    @Test
+    void shouldTakeBackOnceWhatARestoreHasLost()
+    {
+        firm.street.sell("AAPL", 100, "100.00").join();
+        firm.await(firm.place(alice, Firm.limit(Side.BUY, 10, "100")), Order.Status.FILLED);
+        final long keptSeq = firm.sandbox.eventSeq();
+        firm.await(firm.place(alice, Firm.limit(Side.BUY, 20, "100")), Order.Status.FILLED);
+        firm.broker.close();
+
+        try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
+        {
+            for (final int epoch : new int[]{5, 5, 6})
+            {
+                database.write(sql ->
+                {
+                    final Custody custody = new Custody(new Books(sql, firm.settings()), Firm.HOME);
+                    final Epochs first = new Epochs(custody.omnibus().venueId(), List.of()).then(5, keptSeq);
+                    custody.resume(custody.omnibus().resumedIn(
+                        epoch == 5 ? first : first.then(6, keptSeq), keptSeq + 1, firm.omnibus.accountId()));
+                    return null;
+                }).join();
+            }
+        }
+
+        firm.launch(UnaryOperator.identity()).database().write(sql -> null).join();
+        assertEquals("AAPL 10, USD 8999", firm.balances(alice));
+        assertTrue(firm.incidents().contains("was restored from a backup"));
+    }
+
+    /** Lets a broker die in the commit that stores an order's child, which is done. */
+    private Order storeWithoutSending()
+    {
+        firm.broker.close();
+        final Faults faults = new Faults();
+        firm.router = (order, children, now, venues) ->
+        {
+            faults.strikeAt(1, true, true);
+            return Router.DIRECT.plan(order, children, now, venues);
+        };
+        firm.launch(faults);
+        firm.awaitTrading();
+        final Order order = firm.place(alice, Firm.limit(Side.BUY, 10, "100"));
+        Firm.until(faults::isDead);
+        assertEquals(Child.State.UNKNOWN, firm.broker.children(alice, order.orderId()).get(0).state());
+        firm.broker.close();
+        firm.router = Router.DIRECT;
+        return order;
+    }
+}
