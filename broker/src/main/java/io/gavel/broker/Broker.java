@@ -38,6 +38,15 @@ public final class Broker implements AutoCloseable
     {
         this.settings = settings;
         database = new Database(settings.database(), connections);
+        try
+        {
+            requireEveryVenue();
+        }
+        catch (final RuntimeException e)
+        {
+            database.close();
+            throw e;
+        }
         dealer = new Dealer(database, settings);
     }
 
@@ -210,6 +219,18 @@ public final class Broker implements AutoCloseable
     {
         dealer.close();
         database.close();
+    }
+
+    private void requireEveryVenue()
+    {
+        for (final String name : list(String.class, "SELECT name FROM venues"))
+        {
+            if (settings.venues().stream().noneMatch(venue -> venue.name().equals(name)) &&
+                omnibus(name).values().stream().anyMatch(balance -> balance.signum() != 0))
+            {
+                throw new IllegalStateException("the ledger has balances at " + name + ", which the settings lack");
+            }
+        }
     }
 
     private <T> CompletableFuture<T> request(final Function<Requests, T> work)

@@ -46,8 +46,8 @@ class CorporateActionsTest
         start();
         final Order order = firm.rest(alice, Firm.limit(Side.SELL, 999, "500"));
 
-        dividend(firm, "0.3333333");
-        firm.awaitBalances(alice, "AAPL 999, USD 500332.999966");
+        dividend(firm, "0.333333333");
+        firm.awaitBalances(alice, "AAPL 999, USD 500332.99999966");
         assertEquals("CORPORATE_ACTION", firm.await(order, Order.Status.CANCELED).reason());
         firm.broker.close();
         split(firm, 3, 2);
@@ -57,10 +57,10 @@ class CorporateActionsTest
         firm.broker.close();
         firm.start();
 
-        assertEquals("AAPL 1498, USD 501860.999966", firm.balances(alice));
-        assertEquals("AAPL 1, USD 500031.333333", firm.balances(bob));
-        assertEquals("AAPL 1, USD -48.999999", firm.balances(Balance.HOUSE));
-        assertEquals(List.of("A dividend paid 0.333333 USD on your 1 AAPL",
+        assertEquals("AAPL 1498, USD 501860.99999966", firm.balances(alice));
+        assertEquals("AAPL 1, USD 500031.33333333", firm.balances(bob));
+        assertEquals("AAPL 1, USD -48.99999999", firm.balances(Balance.HOUSE));
+        assertEquals(List.of("A dividend paid 0.33333333 USD on your 1 AAPL",
             "A split of 3:2 made your 1 AAPL 1, and paid 30 USD", "A dividend paid 1 USD on your 1 AAPL"),
             firm.notified(bob));
         assertEquals("", firm.incidents());
@@ -116,6 +116,31 @@ class CorporateActionsTest
 
         assertEquals("AAPL 10, USD 499101.7003", firm.balances(bob));
         assertEquals("", firm.balances(Balance.HOUSE));
+    }
+
+    @Test
+    void shouldSplitOnceByTheNoticesForTwoVenuesWithoutGateways(@TempDir final Path unused)
+    {
+        try (Firm second = new Firm(Firm.sqlite(unused)))
+        {
+            firm.otherVenues.add(second.venue("AWAY"));
+            start();
+            firm.broker.close();
+            split(firm, 1, 10);
+            split(second, 1, 10);
+            firm.start();
+
+            for (final String venue : List.of("AWAY", Firm.HOME))
+            {
+                final long execId = firm.broker.venueEntries(venue, 0, 2).get(2).execId();
+                firm.broker.bookNotice(venue, execId, new Notice("AAPL", 1, 10, Firm.number("60"), "USD")).join();
+            }
+
+            assertEquals("AAPL 99, USD 500054", firm.balances(alice));
+            assertEquals("USD 500006", firm.balances(bob));
+            final Order order = firm.rest(alice, Firm.limit(Side.SELL, 1, "100"));
+            assertEquals(Firm.HOME, firm.broker.children(alice, order.orderId()).get(0).slice().venue());
+        }
     }
 
     private void start()

@@ -166,8 +166,8 @@ class CrashTest
         unanswered.removeIf(request ->
         {
             final Throwable failure = failures.get(request).join();
-            return failure == null ||
-                assertInstanceOf(RefusedException.class, failure.getCause()).code() != RefusedException.Code.UNAVAILABLE;
+            return failure == null || RefusedException.Code.UNAVAILABLE !=
+                assertInstanceOf(RefusedException.class, failure.getCause()).code();
         });
         return unanswered.isEmpty();
     }

@@ -3,6 +3,7 @@ package io.gavel.broker;
 import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Custody;
 import io.gavel.broker.books.Omnibus;
+import io.gavel.broker.books.Requests;
 import io.gavel.broker.store.Database;
 import io.gavel.client.GavelClient;
 import io.gavel.schema.Side;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,16 @@ class RecoveryTest
         firm.start();
 
         assertEquals("DEADLINE_PASSED", firm.await(late, Order.Status.REJECTED).reason());
+
+        final Order canceled = storeWithoutSending();
+        try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
+        {
+            database.write(sql -> new Requests(new Books(sql, firm.settings())).cancel(alice, "c", canceled.orderId()))
+                .join();
+        }
+        firm.start();
+
+        firm.await(canceled, Order.Status.CANCELED);
         assertEquals("AAPL 10, USD 8999", firm.balances(alice));
         firm.audit();
     }
@@ -128,6 +140,10 @@ class RecoveryTest
             final Order waiting = other.place(alice, Firm.limit(Side.BUY, 1, "100"));
             assertEquals(Order.Status.CANCELED, other.broker.cancel(alice, "c", waiting.orderId()).join().status());
         }
+        final BrokerSettings renamed =
+            new BrokerSettings(Firm.sqlite(directory), List.of(firm.venue("NEW")), Router.DIRECT, Clock.systemUTC());
+        assertEquals("the ledger has balances at HOME, which the settings lack",
+            assertThrows(IllegalStateException.class, () -> Broker.start(renamed)).getMessage());
         final Omnibus omnibus = new Omnibus(Firm.HOME, -1, 2, 77, 0, 0, 10, 10);
         assertThrows(IllegalStateException.class, () -> omnibus.resumedIn(new Epochs(78, List.of()), 20, 2));
         assertThrows(IllegalStateException.class, () -> omnibus.resumedIn(new Epochs(77, List.of()), 20, 3));

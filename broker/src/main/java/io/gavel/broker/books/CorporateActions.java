@@ -12,6 +12,7 @@ import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 import static java.math.BigDecimal.ZERO;
@@ -51,52 +52,32 @@ public final class CorporateActions
             (notice.isSplit() || notice.cash().signum() != 0), "expected a ratio above zero, or a dividend");
         final BigDecimal cash = notice.cash().signum() == 0 ? ZERO : Requests.positive("cash", notice.cash());
         final long account = books.sql.rows(Books.VENUES).find(venue).map(Omnibus::account).orElse(Long.MIN_VALUE);
-        if (books.sql.first(Long.class, """
-            SELECT entry_id FROM entries WHERE contra = ? AND exec_id = ? AND order_id = 0 AND asset IN (?, ?)""",
-            account, execId, notice.asset(), notice.cashAsset()).isEmpty())
+        final List<Entry> got = books.sql.list(Entry.class, """
+            SELECT * FROM entries WHERE contra = ? AND exec_id = ? AND account = 0 AND asset IN (?, ?)""",
+            account, execId, notice.asset(), notice.cashAsset());
+        if (got.isEmpty())
         {
             throw new RefusedException(RefusedException.Code.NOT_FOUND,
                 "the house got neither of these assets by event " + execId + " of " + venue);
         }
         passOnOnce(venue, execId,
-            new Notice(notice.asset(), notice.newShares(), notice.oldShares(), cash, notice.cashAsset()));
+            new Notice(notice.asset(), notice.newShares(), notice.oldShares(), cash, notice.cashAsset()),
+            got.stream().anyMatch(entry -> entry.kind() == Entry.Kind.SPLIT && entry.asset().equals(notice.asset())));
     }
 
     void onPaid(final String venue, final Custody.Transfer transfer)
     {
-        final Notice notice = transfer.notice();
-        final String shares = transfer.kind() != Entry.Kind.SPLIT ? null : notice != null ? notice.asset() :
-            transfer.amounts().keySet().stream().filter(this::isShare).findFirst().orElse(null);
-        if (shares != null)
+        if (transfer.notice() != null && isShare(transfer.notice().asset()))
         {
-            final int lag = lag(venue, shares);
-            setLag(venue, shares, lag - 1);
-            if (lag > 0)
-            {
-                // The customers have this split from another venue, so a notice for this event must be refused.
-                new Requests(books).once(NOTICES, key(venue, transfer.execId()), "passed on", () -> 0L);
-                return;
-            }
+            passOnOnce(venue, transfer.execId(), transfer.notice(), false);
+            return;
         }
-        if (notice != null && isShare(notice.asset()))
-        {
-            passOnOnce(venue, transfer.execId(), notice);
-        }
-        else
-        {
-            books.incident(venue + " moved " + transfer.amounts() + " for a " + transfer.kind() + " at event " +
-                transfer.execId() + ", and does not tell its terms. The customers get nothing until you book its " +
-                "notice" + (shares == null ? "" : ", and no order in " + shares + " goes there"));
-        }
-    }
-
-    /** A venue without a gateway shows a split only by a difference. */
-    void catchUp(final String venue, final String asset)
-    {
-        if (lag(venue, asset) > 0)
-        {
-            setLag(venue, asset, lag(venue, asset) - 1);
-        }
+        final Optional<String> split = transfer.amounts().keySet().stream()
+            .filter(asset -> transfer.kind() == Entry.Kind.SPLIT && isShare(asset)).findFirst();
+        split.ifPresent(asset -> addLag(venue, asset, -1));
+        books.incident(venue + " moved " + transfer.amounts() + " for a " + transfer.kind() + " at event " +
+            transfer.execId() + ", whose terms are not known. The house has it until you book its notice" +
+            split.map(asset -> ". Orders in " + asset + " may wait for that").orElse(""));
     }
 
     int lag(final String venue, final String asset)
@@ -104,13 +85,21 @@ public final class CorporateActions
         return books.sql.rows(LAGS).find(venue, asset).map(Lag::splits).orElse(0);
     }
 
-    private void passOnOnce(final String venue, final long execId, final Notice notice)
+    /** The flag tells whether the venue's lag counts this split already. */
+    private void passOnOnce(final String venue, final long execId, final Notice notice, final boolean isCounted)
     {
         final String body = notice.asset() + " " + notice.newShares() + ":" + notice.oldShares() + " " +
             Books.text(notice.cash()) + " " + notice.cashAsset();
-        new Requests(books).once(NOTICES, key(venue, execId), body, () ->
+        new Requests(books).once(NOTICES, venue + " " + execId, body, () ->
         {
-            passOn(books.sql.rows(Books.VENUES).get(venue), execId, notice);
+            if (notice.isSplit() && !isCounted)
+            {
+                addLag(venue, notice.asset(), -1);
+            }
+            if (!notice.isSplit() || lag(venue, notice.asset()) < 0)
+            {
+                passOn(books.sql.rows(Books.VENUES).get(venue), execId, notice);
+            }
             return 0L;
         });
     }
@@ -144,10 +133,9 @@ public final class CorporateActions
         }
         if (notice.isSplit())
         {
-            setLag(omnibus.venue(), asset, Math.min(0, lag(omnibus.venue(), asset) + 1));
-            venues.stream().filter(other -> other.account() != omnibus.account())
-                .filter(other -> heldThen.apply(other.account()).signum() > 0 || lag(other.venue(), asset) != 0)
-                .forEach(other -> setLag(other.venue(), asset, lag(other.venue(), asset) + 1));
+            // A venue where the firm has none of the shares will tell of no split.
+            venues.stream().filter(each -> heldThen.apply(each.account()).signum() > 0 || lag(each.venue(), asset) != 0)
+                .forEach(each -> addLag(each.venue(), asset, 1));
         }
         payout.chargeHouse();
     }
@@ -165,14 +153,9 @@ public final class CorporateActions
             books.home(), asset).isPresent();
     }
 
-    private void setLag(final String venue, final String asset, final int splits)
+    private void addLag(final String venue, final String asset, final int splits)
     {
-        books.sql.rows(LAGS).put(new Lag(venue, asset, splits));
-    }
-
-    private static String key(final String venue, final long execId)
-    {
-        return "notice " + venue + " " + execId;
+        books.sql.rows(LAGS).put(new Lag(venue, asset, lag(venue, asset) + splits));
     }
 
     /** What the customers get by one notice. */

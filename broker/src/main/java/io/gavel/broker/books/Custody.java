@@ -103,7 +103,6 @@ public final class Custody
         if (execId > omnibus().transferId())
         {
             toHouse(new Transfer(execId, Entry.Kind.DEPOSIT, difference, null));
-            difference.keySet().forEach(asset -> new CorporateActions(books).catchUp(venue, asset));
             books.incident("the account at " + venue + " differed from the ledger by " + difference + " at event " +
                 execId + ". The house has taken the difference. If it is a split or a dividend, book its notice");
         }

@@ -5,7 +5,6 @@ import io.gavel.broker.Entry;
 import io.gavel.broker.Instrument;
 import io.gavel.broker.Notification;
 import io.gavel.broker.Order;
-import io.gavel.broker.OrderRequest;
 import io.gavel.broker.store.Rows;
 import io.gavel.broker.store.Table;
 import io.gavel.schema.ExecType;
@@ -85,9 +84,9 @@ public final class Executions
             AND children.order_id = orders.order_id AND venue || '' = ? AND state IN ('UNKNOWN', 'OPEN')""", venue);
     }
 
-    public OrderRequest terms(final Child child)
+    public Order parent(final Child child)
     {
-        return books.orders.get(child.orderId()).terms();
+        return books.orders.get(child.orderId());
     }
 
     /**
@@ -131,7 +130,13 @@ public final class Executions
                     trade(omnibus.account(), child, report);
                 }
             }
-            default -> books.incident(venue + " reports " + report.type() + " for order " + child.orderId());
+            default ->
+            {
+                if (isNew)
+                {
+                    books.incident(venue + " reports " + report.type() + " for order " + child.orderId());
+                }
+            }
         }
     }
 

@@ -50,9 +50,11 @@ public final class Database implements AutoCloseable
     private final String name;
     private volatile long term;
     private volatile boolean isClosed;
+    private volatile String warning;
     private Sql writer;
     private boolean hasLock;
     private long version = -1;
+    private long committedVersion;
     private long lastTerm;
     private long lockTriedNs;
 
@@ -173,7 +175,7 @@ public final class Database implements AutoCloseable
         }
         catch (final SQLException | Sql.Failure e)
         {
-            LOG.log(WARNING, "can't read the database: " + e.getMessage());
+            warn("can't read the database: " + e.getMessage());
             Dialect.close(sql);
             sql = null;
             closeReaders();
@@ -251,10 +253,7 @@ public final class Database implements AutoCloseable
         }
         catch (final SQLException | RuntimeException e)
         {
-            if (writer != null)
-            {
-                LOG.log(WARNING, "can't write the database, and will connect again: " + e.getMessage());
-            }
+            warn("can't write the database, and will connect again: " + e.getMessage());
             Dialect.close(writer);
             writer = null;
             hasLock = false;
@@ -290,6 +289,8 @@ public final class Database implements AutoCloseable
             writer.update("UPDATE broker SET version = ?", ++version);
         }
         writer.connection().commit();
+        committedVersion = version;
+        warning = null;
         return true;
     }
 
@@ -329,7 +330,8 @@ public final class Database implements AutoCloseable
             lockTriedNs = System.nanoTime();
             hasLock = dialect.tryToLead(writer);
         }
-        if (!instance.equals(head.leader))
+        // A server that has lost commits, as a promoted replica may, must be compared with the venues anew.
+        if (!instance.equals(head.leader) || head.version < committedVersion)
         {
             term = hasLock ? ++lastTerm : 0;
             if (hasLock)
@@ -349,6 +351,15 @@ public final class Database implements AutoCloseable
                 "it has format " + head.format + ", and this release reads " + FORMAT + ": use a later release");
         }
         return head;
+    }
+
+    private void warn(final String text)
+    {
+        if (!text.equals(warning))
+        {
+            LOG.log(WARNING, text);
+        }
+        warning = text;
     }
 
     private void closeReaders()

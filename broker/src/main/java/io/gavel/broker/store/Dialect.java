@@ -23,6 +23,7 @@ final class Dialect implements AutoCloseable
     private static final System.Logger LOG = System.getLogger(Dialect.class.getName());
     private static final String SQLITE = "jdbc:sqlite:";
     private static final int SQLITE_ERROR = 1;
+    private static final int SQLITE_BUSY = 5;
     private static final int SQLITE_CONSTRAINT = 19;
     // PostgreSQL's advisory locks, one pair for each schema.
     private static final String WRITE_LOCK = "hashtext('gavel broker writer'), hashtext(current_schema())";
@@ -148,14 +149,18 @@ final class Dialect implements AutoCloseable
         {
             throw new IllegalStateException("expected a file's name after " + SQLITE);
         }
-        fileLock = DriverManager.getConnection(url + ".lock?busy_timeout=0&journal_mode=OFF");
-        try (Statement statement = fileLock.createStatement())
+        try
         {
-            statement.execute("BEGIN EXCLUSIVE");
+            fileLock = DriverManager.getConnection(url + ".lock?busy_timeout=0&journal_mode=OFF");
+            try (Statement statement = fileLock.createStatement())
+            {
+                statement.execute("BEGIN EXCLUSIVE");
+            }
         }
         catch (final SQLException e)
         {
-            throw new IllegalStateException("another broker uses " + file + ": several instances need PostgreSQL", e);
+            throw e.getErrorCode() != SQLITE_BUSY ? e :
+                new SQLException("another broker uses " + file + ": several instances need PostgreSQL", e);
         }
     }
 

@@ -127,6 +127,7 @@ public final class Dealer implements AutoCloseable
                 pause(STANDBY_PAUSE);
                 continue;
             }
+            final long beginNs = System.nanoTime();
             try
             {
                 // Connecting fences the venue's other session, so an instance that only thinks that it leads must not.
@@ -138,19 +139,16 @@ public final class Dealer implements AutoCloseable
             }
             catch (final RuntimeException e)
             {
-                retry = isTrading(venue.name()) ? RETRY_MIN : Collections.min(List.of(retry.plus(retry), RETRY_MAX));
-                onFailure(venue.name(), e instanceof CompletionException ? e.getCause() : e);
+                final Throwable cause = e instanceof CompletionException ? e.getCause() : e;
+                final String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+                if (setObstacle(venue.name(), why) && !thread.isInterrupted() && database.term() == term)
+                {
+                    incident("no order goes to " + venue.name() + ": " + why);
+                }
+                final boolean hasLasted = System.nanoTime() - beginNs > RETRY_MAX.toNanos();
+                retry = hasLasted ? RETRY_MIN : Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
                 pause(retry);
             }
-        }
-    }
-
-    private void onFailure(final String venue, final Throwable failure)
-    {
-        final String why = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        if (setObstacle(venue, why) && !Thread.currentThread().isInterrupted())
-        {
-            incident("no order goes to " + venue + ": " + why);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.gavel.broker.venue;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.Child;
 import io.gavel.broker.Instrument;
+import io.gavel.broker.Order;
 import io.gavel.broker.OrderRequest;
 import io.gavel.broker.Router;
 import io.gavel.broker.books.Execution;
@@ -27,6 +28,7 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,7 @@ import static java.math.BigDecimal.ZERO;
 final class Link implements ConnectionListener, AutoCloseable
 {
     private static final int INBOX_MAX = 200_000;
+    private static final Instant PAST = Instant.EPOCH.plusSeconds(1);
     private static final long PATIENCE_SECONDS = 10;
 
     private final BrokerSettings.Venue venue;
@@ -180,12 +183,15 @@ final class Link implements ConnectionListener, AutoCloseable
         return taken;
     }
 
-    void place(final Child child, final OrderRequest terms)
+    /** Where the order is being cancelled, the child goes out too late to trade. The venue has the last word. */
+    void place(final Child child, final Order parent)
     {
+        final OrderRequest terms = parent.terms();
+        final Instant deadline = parent.status() == Order.Status.OPEN ? child.storedAt().plus(Orders.PATIENCE) : PAST;
         final Router.Slice slice = child.slice();
         try
         {
-            watch(child.childId(), client.withDeadline(child.storedAt().plus(Orders.PATIENCE)).placeOrder(
+            watch(child.childId(), client.withDeadline(deadline).placeOrder(
                 NewOrder.limit(terms.symbol(), terms.side(), slice.quantity(), slice.price())
                     .timeInForce(slice.timeInForce()).account(venue.accountId()).clOrdId(ids.of(child.childId()))));
         }

@@ -3,7 +3,7 @@ package io.gavel.broker.venue;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.Child;
 import io.gavel.broker.Instrument;
-import io.gavel.broker.OrderRequest;
+import io.gavel.broker.Order;
 import io.gavel.broker.RefusedException;
 import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Custody;
@@ -53,7 +53,7 @@ final class Session
     private long checkAtNs = System.nanoTime();
     private String mismatch;
 
-    private record Outgoing(Child child, OrderRequest terms)
+    private record Outgoing(Child child, Order parent)
     {
     }
 
@@ -153,14 +153,14 @@ final class Session
             }
             final int routed = routing.routeDue();
             return new Work(executions.working(sentChildId, room).stream()
-                .map(child -> new Outgoing(child, executions.terms(child))).toList(), executions.canceling(), routed);
+                .map(child -> new Outgoing(child, executions.parent(child))).toList(), executions.canceling(), routed);
         });
 
         for (final Outgoing outgoing : work.children)
         {
             if (outgoing.child.state() == Child.State.UNKNOWN)
             {
-                link.place(outgoing.child, outgoing.terms);
+                link.place(outgoing.child, outgoing.parent);
             }
             sentChildId = outgoing.child.childId();
         }

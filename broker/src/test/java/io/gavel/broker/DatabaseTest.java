@@ -1,0 +1,169 @@
+package io.gavel.broker;
+
+import io.gavel.broker.store.Database;
+import io.gavel.broker.store.Sql;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Groups of writes, and the stored format. A new format needs a new frozen file: {@code -Dfreeze} writes it. */
+class DatabaseTest
+{
+    private static final Path FROZEN = Path.of("src/test/resources/frozen");
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldUndoOnlyTheWorkThatFailsHalfWay()
+    {
+        try (Database database = open())
+        {
+            final CompletableFuture<Object> gate = new CompletableFuture<>();
+            database.write(sql -> gate.join());
+            final CompletableFuture<Integer> first = database.write(sql -> note(sql, 1));
+            final CompletableFuture<Integer> refused = database.write(sql ->
+            {
+                RefusedException.require(note(sql, 2) == 0, "too late");
+                return 0;
+            });
+            final CompletableFuture<Integer> duplicate = database.write(sql -> note(sql, 3) + note(sql, 1));
+            final CompletableFuture<Integer> last = database.write(sql -> note(sql, 4));
+            gate.complete(null);
+
+            assertEquals(2, first.join() + last.join());
+            Firm.refused(RefusedException.Code.INVALID, refused);
+            assertInstanceOf(Sql.Failure.class, assertThrows(CompletionException.class, duplicate::join).getCause());
+            assertEquals(List.of(1L, 4L),
+                database.read(sql -> sql.list(Long.class, "SELECT incident_id FROM incidents")));
+        }
+    }
+
+    @Test
+    void shouldRefuseAtOnceBeyondItsQueueAndAfterClosing()
+    {
+        final Database database = open();
+        final CompletableFuture<Object> gate = new CompletableFuture<>();
+        database.write(sql -> gate.join());
+        final List<CompletableFuture<Object>> queued =
+            IntStream.range(0, 20_000).mapToObj(i -> database.write(sql -> null)).toList();
+
+        Firm.refused(RefusedException.Code.UNAVAILABLE, queued.get(queued.size() - 1));
+        gate.complete(null);
+        database.close();
+
+        assertTrue(queued.stream().allMatch(CompletableFuture::isDone));
+        Firm.refused(RefusedException.Code.UNAVAILABLE, database.write(sql -> null));
+    }
+
+    @Test
+    void shouldRefuseASecondInstanceALaterFormatAndOtherFiles() throws IOException, SQLException
+    {
+        try (Database database = open())
+        {
+            assertRefusal("several instances need PostgreSQL");
+            database.write(sql -> sql.update("UPDATE broker SET format = ?", Database.FORMAT + 1)).join();
+        }
+        assertRefusal("use a later release");
+
+        try (Connection connection = DriverManager.getConnection(Firm.sqlite(directory));
+            Statement statement = connection.createStatement())
+        {
+            statement.execute("DROP TABLE broker");
+        }
+        assertRefusal("the tables of something else");
+        Files.writeString(directory.resolve("broker.db"), "not a database, but a letter that somebody wrote");
+        assertRefusal("not a database");
+    }
+
+    @Test
+    void shouldReadTheFrozenFileOfEachFormat() throws IOException
+    {
+        if (Boolean.getBoolean("freeze"))
+        {
+            freeze();
+        }
+        final List<String> newest = tables();
+        for (int format = 1; format <= Database.FORMAT; format++)
+        {
+            Files.write(directory.resolve("broker.db"), Files.readAllBytes(FROZEN.resolve("broker-" + format + ".db")));
+            assertEquals(newest, tables(), "the tables have changed: that needs a new format, and a migration");
+            try (Firm firm = new Firm(Firm.sqlite(directory)))
+            {
+                final Broker broker = firm.launch(UnaryOperator.identity());
+                final Order order = broker.place(1, "order", Firm.limit(Side.BUY, 10, "100")).join();
+
+                assertEquals(1, order.orderId());
+                assertEquals("6", Firm.text(broker.children(1, 1).get(0).working()));
+                assertEquals("AAPL 4, USD 9603.604 (600.6 held)", firm.balances(1));
+                assertEquals(List.of("Bought 4 AAPL at 99 USD, fee 0.396"), firm.notified(1));
+                assertEquals(Entry.Kind.FEE, broker.entries(1, Long.MAX_VALUE, 1).get(0).kind());
+                assertEquals("USD", broker.instruments().get(0).quote());
+            }
+        }
+    }
+
+    private void freeze() throws IOException
+    {
+        final Path source = Files.createDirectory(directory.resolve("source"));
+        try (Firm firm = new Firm(Firm.sqlite(source)))
+        {
+            firm.street.sell("AAPL", 4, "99.00").join();
+            firm.start().place(firm.customer("10000", 0), "order", Firm.limit(Side.BUY, 10, "100"));
+            Firm.until(() -> firm.notified(1).size() == 1);
+        }
+        try (Connection connection = DriverManager.getConnection(Firm.sqlite(source));
+            Statement statement = connection.createStatement())
+        {
+            statement.executeUpdate("PRAGMA journal_mode = DELETE; PRAGMA page_size = 512; VACUUM");
+        }
+        catch (final SQLException e)
+        {
+            throw new IOException(e);
+        }
+        Files.copy(source.resolve("broker.db"), FROZEN.resolve("broker-" + Database.FORMAT + ".db"));
+    }
+
+    private List<String> tables()
+    {
+        try (Database database = open())
+        {
+            return database.read(
+                sql -> sql.list(String.class, "SELECT sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY name"));
+        }
+    }
+
+    private void assertRefusal(final String words)
+    {
+        final String message = assertThrows(IllegalStateException.class, this::open).getMessage();
+        assertTrue(message.contains(words), message);
+    }
+
+    private Database open()
+    {
+        return new Database(Firm.sqlite(directory), UnaryOperator.identity());
+    }
+
+    private static int note(final Sql sql, final long id)
+    {
+        return sql.update("INSERT INTO incidents VALUES (?, 0, '')", id);
+    }
+}
