@@ -1,7 +1,6 @@
 package io.gavel.broker;
 
 import io.gavel.broker.books.Books;
-import io.gavel.broker.books.Custody;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Requests;
 import io.gavel.broker.store.Database;
@@ -162,36 +161,6 @@ class RecoveryTest
         firm.launch(UnaryOperator.identity());
 
         Firm.until(() -> firm.incidents().contains("the database may be an older copy"));
-    }
-
-    // The sandbox can't be restored, so this tells the books of a restore as a session would.
-    @Test
-    void shouldTakeBackOnceWhatARestoreHasLost()
-    {
-        firm.street.sell("AAPL", 100, "100.00").join();
-        firm.await(firm.place(alice, Firm.limit(Side.BUY, 10, "100")), Order.Status.FILLED);
-        final long keptSeq = firm.sandbox.eventSeq();
-        firm.await(firm.place(alice, Firm.limit(Side.BUY, 20, "100")), Order.Status.FILLED);
-        firm.broker.close();
-
-        try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
-        {
-            for (final int epoch : new int[]{5, 5, 6})
-            {
-                database.write(sql ->
-                {
-                    final Custody custody = new Custody(new Books(sql, firm.settings()), Firm.HOME);
-                    final Epochs first = new Epochs(custody.omnibus().venueId(), List.of()).then(5, keptSeq);
-                    custody.resume(custody.omnibus().resumedIn(
-                        epoch == 5 ? first : first.then(6, keptSeq), keptSeq + 1, firm.omnibus.accountId()));
-                    return null;
-                }).join();
-            }
-        }
-
-        firm.launch(UnaryOperator.identity()).database().write(sql -> null).join();
-        assertEquals("AAPL 10, USD 8999", firm.balances(alice));
-        assertTrue(firm.incidents().contains("was restored from a backup"));
     }
 
     /** Lets a broker die in the commit that stores an order's child, which is done. */

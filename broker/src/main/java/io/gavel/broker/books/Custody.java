@@ -1,6 +1,7 @@
 package io.gavel.broker.books;
 
 import io.gavel.broker.Balance;
+import io.gavel.broker.Child;
 import io.gavel.broker.Entry;
 import io.gavel.broker.Notice;
 import io.gavel.broker.Notification;
@@ -123,6 +124,12 @@ public final class Custody
     // A reversal has the id of a lost event too, so a second restore finds that they add up to nothing.
     private void takeBack(final Omnibus omnibus, final long keptId)
     {
+        // The venue has more open of these children than the books allow.
+        books.sql.list(Long.class, """
+            SELECT child_id FROM children WHERE venue = ? AND state IN ('UNKNOWN', 'OPEN') AND order_id IN
+            (SELECT order_id FROM entries WHERE contra = ? AND exec_id > ?)""", venue, omnibus.account(), keptId)
+            .forEach(childId -> books.orders.setState(childId, Child.State.EXPIRED, "VENUE_RESTORED"));
+
         final Map<List<?>, Move> lost = new LinkedHashMap<>();
         for (final Move move : books.sql.list(Move.class, """
             SELECT account, asset, amount, exec_id FROM entries WHERE contra = ? AND exec_id > ?

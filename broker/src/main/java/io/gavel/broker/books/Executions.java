@@ -11,6 +11,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 
 import java.math.BigDecimal;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -93,9 +94,8 @@ public final class Executions
      * Ends the children whose last reports are lost. Their trades must have been booked.
      *
      * @param open the ids of the children that the venue had open before those trades were read.
-     * @return those of them that have ended here, and so must be cancelled.
      */
-    public List<Long> endAllBut(final Set<Long> open)
+    public void endAllBut(final Set<Long> open)
     {
         for (final Child child : working(0, Integer.MAX_VALUE))
         {
@@ -104,7 +104,14 @@ public final class Executions
             final boolean isOpen = open.contains(child.childId());
             books.orders.setState(child.childId(), isOpen ? Child.State.OPEN : ended, isOpen ? "" : "NOT_AT_VENUE");
         }
-        return open.stream().filter(childId -> child(childId).state().isFinal()).toList();
+    }
+
+    /** Those of a venue's open children that have ended here. A restore of the venue can bring them back. */
+    public List<Long> endedAmong(final Set<Long> open)
+    {
+        final Set<Long> others = new HashSet<>(open);
+        working(0, Integer.MAX_VALUE).forEach(child -> others.remove(child.childId()));
+        return others.stream().map(this::child).map(Child::childId).toList();
     }
 
     private void book(final Omnibus omnibus, final Execution report, final boolean isNew)

@@ -118,7 +118,7 @@ final class Session
             throw new IllegalStateException("it no longer keeps all the reports that were missed: name its gateway");
         }
 
-        final Set<Long> open = hasGap || isRestored ? link.openChildren() : null;
+        final Set<Long> open = link.openChildren();
         final List<Execution> missed = hasGap ? gateway.executions(from, epochs, ids) : List.of();
         link.epochs();
         final List<Execution> reports = link.drain(Integer.MAX_VALUE);
@@ -128,7 +128,11 @@ final class Session
             final Executions executions = new Executions(books, venue);
             executions.book(missed);
             executions.book(reports);
-            return open == null ? List.<Long>of() : executions.endAllBut(open);
+            if (hasGap || isRestored)
+            {
+                executions.endAllBut(open);
+            }
+            return executions.endedAmong(open);
         }).forEach(link::cancel);
     }
 

@@ -1,0 +1,120 @@
+package io.gavel.broker;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.backup.Restore;
+import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.schema.Role;
+import io.gavel.schema.Side;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A real node is restored from a backup under a running broker. The sandbox has no backups. */
+@Tag("slow")
+class RestoreTest
+{
+    private static final char[] PASSWORD = "firm-secret".toCharArray();
+
+    private Broker broker;
+    private long alice;
+
+    @Test
+    void shouldTakeBackWhatTheVenueLostAndCancelWhatItBroughtBack(@TempDir final Path directory) throws IOException
+    {
+        try (TestCluster cluster = TestCluster.launch(1))
+        {
+            final long accountId = setUp(cluster);
+            final Supplier<GavelClient.Context> firm =
+                () -> new GavelClient.Context().members(cluster.membersText()).participant("firm").password(PASSWORD);
+            final BrokerSettings settings = new BrokerSettings(Firm.sqlite(directory),
+                List.of(new BrokerSettings.Venue(Firm.HOME, firm, accountId, null)), Router.DIRECT, Clock.systemUTC());
+            try (Broker started = Broker.start(settings))
+            {
+                broker = started;
+                Firm.until(broker::isReady);
+                alice = broker.openCustomer("c", "alice", "-").join().customerId();
+                final long bob = broker.openCustomer("d", "bob", "-").join().customerId();
+                broker.deposit(alice, "d", "USD", Firm.number("10000")).join();
+                broker.deposit(bob, "d", "AAPL", BigDecimal.TEN).join();
+                final long untouched = rest("70");
+                final long canceled = rest("80");
+                final long partlyFilled = rest("90");
+                cluster.stopAll();
+                Restore.rebuild(cluster.dataDir(0), directory.resolve("backup"), ReadingProgress.NONE);
+                cluster.startAll();
+
+                broker.cancel(alice, "cancel", canceled).join();
+                broker.place(bob, "sell", Firm.limit(Side.SELL, 2, "90")).join();
+                final long lost = rest("60");
+                Firm.until(() -> status(canceled).isFinal() && broker.balances(alice).size() == 2);
+                cluster.stopAll();
+                IoUtil.delete(cluster.dataDir(0).toFile(), false);
+                Restore.run(directory.resolve("backup"), List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE,
+                    ReadingProgress.NONE);
+                cluster.startAll();
+
+                Firm.until(() -> status(lost).isFinal() && status(partlyFilled).isFinal());
+                assertEquals(List.of("0 0", "10000 350"), balances(alice));
+                assertEquals(List.of("10 0", "0 0"), balances(bob));
+                try (GavelClient observer = GavelClient.connect(firm.get().connectionId(1)))
+                {
+                    Firm.eventually(() -> assertEquals(List.of("70"), observer.openOrders(0).join().stream()
+                        .map(order -> Firm.text(order.price())).toList()));
+                }
+                broker.place(bob, "again", Firm.limit(Side.SELL, 5, "70")).join();
+                Firm.until(() -> status(untouched) == Order.Status.FILLED);
+                assertEquals(List.of("5 0", "9650 0"), balances(alice));
+                assertEquals(1, broker.incidents(Long.MAX_VALUE, 100).stream()
+                    .filter(incident -> incident.text().contains("restored from a backup")).count());
+            }
+        }
+    }
+
+    private static long setUp(final TestCluster cluster)
+    {
+        try (GavelClient client = GavelClient.connect(new GavelClient.Context().members(cluster.membersText())
+            .participant("operator").password(cluster.operatorPassword())))
+        {
+            final GavelOperator operator = client.operator();
+            Firm.accepted(operator.addAsset("USD", 2));
+            Firm.accepted(operator.addAsset("AAPL", 0));
+            Firm.accepted(operator.addInstrument("AAPL", "AAPL", "USD", Firm.number("0.01"), BigDecimal.ONE));
+            final long firm = operator.addParticipant("firm", PASSWORD, Role.TRADER).join().resultId();
+            final long accountId = operator.addAccount((int)firm).join().resultId();
+            Firm.accepted(operator.ledger().deposit(accountId, "USD", Firm.number("10000"), 0));
+            Firm.accepted(operator.ledger().deposit(accountId, "AAPL", BigDecimal.TEN, 0));
+            return accountId;
+        }
+    }
+
+    private long rest(final String price)
+    {
+        final long orderId = broker.place(alice, price, Firm.limit(Side.BUY, 5, price)).join().orderId();
+        Firm.until(() -> broker.children(alice, orderId).stream().anyMatch(child -> child.state() == Child.State.OPEN));
+        return orderId;
+    }
+
+    private Order.Status status(final long orderId)
+    {
+        return broker.order(alice, orderId).orElseThrow().status();
+    }
+
+    /** Balance and held part, of AAPL and of USD. */
+    private List<String> balances(final long customerId)
+    {
+        return broker.balances(customerId).stream()
+            .map(each -> Firm.text(each.balance()) + " " + Firm.text(each.held())).toList();
+    }
+}
