@@ -54,8 +54,12 @@ public final class DrillCatalog
         ManyFeeds.drill(),
         ItchFeed.drill(),
         new Drill("broker-kill",
-            "kill -9 of a broker's process; it comes back with its journal, resolves all, and gets what it missed",
-            1, KillDrills::broker),
+            "kill -9 of a broker with a journal; then of a retail broker, its PostgreSQL and the leader",
+            1, stage ->
+            {
+                KillDrills.broker(stage);
+                RetailKills.run(stage);
+            }),
         new Drill("kill-during-election",
             "kill -9 of the leader, and of another node while they elect; the first comes back, and the rest elect",
             15, KillDrills::duringElection),
