@@ -2,6 +2,7 @@ package io.gavel.benchmarks;
 
 import io.gavel.benchmarks.alerts.AlertsCommand;
 import io.gavel.benchmarks.all.AllCommand;
+import io.gavel.benchmarks.broker.BrokerCommand;
 import io.gavel.benchmarks.cluster.ClusterCommand;
 import io.gavel.benchmarks.cluster.DayCommand;
 import io.gavel.benchmarks.durability.DurabilityCommand;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Command;
 
 /** Holds the benchmarks. */
 @Command(name = "bench", description = "Measure the exchange, with its answers checked.",
-    subcommands = {AlertsCommand.class, AllCommand.class, ClusterCommand.class, DayCommand.class,
+    subcommands = {AlertsCommand.class, AllCommand.class, BrokerCommand.class, ClusterCommand.class, DayCommand.class,
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,

@@ -19,7 +19,7 @@ import org.agrona.CloseHelper;
  * HTTP connections and WebSockets, served by the thread that waits. They share the processor with what is measured, so
  * they know just enough of both protocols for this one server.
  */
-final class Wires implements AutoCloseable
+public final class Wires implements AutoCloseable
 {
     private static final long PATIENCE_S = 180;
     private static final int TEXT = 0x81;
@@ -32,13 +32,14 @@ final class Wires implements AutoCloseable
     private final Selector selector;
     private final ByteBuffer in = ByteBuffer.allocate(64 * 1024);
 
-    Wires() throws IOException
+    /** No connection yet. */
+    public Wires() throws IOException
     {
         selector = Selector.open();
     }
 
     /** Connects. The listener gets each HTTP answer with its head, and after an upgrade each message. */
-    Wire open(final URI server, final BiConsumer<Wire, String> listener) throws IOException
+    public Wire open(final URI server, final BiConsumer<Wire, String> listener) throws IOException
     {
         final SocketChannel channel = SocketChannel.open(new InetSocketAddress(server.getHost(), server.getPort()));
         final Wire wire = new Wire(channel, listener);
@@ -48,7 +49,7 @@ final class Wires implements AutoCloseable
     }
 
     /** Serves all wires until something is so, and fails where that takes minutes. */
-    void await(final String what, final BooleanSupplier isDone) throws IOException, InterruptedException
+    public void await(final String what, final BooleanSupplier isDone) throws IOException, InterruptedException
     {
         final long startNs = System.nanoTime();
         while (!isDone.getAsBoolean())
@@ -73,7 +74,7 @@ final class Wires implements AutoCloseable
     }
 
     /** One connection. Its bytes are kept as the characters of a string. */
-    final class Wire
+    public final class Wire
     {
         private final SocketChannel channel;
         private final BiConsumer<Wire, String> listener;
@@ -93,12 +94,12 @@ final class Wires implements AutoCloseable
         }
 
         /** Sends a request, or after an upgrade a message. It has to fit into the socket's buffer. */
-        void send(final String text)
+        public void send(final String text)
         {
             write(isUpgraded ? frame(TEXT, text) : text);
         }
 
-        void close()
+        public void close()
         {
             CloseHelper.close(channel);
         }

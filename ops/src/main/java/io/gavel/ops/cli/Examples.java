@@ -187,6 +187,7 @@ public final class Examples
         bench alerts
         bench all --page docs/reference/performance.md
         bench all --only engine,cluster --against ../gavel-old
+        bench broker
         bench cluster
         bench day --engine 1e8 --cluster 1e7
         bench durability --dir /var/lib/gavel
