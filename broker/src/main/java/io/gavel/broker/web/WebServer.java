@@ -129,10 +129,10 @@ final class WebServer implements AutoCloseable
         final Call call = new Call(context, admit(route.caller(), context), address(context));
         context.queryParamMap().forEach((name, values) ->
         {
-            if (values.size() > 1 || !List.of(route.parameters()).contains(name))
+            if (values.size() != 1 || !List.of(route.parameters()).contains(name))
             {
                 throw Problem.invalid(
-                    "unknown or repeated parameter '" + name + "': expected " + List.of(route.parameters()));
+                    "unknown, repeated or badly encoded parameter '" + name + "': expected " + List.of(route.parameters()));
             }
         });
         final Object answer = route.handler().apply(call);

@@ -1,7 +1,7 @@
 // The customer's page. It asks the REST API each second, and puts all that it gets into the page as text.
 
 const REFRESH_MS = 1000;
-const TIMEOUT_MS = 15_000;
+const TIMEOUT_MS = 30_000;
 const ROWS = 10;
 
 /** The `before` of each list that shows older rows. @type {Map<string, number>} */
@@ -101,6 +101,7 @@ function showPrice(price) {
 }
 
 async function refreshPrice() {
+  /** @type {Record<string, string | null>} */
   let price = {};
   if (!field('symbol').value) {
     const { items } = await api('GET', 'instruments');
@@ -160,6 +161,8 @@ async function cancel(orderId) {
 }
 
 async function logOn() {
+  element('logon-result').textContent = 'Logging on…';
+  field('log-on').disabled = true;
   try {
     const { token } = await api('POST', 'session', { body: JSON.stringify(values('logon')) });
     sessionStorage.setItem('token', token);
@@ -168,6 +171,7 @@ async function logOn() {
   } catch (error) {
     element('logon-result').textContent = reason(error);
   }
+  field('log-on').disabled = false;
 }
 
 /** @param {string} id @param {() => unknown} action */

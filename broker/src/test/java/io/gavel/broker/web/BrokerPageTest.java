@@ -52,8 +52,10 @@ class BrokerPageTest extends BrowserFixture
             eventually(() -> (Boolean)browser().executeScript(
                 "document.querySelector('#orders button')?.click(); return orders.innerText.includes('canceled')"));
             browser().findElement(By.cssSelector("#type [value=MARKET]")).click();
-            submit("ticket", Map.of("quantity", "2"));
+            submit("ticket", Map.of("quantity", "2", "price", "321"));
             awaitText("balances", "2 AAPL");
+            submit("ticket", Map.of("quantity", "1", "price", ""));
+            awaitText("balances", "3 AAPL");
             awaitText("ledger", "-640.02 USD, trade");
             awaitText("notifications", "320.01");
             assertEquals((long)PHONE_WIDTH, browser().executeScript("return document.documentElement.scrollWidth"));

@@ -213,7 +213,7 @@ class BrokerRestTest
         POST /v1/session                | {'name':'a\\u0000','password':'b'}      | 400 name: expected text
         GET /v1/orders/1x               | ``                                      | 400 orderId: expected a whole
         GET /v1/orders?limit=1001       | ``                                      | 400 limit: expected a whole
-        GET /v1/orders?limit=1&limit=2  | ``                                      | 400 unknown or repeated parameter
+        GET /v1/orders?limit=1&limit=2  | ``                                      | 400 unknown, repeated or badly
         GET /v1/orders?open=yes         | ``                                      | 400 open: expected true or false
         GET /v1/price?symbol=NONE       | ``                                      | 404 symbol: expected one that
         GET /v1/nothing                 | ``                                      | 404
@@ -235,9 +235,32 @@ class BrokerRestTest
     }
 
     @Test
+    void shouldRefuseAQueryThatCannotBeDecoded() throws IOException
+    {
+        final HttpURLConnection request = (HttpURLConnection)new URL(broker.server.url() +
+            "/v1/staff/incidents?limit=%zz").openConnection();
+        request.setRequestProperty("Authorization", "Bearer " + STAFF_SECRET);
+
+        assertEquals(400, request.getResponseCode());
+        request.disconnect();
+    }
+
+    @Test
     void shouldRefuseALargeBody()
     {
         assertEquals(413, broker.logOn("x".repeat(5_000), PASSWORD).status());
+    }
+
+    @Test
+    void shouldLimitTheRequestsOfEachCustomer()
+    {
+        final String busy = broker.customer("busy", "1");
+        final String quiet = broker.customer("quiet", "1");
+
+        IntStream.range(0, 10 * broker.settings.requestsPerSecond).forEach(i -> broker.get(busy, "/v1/balances"));
+
+        assertEquals(429, broker.call(busy, "GET", "/v1/balances", "").status());
+        broker.get(quiet, "/v1/balances");
     }
 
     @Test

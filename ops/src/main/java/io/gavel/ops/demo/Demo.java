@@ -154,7 +154,7 @@ final class Demo implements AutoCloseable
     void startBroker() throws IOException, InterruptedException
     {
         progress.accept("starting the retail broker");
-        final Map<String, LocalVenue> all = new LinkedHashMap<>(Map.of("GAVEL", venue));
+        final Map<String, LocalVenue> all = new LinkedHashMap<>(Map.of("HOME", venue));
         all.putAll(others.byName());
         broker = new DemoBroker(market, venue.directory().resolve("broker"));
         broker.start(all);
