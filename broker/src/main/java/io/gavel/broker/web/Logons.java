@@ -41,8 +41,8 @@ final class Logons implements AutoCloseable
         this.broker = broker;
         clock = settings.clock;
         iterations = settings.passwordIterations;
-        guessesOfName = new Throttle("wrong passwords for this name", 5, Duration.ofMinutes(1), clock);
-        guessesOfAddress = new Throttle("wrong passwords from this address", 30, Duration.ofSeconds(2), clock);
+        guessesOfName = new Throttle("wrong passwords for this name", 5, Duration.ofMinutes(1), settings);
+        guessesOfAddress = new Throttle("wrong passwords from this address", 30, Duration.ofSeconds(2), settings);
     }
 
     CompletableFuture<Token> logOn(final String name, final String password, final String address)

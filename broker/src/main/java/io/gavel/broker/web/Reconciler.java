@@ -79,7 +79,8 @@ final class Reconciler implements AutoCloseable
         final Optional<Head> last = broker.database().read(sql -> sql.first(Head.class,
             "SELECT * FROM reconciliations WHERE venue = ? AND run_at >= ? ORDER BY run_id DESC LIMIT 1",
             venue.name(), now.truncatedTo(ChronoUnit.DAYS)));
-        return last.isEmpty() || last.get().outcome == Outcome.FAILED && !last.get().time.plus(RETRY).isAfter(now);
+        return last.map(run ->
+            run.outcome == Outcome.FAILED && venue.gateway() != null && now.isAfter(run.time.plus(RETRY))).orElse(true);
     }
 
     private Run reconcile(final BrokerSettings.Venue venue)

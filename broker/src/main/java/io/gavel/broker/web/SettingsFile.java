@@ -147,6 +147,10 @@ public final class SettingsFile
         {
             throw wrong(key, "a value is missing");
         }
+        if (text.startsWith("\"") || text.startsWith("'"))
+        {
+            throw wrong(key, "write the value without quotes");
+        }
         return text;
     }
 

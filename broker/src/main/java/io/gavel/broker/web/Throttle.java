@@ -5,7 +5,6 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
 import java.nio.ByteBuffer;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -19,22 +18,23 @@ final class Throttle
     private static final int SLOTS = 1 << 16;
 
     private final AtomicReferenceArray<Bucket> slots = new AtomicReferenceArray<>(SLOTS);
-    private final String salt = Secrets.random();
+    private final String salt;
     private final Bandwidth allowance;
     private final TimeMeter time;
     private final String what;
 
     /** Allows a burst, and then one more in each interval. */
-    Throttle(final String what, final long burst, final Duration interval, final Clock clock)
+    Throttle(final String what, final long burst, final Duration interval, final ServerSettings settings)
     {
         this.what = what;
+        salt = settings.staffSecret;
         allowance = Bandwidth.builder().capacity(burst).refillGreedy(1, interval).build();
         time = new TimeMeter()
         {
             @Override
             public long currentTimeNanos()
             {
-                return TimeUnit.MILLISECONDS.toNanos(clock.millis());
+                return TimeUnit.MILLISECONDS.toNanos(settings.clock.millis());
             }
 
             @Override

@@ -56,7 +56,7 @@ final class WebServer implements AutoCloseable
         this.settings = settings;
         this.logons = logons;
         requests = new Throttle("requests", 10L * settings.requestsPerSecond,
-            Duration.ofSeconds(1).dividedBy(settings.requestsPerSecond), settings.clock);
+            Duration.ofSeconds(1).dividedBy(settings.requestsPerSecond), settings);
         TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
         server = Javalin.create(config ->
         {
@@ -131,8 +131,8 @@ final class WebServer implements AutoCloseable
         {
             if (values.size() != 1 || !List.of(route.parameters()).contains(name))
             {
-                throw Problem.invalid(
-                    "unknown, repeated or badly encoded parameter '" + name + "': expected " + List.of(route.parameters()));
+                throw Problem.invalid("unknown, repeated or badly encoded parameter '" + name + "': expected " +
+                    List.of(route.parameters()));
             }
         });
         final Object answer = route.handler().apply(call);

@@ -26,7 +26,7 @@ class BrokerPageTest extends BrowserFixture
     @Test
     void shouldLetACustomerTradeOnAPhone(@TempDir final Path directory) throws IOException
     {
-        try (ServedBroker broker = new ServedBroker(directory))
+        try (ServedBroker broker = new ServedBroker(directory, settings -> settings.requestsPerSecond = 1_000))
         {
             final String token = broker.customer("carol", "10000");
             browser().executeCdpCommand("Emulation.setDeviceMetricsOverride",

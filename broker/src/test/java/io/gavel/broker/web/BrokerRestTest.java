@@ -14,6 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.Customer;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +48,7 @@ class BrokerRestTest
     @BeforeAll
     static void start(@TempDir final Path directory) throws IOException
     {
-        broker = new ServedBroker(directory);
+        broker = new ServedBroker(directory, settings -> settings.requestsPerSecond = 5);
         broker.customer("careless", "1000");
     }
 
@@ -83,9 +85,9 @@ class BrokerRestTest
         broker.fill(owner, 7);
         final long orderId = broker.call(owner, "POST", "/v1/orders", "{'symbol':'AAPL','side':'BUY','type':'LIMIT'," +
             "'quantity':'77','price':'277.77'}", "Idempotency-Key", "shared").ok().get("orderId").asLong();
-        eventually(() -> broker.get(owner, "/v1/orders/" + orderId).get("working").asInt() == 77);
-        final List<JsonNode> before = everythingOf(owner);
         final long ownerId = broker.staff("GET", "customers/owner", "").ok().get("customerId").asLong();
+        eventually(() -> !broker.server.broker().children(ownerId, orderId).isEmpty());
+        final List<JsonNode> before = everythingOf(owner);
         broker.staff("POST", "customers", credentials("other", PASSWORD)).ok();
         // A new route fails this test until it has a line here: the body, and the status that the other one gets.
         final Map<String, Attempt> attempts = Map.ofEntries(

@@ -2,8 +2,10 @@ package io.gavel.broker.web;
 
 import static io.gavel.broker.web.ServedBroker.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.CorporateActionDesk;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ class ReconcilerTest
     @BeforeEach
     void start(@TempDir final Path directory) throws IOException
     {
-        broker = new ServedBroker(directory);
+        broker = new ServedBroker(directory, settings -> settings.requestsPerSecond = 1_000);
         carol = broker.customer("carol", "100000");
         broker.fill(carol, 10);
     }
@@ -63,6 +65,27 @@ class ReconcilerTest
     }
 
     @Test
+    void shouldAgreeAfterABustAndADividend()
+    {
+        broker.fill(carol, 4);
+        assertFalse(broker.sandbox.operator().ledger().bustTrade(1).join().isRejected());
+        assertFalse(broker.sandbox.operator().corporateActions().payDividend("AAPL",
+            new CorporateActionDesk.Payment(broker.sandbox.trader("issuer").accountId(), BigDecimal.ONE, "USD"), 0)
+            .join().isRejected());
+        broker.sandbox.clock().advance(Duration.ofSeconds(1));
+        eventually(() -> broker.get(carol, "/v1/ledger").findValuesAsText("kind").contains("DIVIDEND"));
+        awaitReporter();
+
+        assertEquals("AGREED", broker.staff("POST", "reconciliations", "").ok().at("/items/0/outcome").asText());
+
+        // The broker has passed it on by itself, so the staff's notice changes nothing.
+        final JsonNode ledger = broker.get(carol, "/v1/ledger");
+        broker.staff("POST", "notices", "{'venue':'HOME','eventId':'" + statement().lastEventId() +
+            "','asset':'AAPL','newShares':1,'oldShares':1,'cash':'1','cashAsset':'USD'}").ok();
+        assertEquals(ledger, broker.get(carol, "/v1/ledger"));
+    }
+
+    @Test
     void shouldLeaveOutWhatIsTooYoungForTheStatement()
     {
         awaitReporter();
@@ -84,7 +107,7 @@ class ReconcilerTest
         broker.server.reconciler().reconcileWhatIsDue();
         assertEquals(1, runs().size());
 
-        broker.sandbox.clock().advance(Duration.ofHours(1));
+        broker.sandbox.clock().advance(Duration.ofMinutes(61));
         broker.server.reconciler().reconcileWhatIsDue();
         assertEquals(2, runs().size());
     }

@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /** A broker on a sandbox venue with gateways and a reporter. Each answer is held against the OpenAPI document. */
@@ -66,7 +67,7 @@ final class ServedBroker implements AutoCloseable
         }
     }
 
-    ServedBroker(final Path directory) throws IOException
+    ServedBroker(final Path directory, final Consumer<ServerSettings> change) throws IOException
     {
         sandbox.list(Market.of("AAPL").mid("320.00").spread("0.02").depth(500));
         sandbox.list(Market.of("BTC/USDT").mid("60000.00").spread("2.00").depth(5));
@@ -86,9 +87,9 @@ final class ServedBroker implements AutoCloseable
         settings.staffSecret = STAFF_SECRET;
         settings.proxies = Set.of("127.0.0.1");
         settings.passwordIterations = 1;
-        settings.requestsPerSecond = 1_000;
         settings.reconciliationPatience = Duration.ZERO;
         settings.clock = sandbox.clock().withZone(ZoneOffset.UTC);
+        change.accept(settings);
         server = BrokerServer.start(settings);
         eventually(server.broker()::isReady);
     }
@@ -131,7 +132,11 @@ final class ServedBroker implements AutoCloseable
 
     void awaitStatus(final String token, final long orderId, final String status)
     {
-        eventually(() -> status.equals(get(token, "/v1/orders/" + orderId).get("status").asText()));
+        // The clock stands, so asking by REST again and again would use up the customer's requests.
+        eventually(() -> server.broker().database()
+            .read(sql -> sql.list(String.class, "SELECT status FROM orders WHERE order_id = ?", orderId))
+            .contains(status));
+        assertEquals(status, get(token, "/v1/orders/" + orderId).get("status").asText());
     }
 
     JsonNode get(final String token, final String target)

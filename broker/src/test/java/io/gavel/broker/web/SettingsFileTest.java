@@ -75,6 +75,7 @@ class SettingsFileTest
         prot=1                          | prot: unknown key
         EAST.account=1                  | EAST.account: unknown key
         port=65536                      | port: expected a whole number from 0 to 65535
+        venues="HOME"                   | venues: write the value without quotes
         HOME.account=                   | HOME.account: a value is missing
         HOME.api.key=key                | HOME.gateway: a value is missing
         HOME.market.data=localhost:8080 | HOME.market.data: expected http

@@ -3,6 +3,7 @@ package io.gavel.ops.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.Run;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueContext;
@@ -334,6 +335,27 @@ class DemoTest
             final JsonNode rows = json("report", "surveillance", "--from", "yesterday", "--of", maker).path("rows");
             assertEquals(List.of("info"), rows.findValuesAsText("level").stream().distinct().toList(), rows::toString);
         }
+    }
+
+    @Test
+    @Order(6)
+    void shouldPrintTheLogonOfABrokersCustomer() throws Exception
+    {
+        demo.startBroker();
+        final String[] printed = demo.describeBroker().split("\\s+");
+        final URI api = URI.create(printed[2] + "/v1/");
+
+        final String token = send(HttpRequest.newBuilder(api.resolve("session")).POST(HttpRequest.BodyPublishers
+            .ofString("{\"name\":\"" + printed[4] + "\",\"password\":\"" + printed[6] + "\"}"))).get("token").asText();
+
+        assertEquals(List.of("100", "100000"), send(HttpRequest.newBuilder(api.resolve("balances"))
+            .header("Authorization", "Bearer " + token)).findValuesAsText("available"));
+    }
+
+    private static JsonNode send(final HttpRequest.Builder request) throws Exception
+    {
+        return Output.JSON.readTree(
+            HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString()).body());
     }
 
     private static ClientScript script(final String name) throws Exception
