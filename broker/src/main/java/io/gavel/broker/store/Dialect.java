@@ -65,7 +65,9 @@ final class Dialect implements AutoCloseable
             Map.of("journal_mode", "WAL", "synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
                 "jdbc.get_generated_keys", "false") :
             // The server ends the session of an instance that hangs, which frees its locks. Every query has an index.
+            // An error's detail would bring rows into the log.
             Map.of("ApplicationName", "gavel-broker", "reWriteBatchedInserts", "true", "socketTimeout", "60",
+                "logServerErrorDetail", "false",
                 "options", "-c idle_in_transaction_session_timeout=10s -c enable_seqscan=off -c jit=off"));
         return new Sql(wrapper.apply(driver.connect(url, properties)));
     }
