@@ -6,6 +6,7 @@ import io.gavel.broker.Customer;
 import io.gavel.broker.Router;
 import io.gavel.broker.route.SmartRouter;
 import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.agrona.CloseHelper;
 /** A broker with all around it: its router, REST, the page and the daily reconciliation. */
 public final class BrokerServer implements AutoCloseable
 {
+    private ServerSocketChannel port;
     private SmartRouter router;
     private Broker broker;
     private Logons logons;
@@ -52,6 +54,8 @@ public final class BrokerServer implements AutoCloseable
 
     private void open(final ServerSettings settings) throws IOException
     {
+        // The port comes first: a start that fails must not take the venues' sessions from a broker that runs.
+        port = WebServer.bind(settings);
         router = settings.marketData.isEmpty() ? null : new SmartRouter(settings.marketData, System::nanoTime);
         broker = Broker.start(new BrokerSettings(
             settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock));
@@ -61,7 +65,7 @@ public final class BrokerServer implements AutoCloseable
             new PublicRoutes(broker, settings.marketData.get(settings.venues.get(0).name())).routes(),
             new CustomerRoutes(broker, logons).routes(),
             new StaffRoutes(broker, logons, reconciler).routes()).flatMap(List::stream).toList();
-        web = new WebServer(settings, logons, routes);
+        web = new WebServer(settings, port, logons, routes);
     }
 
     /** Where it listens, without a slash at the end. */
@@ -103,7 +107,7 @@ public final class BrokerServer implements AutoCloseable
         if (!isClosed)
         {
             isClosed = true;
-            CloseHelper.closeAll(web, reconciler, logons, broker, router);
+            CloseHelper.closeAll(web, port, reconciler, logons, broker, router);
         }
     }
 }

@@ -93,6 +93,10 @@ public final class SettingsFile
     private BrokerSettings.Venue venue(final String name) throws IOException
     {
         final String members = text(name + ".members");
+        if (!Stream.of(members.split(",")).allMatch(member -> member.strip().matches("\\S+:[0-9]{1,5}")))
+        {
+            throw wrong(name + ".members", "expected HOST:PORT or tls://HOST:PORT, with commas between them");
+        }
         final String participant = text(name + ".participant");
         final String password = secret(name + ".password.file");
         final Path trust = has(name + ".trust") ? path(name + ".trust") : null;

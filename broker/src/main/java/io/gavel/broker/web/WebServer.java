@@ -9,9 +9,12 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.HttpStatus;
-import io.javalin.util.JavalinException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -51,7 +54,8 @@ final class WebServer implements AutoCloseable
     private final Throttle requests;
     private final Javalin server;
 
-    WebServer(final ServerSettings settings, final Logons logons, final List<Route> routes) throws IOException
+    WebServer(
+        final ServerSettings settings, final ServerSocketChannel port, final Logons logons, final List<Route> routes)
     {
         this.settings = settings;
         this.logons = logons;
@@ -61,19 +65,27 @@ final class WebServer implements AutoCloseable
         server = Javalin.create(config ->
         {
             configure(config);
+            config.jetty.addConnector((jetty, http) -> connector(jetty, http, port));
             addFile(config, "/", "index.html", "text/html; charset=utf-8");
             addFile(config, "/page.css", "page.css", "text/css");
             addFile(config, "/page.js", "page.js", "text/javascript");
             addFile(config, "/v1/openapi.json", "openapi.json", JSON);
             routes.forEach(route ->
                 config.routes.addHttpHandler(route.method(), route.path(), context -> serve(route, context)));
-        });
+        }).start();
+    }
+
+    /** Takes the port. Clients wait there until a server is made for it. */
+    static ServerSocketChannel bind(final ServerSettings settings) throws IOException
+    {
+        final ServerSocketChannel port = ServerSocketChannel.open();
         try
         {
-            server.start();
+            return port.bind(new InetSocketAddress(InetAddress.getByName(settings.host), settings.port), BACKLOG);
         }
-        catch (final JavalinException e)
+        catch (final IOException e)
         {
+            port.close();
             throw new IOException("cannot serve on " + settings.host + ":" + settings.port +
                 ": choose another port or host, or end the process that has it", e);
         }
@@ -89,7 +101,6 @@ final class WebServer implements AutoCloseable
         threads.setName("broker-http");
         threads.setReservedThreads(0);
         config.jetty.threadPool = threads;
-        config.jetty.addConnector(this::connector);
         // A request gets a thread once its body is there, so no thread waits for a slow client.
         config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
             new EagerContentHandler.RetainedContentLoaderFactory(BODY_BYTES_MAX, 0, true))));
@@ -98,7 +109,7 @@ final class WebServer implements AutoCloseable
         config.routes.exception(Exception.class, WebServer::refuse);
     }
 
-    private ServerConnector connector(final Server jetty, final HttpConfiguration http)
+    private ServerConnector connector(final Server jetty, final HttpConfiguration http, final ServerSocketChannel port)
     {
         http.setSendServerVersion(false);
         SslContextFactory.Server tls = null;
@@ -109,9 +120,14 @@ final class WebServer implements AutoCloseable
             http.addCustomizer(new SecureRequestCustomizer(false));
         }
         final ServerConnector connector = new ServerConnector(jetty, tls, new HttpConnectionFactory(http));
-        connector.setHost(settings.host);
-        connector.setPort(settings.port);
-        connector.setAcceptQueueSize(BACKLOG);
+        try
+        {
+            connector.open(port);
+        }
+        catch (final IOException e)
+        {
+            throw new UncheckedIOException(e);
+        }
         connector.setIdleTimeout(IDLE_TIMEOUT_MS);
         jetty.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, connector));
         return connector;

@@ -3,6 +3,7 @@ package io.gavel.broker.web;
 import static io.gavel.broker.web.ServedBroker.OPEN_API;
 import static io.gavel.broker.web.ServedBroker.STAFF_SECRET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,8 @@ import io.gavel.broker.BrokerSettings;
 import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.Trader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -76,6 +79,7 @@ class SettingsFileTest
         EAST.account=1                  | EAST.account: unknown key
         port=65536                      | port: expected a whole number from 0 to 65535
         venues="HOME"                   | venues: write the value without quotes
+        HOME.members=host               | HOME.members: expected HOST:PORT
         HOME.account=                   | HOME.account: a value is missing
         HOME.api.key=key                | HOME.gateway: a value is missing
         HOME.market.data=localhost:8080 | HOME.market.data: expected http
@@ -88,6 +92,18 @@ class SettingsFileTest
         final String refusal = assertThrows(IllegalArgumentException.class, () -> read(SETTINGS + line)).getMessage();
 
         assertTrue(refusal.contains("broker.properties: " + message), refusal);
+    }
+
+    @Test
+    void shouldTouchNothingWhereThePortIsTaken() throws IOException
+    {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1")))
+        {
+            final ServerSettings settings = read(SETTINGS + "port=" + taken.getLocalPort());
+
+            assertThrows(IOException.class, () -> BrokerServer.start(settings));
+            assertFalse(Files.exists(directory.resolve("broker.db")));
+        }
     }
 
     @Test
