@@ -1,5 +1,6 @@
 package io.gavel.broker.maker;
 
+import io.gavel.schema.ExecType;
 import io.gavel.venue.Listing;
 import org.agrona.CloseHelper;
 
@@ -136,7 +137,10 @@ final class Audit implements AutoCloseable
         {
             throw new UncheckedIOException(e);
         }
-        lastReason = row.reason == null ? lastReason : row.reason;
+        if (row.reason instanceof Checks.Refusal || row.outcome == ExecType.REJECTED)
+        {
+            lastReason = row.reason;
+        }
         if (row.event == Row.Event.MARK)
         {
             chart.add(row.timeNs, row.profitMinor, row.inventoryLots);

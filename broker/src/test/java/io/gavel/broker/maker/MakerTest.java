@@ -1,6 +1,7 @@
 package io.gavel.broker.maker;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.client.FeeRates;
 import io.gavel.client.NewOrder;
 import io.gavel.itch.receiver.ItchReceiver;
 import io.gavel.sandbox.Market;
@@ -123,6 +124,8 @@ class MakerTest
     @Test
     void shouldLeanAgainstItsInventoryAndCountWhatTheVenueBooks() throws IOException
     {
+        sandbox.operator().ledger().setFeeAccount(sandbox.trader("fees").accountId()).join();
+        sandbox.operator().ledger().setFees(new FeeRates(alice.participantId(), 0, 10, 10, 0)).join();
         start(new AvellanedaStoikov(0.01, 2, 1.5, Duration.ofSeconds(100), 10));
         assertEquals(List.of("BUY 10 at 319.97", "SELL 10 at 320.03"), quotes());
 
@@ -132,9 +135,9 @@ class MakerTest
         assertEquals(List.of("BUY 10 at 319.93", "SELL 10 at 319.99"), quotes());
         assertEquals(10, maker.inventory().intValue());
         assertEquals(0, alice.balance("USD").add(new BigDecimal(3_200 - 1_000_000)).compareTo(maker.profit()));
-        assertEquals(List.of("BUY 319.97 10 10 0.30000000"),
+        assertEquals(List.of("BUY 319.97 10 10 0.26800300"),
             rows("FILL", "side", "price", "quantity", "inventory", "profit"));
-        assertTrue(Files.readString(maker.chartFile()).contains("AAPL: profit 0.3 USD, inventory 10"));
+        assertTrue(Files.readString(maker.chartFile()).contains("AAPL: profit 0.268003 USD, inventory 10"));
     }
 
     @Test

@@ -86,7 +86,7 @@ public final class Examples
         itch listen
         itch listen AAPL --book --for 10s
         itch listen --lines 239.1.1.1:31000,239.1.1.2:31000 --interface eth0
-        maker AAPL --for 60s
+        maker AAPL --lots 1 --for 60s
         maker AAPL --lots 5 --max-position 50 --max-loss 200 --timer 1s
         order new AAPL buy 100 320.14
         order new AAPL sell 100 320.14 --tif GTC --post-only REJECT
