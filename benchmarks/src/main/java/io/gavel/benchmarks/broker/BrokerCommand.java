@@ -57,7 +57,7 @@ public final class BrokerCommand extends Benchmark
         description = "How many of them trade, at most (default: ${DEFAULT-VALUE}).")
     private int active;
 
-    @Option(names = "--connections", defaultValue = "512", paramLabel = "COUNT",
+    @Option(names = "--connections", defaultValue = "256", paramLabel = "COUNT",
         description = "HTTP connections, each with one order under way (default: ${DEFAULT-VALUE}).")
     private int connections;
 
