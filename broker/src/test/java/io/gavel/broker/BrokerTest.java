@@ -153,7 +153,7 @@ class BrokerTest
         final Order late = firm.rest(alice, Firm.limit(Side.BUY, 10, "100"));
         broker.cancel(alice, "d", late.orderId()).join();
         firm.await(late, Order.Status.FILLED);
-        assertEquals(List.of("Your order to buy has ended with 10 AAPL unfilled: REQUESTED",
+        assertEquals(List.of("Your order to buy has ended with 10 AAPL unfilled: requested",
             "Bought 10 AAPL at 100 USD, fee 0.333"), firm.notified(alice));
     }
 
@@ -220,7 +220,7 @@ class BrokerTest
 
         assertEquals("INSUFFICIENT_FUNDS", firm.await(uncovered, Order.Status.CANCELED).reason());
         assertEquals("USD 10000", firm.balances(alice));
-        assertEquals("customer 1 owes 4 AAPL after a BUST, which the house has advanced", firm.incidents());
+        assertEquals("customer 1 owes 4 AAPL after a bust, which the house has advanced", firm.incidents());
     }
 
     @Test

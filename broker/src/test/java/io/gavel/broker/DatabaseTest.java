@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -58,6 +59,22 @@ class DatabaseTest
     }
 
     @Test
+    void shouldBeginANewTermWhereCommitsAreLost() throws SQLException
+    {
+        try (Database database = open(); Connection connection = DriverManager.getConnection(Firm.sqlite(directory));
+            Statement statement = connection.createStatement())
+        {
+            database.write(sql -> note(sql, 1)).join();
+            final long term = database.term();
+
+            statement.execute("UPDATE broker SET version = 0");
+
+            Firm.until(() -> database.term() > term);
+            Firm.refused(RefusedException.Code.UNAVAILABLE, database.writeAsLeader(term, sql -> note(sql, 2)));
+        }
+    }
+
+    @Test
     void shouldRefuseAtOnceBeyondItsQueueAndAfterClosing()
     {
         final Database database = open();
@@ -79,6 +96,8 @@ class DatabaseTest
     {
         try (Database database = open())
         {
+            assertEquals(PosixFilePermissions.fromString("rw-------"),
+                Files.getPosixFilePermissions(directory.resolve("broker.db")));
             assertRefusal("several instances need PostgreSQL");
             database.write(sql -> sql.update("UPDATE broker SET format = ?", Database.FORMAT + 1)).join();
         }

@@ -7,6 +7,7 @@ import io.gavel.broker.RefusedException;
 import io.gavel.broker.store.Rows;
 
 import java.math.BigDecimal;
+import java.util.Locale;
 
 import static java.math.BigDecimal.ZERO;
 
@@ -80,7 +81,8 @@ public final class Ledger
             if (lacking.signum() > 0)
             {
                 post(new Cause(Entry.Kind.SHORTFALL, Balance.HOUSE, cause.orderId, 0), account, asset, lacking);
-                final String debt = Books.text(lacking) + " " + asset + " after a " + cause.kind;
+                final String debt = Books.text(lacking) + " " + asset + " after a " +
+                    cause.kind.name().toLowerCase(Locale.ROOT);
                 books.notify(account, Notification.Kind.SHORTFALL, cause.orderId, "You owe us " + debt);
                 books.incident("customer " + account + " owes " + debt + ", which the house has advanced");
             }

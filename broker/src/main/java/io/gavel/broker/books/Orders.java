@@ -15,6 +15,7 @@ import io.gavel.schema.TimeInForce;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Locale;
 
 import static java.math.BigDecimal.ZERO;
 
@@ -122,7 +123,7 @@ public final class Orders
         final String rest = Books.text(order.unrouted()) + " " + order.terms().symbol();
         books.notify(order.customerId(), Notification.Kind.valueOf(status.name()), order.orderId(),
             "Your order to " + (order.terms().side() == Side.BUY ? "buy" : "sell") + " has ended with " + rest +
-            " unfilled: " + reason);
+            " unfilled: " + (reason.matches("[A-Z_]+") ? reason.toLowerCase(Locale.ROOT).replace('_', ' ') : reason));
         return store(order.with(status, reason).wakingAt(null));
     }
 

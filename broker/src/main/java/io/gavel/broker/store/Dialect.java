@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -151,6 +154,7 @@ final class Dialect implements AutoCloseable
         {
             throw new IllegalStateException("expected a file's name after " + SQLITE);
         }
+        createPrivately(Path.of(file));
         try
         {
             fileLock = DriverManager.getConnection(url + ".lock?busy_timeout=0&journal_mode=OFF");
@@ -163,6 +167,23 @@ final class Dialect implements AutoCloseable
         {
             throw e.getErrorCode() != SQLITE_BUSY ? e :
                 new SQLException("another broker uses " + file + ": several instances need PostgreSQL", e);
+        }
+    }
+
+    // It will hold the hashes of passwords. SQLite gives the files beside it the same permissions.
+    private static void createPrivately(final Path file) throws SQLException
+    {
+        try
+        {
+            if (Files.notExists(file) && file.getFileSystem().supportedFileAttributeViews().contains("posix"))
+            {
+                Files.createFile(
+                    file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
+        }
+        catch (final IOException e)
+        {
+            throw new SQLException("can't create " + file + ": expected a directory that may be written", e);
         }
     }
 
