@@ -14,29 +14,25 @@ final class Faults implements UnaryOperator<Connection>
     private volatile boolean isCommitted;
     private volatile boolean isFatal;
     private volatile boolean isDead;
+    private volatile boolean hasStruck;
 
     /** After a fatal fault no commit succeeds, as if the process had died in that one. */
     void strikeAt(final int commit, final boolean afterCommit, final boolean fatal)
     {
         isCommitted = afterCommit;
         isFatal = fatal;
+        hasStruck = false;
         commitsLeft.set(commit);
     }
 
     boolean hasStruck()
     {
-        return commitsLeft.get() <= 0;
+        return hasStruck;
     }
 
     boolean isDead()
     {
         return isDead;
-    }
-
-    void heal()
-    {
-        commitsLeft.set(-1);
-        isDead = false;
     }
 
     @Override
@@ -70,6 +66,7 @@ final class Faults implements UnaryOperator<Connection>
         if (isDue || isDead)
         {
             isDead = isFatal;
+            hasStruck = true;
             throw new SQLException("the test broke the connection", "08006");
         }
     }
