@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -161,6 +162,27 @@ class RecoveryTest
         firm.launch(UnaryOperator.identity());
 
         Firm.until(() -> firm.incidents().contains("the database may be an older copy"));
+    }
+
+    @Test
+    void shouldRefuseOrdersWhileTooManyWaitForAVenue()
+    {
+        firm.broker.close();
+        try (Database database = new Database(Firm.sqlite(directory), UnaryOperator.identity()))
+        {
+            final Supplier<CompletableFuture<Order>> place = () -> database.write(sql ->
+                new Requests(new Books(sql, firm.settings())).place(alice, firm.key(), Firm.limit(Side.BUY, 1, "1")));
+            place.get().join();
+            place.get().join();
+
+            // This stands for the orders in between. A failed statement makes the writer forget its rows.
+            database.write(sql -> sql.update("UPDATE orders SET order_id = 131071 WHERE order_id = 2")).join();
+            database.write(sql -> sql.update("INSERT INTO broker VALUES (NULL, '', 0, '')")).exceptionally(e -> 0)
+                .join();
+
+            assertEquals(131_072, place.get().join().orderId());
+            Firm.refused(RefusedException.Code.UNAVAILABLE, place.get());
+        }
     }
 
     /** Lets a broker die in the commit that stores an order's child, which is done. */

@@ -26,6 +26,9 @@ public final class Orders
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final BigDecimal MARKET_BAND = new BigDecimal("0.05");
+    // About a minute's work. More would only expire.
+    private static final int BACKLOG_MAX = 131_072;
+    private static final int BACKLOG_CHECKED_EVERY = 64;
     private static final Duration WORKING_MAX = Duration.ofDays(1);
     private static final String IS_OPEN = "status IN ('OPEN', 'CANCELING')";
 
@@ -49,6 +52,7 @@ public final class Orders
         books.ledger.requireAvailable(customerId, hold.asset(), hold.of(terms.quantity()));
 
         final Rows<Order> rows = books.sql.rows(Books.ORDERS);
+        requireRoom(rows);
         final Order order = new Order(
             rows.nextId(), customerId, books.now, terms, hold, Order.Progress.NONE, Order.Status.OPEN, "", books.now);
         books.ledger.hold(customerId, hold.asset(), order.held());
@@ -216,6 +220,17 @@ public final class Orders
             return last.subtract(band).max(instrument.floor()).max(instrument.tick());
         }
         return instrument.ceiling().signum() > 0 ? last.add(band).min(instrument.ceiling()) : last.add(band);
+    }
+
+    // Orders are routed as they came, so an old one that was never routed tells of all those behind it.
+    private static void requireRoom(final Rows<Order> rows)
+    {
+        if (rows.lastId() % BACKLOG_CHECKED_EVERY == 0 &&
+            rows.find(rows.lastId() - BACKLOG_MAX + 1).filter(old -> old.placedAt().equals(old.wakeAt())).isPresent())
+        {
+            throw new RefusedException(
+                RefusedException.Code.UNAVAILABLE, "too many orders wait for a venue: repeat the request later");
+        }
     }
 
     private void requireTime(final OrderRequest terms)

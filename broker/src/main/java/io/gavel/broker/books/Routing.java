@@ -24,7 +24,7 @@ import static java.math.BigDecimal.ZERO;
 public final class Routing
 {
     /** Orders of one call. */
-    public static final int BATCH = 256;
+    public static final int BATCH = 1024;
 
     private static final int CHILDREN_MAX = 10_000;
     private static final Duration RETRY = Duration.ofSeconds(1);

@@ -75,12 +75,19 @@ public final class Rows<R extends Record>
     /** The id for a new row, where the key is one number. Writers take turns, so ids ascend in the order of commits. */
     public long nextId()
     {
+        lastId = lastId() + 1;
+        return lastId;
+    }
+
+    /** The highest id so far; 0 in an empty table. */
+    public long lastId()
+    {
         if (lastId < 0)
         {
             lastId = sql.select(Long.class, "SELECT MAX(" + table.keyColumns.get(0) + ") FROM " + table.name, List.of())
                 .get(0);
         }
-        return ++lastId;
+        return lastId;
     }
 
     void flush()

@@ -33,9 +33,10 @@ import java.util.function.Function;
 final class Session
 {
     private static final String MISMATCH = "its balances differ from the ledger's";
-    private static final int REPORTS_MAX = 2048;
-    // So few that the reports which a crash leaves unbooked mostly fit the 1,024 that the venue keeps.
-    private static final int UNANSWERED_MAX = 256;
+    private static final int REPORTS_MAX = 8192;
+    private static final int WINDOW = 1024;
+    // Without a gateway, the reports that a crash leaves unbooked must fit the 1,024 that the venue keeps.
+    private static final int SMALL_WINDOW = 256;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long CANCEL_AGAIN_NS = TimeUnit.SECONDS.toNanos(2);
@@ -47,6 +48,7 @@ final class Session
     private final Link link;
     private final ClientOrderIds ids;
     private final GatewayClient gateway;
+    private final int window;
     private final Map<Long, Long> cancelSentNs = new HashMap<>();
     // Invariant: each child of this venue up to this id has been answered, or sent over this link.
     private long sentChildId;
@@ -71,6 +73,7 @@ final class Session
         this.link = link;
         this.ids = ids;
         gateway = venue.gateway() == null ? null : new GatewayClient(venue.gateway(), Clock.systemUTC());
+        window = gateway == null ? SMALL_WINDOW : WINDOW;
     }
 
     void run()
@@ -145,7 +148,7 @@ final class Session
     {
         final List<Execution> reports = link.drain(REPORTS_MAX);
         final boolean hasOpened = dealer.setObstacle(venue, obstacle) && obstacle == null;
-        final int room = obstacle == null ? Math.max(0, UNANSWERED_MAX - link.unanswered()) : 0;
+        final int room = obstacle == null ? Math.max(0, window - link.unanswered()) : 0;
         final Work work = write(books ->
         {
             final Executions executions = new Executions(books, venue);
@@ -155,7 +158,9 @@ final class Session
             {
                 routing.wakeWaiting();
             }
-            final int routed = routing.routeDue();
+            // While stored children fill the window, no more are made.
+            final boolean isBehind = obstacle == null && executions.working(sentChildId, room).size() == room;
+            final int routed = isBehind ? 0 : routing.routeDue();
             return new Work(executions.working(sentChildId, room).stream()
                 .map(child -> new Outgoing(child, executions.parent(child))).toList(), executions.canceling(), routed);
         });
@@ -184,7 +189,7 @@ final class Session
         cancelSentNs.values().removeIf(sentNs -> nowNs - sentNs > CANCEL_AGAIN_NS);
         for (final long childId : childIds)
         {
-            if (childId <= sentChildId && link.isConnected() && link.unanswered() < 2 * UNANSWERED_MAX &&
+            if (childId <= sentChildId && link.isConnected() && link.unanswered() < 2 * window &&
                 cancelSentNs.putIfAbsent(childId, nowNs) == null)
             {
                 link.cancel(childId);
