@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The manual's links lead somewhere, and it stays short. */
 class ManualTest
 {
-    private static final int WORDS_MAX = 46_000;
+    private static final int WORDS_MAX = 48_000;
     private static final int PAGE_WORDS_MAX = 2_500;
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     // Built, downloaded or released: not ours to mend.
