@@ -8,19 +8,23 @@ import io.gavel.broker.BrokerSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
-/** Compares the books with each venue's statement once in each UTC day, and stores what it finds. */
+/** Once in each UTC day, compares the omnibus accounts with the statements and the customers. Stores what it finds. */
 final class Reconciler implements AutoCloseable
 {
     private static final System.Logger LOGGER = System.getLogger(Reconciler.class.getName());
     private static final Duration RETRY = Duration.ofHours(1);
     private static final int LOOKS = 5;
+    // The trial balance is stored like a venue's run, under a name that no venue can have.
+    private static final String CUSTOMERS = "(customers)";
 
     private final ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "broker-reconciler"));
@@ -39,7 +43,7 @@ final class Reconciler implements AutoCloseable
     {
     }
 
-    record Run(@JsonUnwrapped Head head, List<Statement.Break> breaks)
+    record Run(@JsonUnwrapped Head head, List<Break> breaks)
     {
     }
 
@@ -55,8 +59,7 @@ final class Reconciler implements AutoCloseable
     {
         if (requested.isDone())
         {
-            requested =
-                CompletableFuture.supplyAsync(() -> settings.venues.stream().map(this::reconcile).toList(), thread);
+            requested = CompletableFuture.supplyAsync(() -> reconcile(name -> true), thread);
         }
         return requested;
     }
@@ -65,25 +68,37 @@ final class Reconciler implements AutoCloseable
     {
         try
         {
-            settings.venues.stream().filter(venue -> broker.isLeader() && isDue(venue)).forEach(this::reconcile);
+            reconcile(name -> broker.isLeader() && isDue(name));
         }
         catch (final RuntimeException e)
         {
-            LOGGER.log(System.Logger.Level.WARNING, "can't store a reconciliation, and will try again: " + e);
+            LOGGER.log(System.Logger.Level.WARNING, "can't finish a reconciliation, and will try again: " + e);
         }
     }
 
-    private boolean isDue(final BrokerSettings.Venue venue)
+    private boolean isDue(final String name)
     {
         final Instant now = settings.clock.instant();
         final Optional<Head> last = broker.database().read(sql -> sql.first(Head.class,
             "SELECT * FROM reconciliations WHERE venue = ? AND run_at >= ? ORDER BY run_id DESC LIMIT 1",
-            venue.name(), now.truncatedTo(ChronoUnit.DAYS)));
-        return last.map(run ->
-            run.outcome == Outcome.FAILED && venue.gateway() != null && now.isAfter(run.time.plus(RETRY))).orElse(true);
+            name, now.truncatedTo(ChronoUnit.DAYS)));
+        return last.map(run -> run.outcome == Outcome.FAILED && now.isAfter(run.time.plus(RETRY))).orElse(true);
     }
 
-    private Run reconcile(final BrokerSettings.Venue venue)
+    private List<Run> reconcile(final Predicate<String> isWanted)
+    {
+        final List<Run> runs = new ArrayList<>();
+        settings.venues.stream().filter(venue -> isWanted.test(venue.name())).map(this::compare).forEach(runs::add);
+        if (isWanted.test(CUSTOMERS))
+        {
+            final List<Break> breaks = TrialBalance.breaks(broker.database());
+            runs.add(store(CUSTOMERS, breaks.isEmpty() ? Outcome.AGREED : Outcome.BREAKS,
+                "the sums of customers and house against those of the omnibus accounts", breaks));
+        }
+        return runs;
+    }
+
+    private Run compare(final BrokerSettings.Venue venue)
     {
         try
         {
@@ -91,11 +106,17 @@ final class Reconciler implements AutoCloseable
             for (int look = 1; true; look++)
             {
                 final Statement statement = Statement.fetch(venue);
-                final List<Statement.Break> breaks = lastingBreaks(statement, venue.name());
-                if (breaks.isEmpty() || look == LOOKS)
+                final List<Break> breaks = lastingBreaks(statement, venue.name());
+                final String detail = statement.closing().size() + " balances of the statement of " + statement.day();
+                if (breaks.isEmpty())
                 {
-                    return store(venue.name(), breaks.isEmpty() ? Outcome.AGREED : Outcome.BREAKS,
-                        statement.closing().size() + " balances of the statement of " + statement.day(), breaks);
+                    return store(venue.name(), Outcome.AGREED, detail, breaks);
+                }
+                if (look == LOOKS)
+                {
+                    final Optional<String> doubt = doubt(statement, venue.name());
+                    return store(
+                        venue.name(), doubt.isEmpty() ? Outcome.BREAKS : Outcome.FAILED, doubt.orElse(detail), breaks);
                 }
             }
         }
@@ -110,7 +131,19 @@ final class Reconciler implements AutoCloseable
         }
     }
 
-    private List<Statement.Break> lastingBreaks(final Statement statement, final String venue)
+    /** Why balances that differ may be those of different moments. */
+    private Optional<String> doubt(final Statement statement, final String venue)
+    {
+        final String state = broker.venueStates().get(venue);
+        if (broker.isLeader() && !"trading".equals(state))
+        {
+            return Optional.of("the books may be behind the venue: " + state);
+        }
+        return statement.eventSeq().isPresent() ? Optional.empty() :
+            Optional.of("the venue's reporter may be behind: it has no event after the end of " + statement.day());
+    }
+
+    private List<Break> lastingBreaks(final Statement statement, final String venue)
         throws InterruptedException
     {
         if (statement.breaks(broker.database(), venue, settings.clock.instant()).isEmpty())
@@ -122,7 +155,7 @@ final class Reconciler implements AutoCloseable
     }
 
     private Run store(
-        final String venue, final Outcome outcome, final String detail, final List<Statement.Break> breaks)
+        final String venue, final Outcome outcome, final String detail, final List<Break> breaks)
     {
         LOGGER.log(outcome == Outcome.AGREED ? System.Logger.Level.INFO : System.Logger.Level.ERROR,
             "reconciliation with " + venue + ": " + outcome + ", " + detail + (breaks.isEmpty() ? "" : ": " + breaks));
@@ -143,7 +176,7 @@ final class Reconciler implements AutoCloseable
         return broker.database().read(sql -> sql
             .list(Head.class, "SELECT * FROM reconciliations WHERE run_id < ? ORDER BY run_id DESC LIMIT ?",
                 beforeId, limit)
-            .stream().map(head -> new Run(head, sql.list(Statement.Break.class,
+            .stream().map(head -> new Run(head, sql.list(Break.class,
                 "SELECT asset, books, statement FROM breaks WHERE run_id = ? ORDER BY asset", head.runId)))
             .toList());
     }

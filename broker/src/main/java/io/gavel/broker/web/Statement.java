@@ -4,34 +4,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.store.Database;
 import io.gavel.broker.venue.GatewayClient;
+import io.gavel.venue.Epochs;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A venue's statement of the omnibus account, for its current day.
+ * The closing balances of a venue's statement of the omnibus account, for its current day. They come from the report
+ * {@code holders}, as a broker's movements of a day are more than a gateway sends.
  *
- * @param lastEventId of its last movement; the largest of all ids where it has none.
- * @param closing     the balances after that, by asset.
+ * @param eventSeq the venue's last event that they include. A day that has just been closed does not tell it.
  */
-record Statement(String day, long lastEventId, Map<String, BigDecimal> closing)
+record Statement(String day, OptionalLong eventSeq, Map<String, BigDecimal> closing)
 {
-    // A younger entry may still be on its way into the statement.
+    private static final Pattern REACHED = Pattern.compile("The ledger has events up to ([0-9]+),");
     private static final Duration LAG_MAX = Duration.ofMinutes(1);
-
-    /** An asset of which the books expect another balance than the statement has. */
-    record Break(String asset, BigDecimal books, BigDecimal statement)
-    {
-    }
-
-    private record Amount(boolean isBalance, String asset, BigDecimal amount)
-    {
-    }
 
     static Statement fetch(final BrokerSettings.Venue venue)
     {
@@ -41,48 +35,39 @@ record Statement(String day, long lastEventId, Map<String, BigDecimal> closing)
         }
         // Signatures follow the real time, whatever the venue's clock says.
         final JsonNode report = new GatewayClient(venue.gateway(), Clock.systemUTC())
-            .get("/v1/reports/statement", "format=json&day=today&account=" + venue.accountId());
-        final Map<String, BigDecimal> closing = new TreeMap<>();
-        long lastEventId = Long.MAX_VALUE;
-        for (final JsonNode row : report.required("rows"))
-        {
-            if (row.hasNonNull("event_id"))
-            {
-                lastEventId = Long.parseLong(row.get("event_id").asText());
-            }
-            else if ("closing".equalsIgnoreCase(row.path("kind").asText()))
-            {
-                closing.put(row.required("asset").asText(), new BigDecimal(row.required("balance").asText()));
-            }
-        }
-        return new Statement(report.required("period").asText(), lastEventId, closing);
+            .get("/v1/reports/holders", "format=json&day=today&account=" + venue.accountId());
+        final Map<String, BigDecimal> closing = new HashMap<>();
+        report.required("rows").forEach(
+            row -> closing.put(row.required("asset").asText(), new BigDecimal(row.required("balance").asText())));
+        final Matcher reached = REACHED.matcher(report.required("notes").toString());
+        return new Statement(report.required("period").asText(),
+            reached.find() ? OptionalLong.of(Long.parseLong(reached.group(1))) : OptionalLong.empty(), closing);
     }
 
-    /** Compares while trading goes on: the books agree as they stand, or as they stood at the last movement. */
+    /**
+     * Compares with the books as they stood at the statement's last event, so trading may go on.
+     *
+     * @throws IllegalStateException where the statement is too old to tell anything.
+     */
     List<Break> breaks(final Database database, final String venue, final Instant now)
     {
-        // One query, so that both parts are of one moment.
-        final List<Amount> amounts = database.read(sql -> sql.list(Amount.class, """
-            SELECT 1, asset, balance FROM venues JOIN balances ON account = omnibus WHERE name = ?
-            UNION ALL
-            SELECT 0, asset, amount FROM venues JOIN entries ON contra = omnibus
-            WHERE name = ? AND entries.exec_id > ? AND booked_at > ?""",
-            venue, venue, lastEventId, now.minus(LAG_MAX)));
-        final Map<String, BigDecimal> current = new TreeMap<>();
-        final Map<String, BigDecimal> earlier = new TreeMap<>();
-        for (final Amount each : amounts)
+        return database.read(sql ->
         {
-            current.merge(each.asset, each.isBalance ? each.amount : BigDecimal.ZERO, BigDecimal::add);
-            earlier.merge(each.asset, each.isBalance ? each.amount : each.amount.negate(), BigDecimal::add);
-        }
-        return breaks(current).isEmpty() ? List.of() : breaks(earlier);
-    }
-
-    private List<Break> breaks(final Map<String, BigDecimal> books)
-    {
-        return Stream.concat(books.keySet().stream(), closing.keySet().stream()).distinct().sorted()
-            .map(asset -> new Break(
-                asset, books.getOrDefault(asset, BigDecimal.ZERO), closing.getOrDefault(asset, BigDecimal.ZERO)))
-            .filter(each -> each.books.compareTo(each.statement) != 0).toList();
+            final int epoch = sql.first(Integer.class, "SELECT epoch FROM venues WHERE name = ?", venue)
+                .orElseThrow(() -> new IllegalStateException("the broker has not reached this venue yet"));
+            final long eventId = eventSeq.isPresent() ? Epochs.id(epoch, eventSeq.getAsLong()) : Long.MAX_VALUE;
+            sql.first(Instant.class, """
+                SELECT booked_at FROM entries WHERE contra = (SELECT omnibus FROM venues WHERE name = ?) AND exec_id > ?
+                ORDER BY exec_id LIMIT 1""", venue, eventId)
+                .filter(now.minus(LAG_MAX)::isAfter).ifPresent(since ->
+                {
+                    throw new IllegalStateException("the venue's reporter is behind: it lacks an event of " + since);
+                });
+            return Break.between(Amount.addUp(sql.list(Amount.class, """
+                SELECT 1, asset, balance FROM venues JOIN balances ON account = omnibus WHERE name = ?
+                UNION ALL
+                SELECT 0, asset, amount FROM venues JOIN entries ON contra = omnibus
+                WHERE name = ? AND entries.exec_id > ?""", venue, venue, eventId), new HashMap<>()), closing);
+        });
     }
 }

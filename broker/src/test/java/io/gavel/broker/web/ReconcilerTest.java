@@ -3,18 +3,24 @@ package io.gavel.broker.web;
 import static io.gavel.broker.web.ServedBroker.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.broker.Balance;
+import io.gavel.broker.Broker;
+import io.gavel.broker.BrokerSettings;
 import io.gavel.client.CorporateActionDesk;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,23 +51,48 @@ class ReconcilerTest
         awaitReporter();
         broker.server.reconciler().reconcileWhatIsDue();
         broker.server.reconciler().reconcileWhatIsDue();
-        assertEquals(List.of("AGREED"), runs().findValuesAsText("outcome"));
+        assertEquals(List.of("AGREED", "AGREED"), runs().findValuesAsText("outcome"));
 
-        final BigDecimal dollars = broker.omnibus.balance("USD");
-        final BigDecimal wrong = dollars.add(new BigDecimal("0.0001"));
+        // The session would mend a wrong balance. It does not see that a part of one is dated too late.
         broker.sandbox.clock().advance(Duration.ofDays(1));
-        final Statement statement = statement();
-        final Statement other = new Statement("today", statement.lastEventId(), Map.of("USD", wrong, "X", wrong));
-        assertEquals(List.of("AAPL", "BTC", "USD", "USDT", "X"),
-            breaks(other).stream().map(Statement.Break::asset).toList());
-
-        broker.server.broker().database().write(sql ->
-            sql.update("UPDATE balances SET balance = ? WHERE account < 0 AND asset = 'USD'", wrong)).join();
+        awaitReporter();
+        update("INSERT INTO entries VALUES (1000, ?, 'FEE', 0, -1, 'USD', '0.0001', '0', 0, 1000000)",
+            broker.settings.clock.instant());
         broker.server.reconciler().reconcileWhatIsDue();
 
-        assertEquals(List.of("BREAKS", "AGREED"), runs().findValuesAsText("outcome"));
-        assertEquals("[{\"asset\":\"USD\",\"books\":\"" + wrong + "\",\"statement\":\"" + dollars + "\"}]",
-            runs().at("/0/breaks").toString());
+        final BigDecimal dollars = broker.omnibus.balance("USD");
+        assertEquals(List.of("AGREED", "BREAKS", "AGREED", "AGREED"), runs().findValuesAsText("outcome"));
+        assertEquals(breakOf("USD", dollars.subtract(new BigDecimal("0.0001")), dollars), runs().at("/1/breaks"));
+    }
+
+    @Test
+    void shouldFindThatTheCustomersDoNotAddUp()
+    {
+        awaitReporter();
+        update("INSERT INTO balances VALUES (25000, 'USD', '0.0001', '0')");
+
+        final JsonNode runs = reconcile();
+
+        final BigDecimal dollars = broker.omnibus.balance("USD");
+        assertEquals(List.of("AGREED", "BREAKS"), runs.findValuesAsText("outcome"));
+        assertEquals(breakOf("USD", dollars.add(new BigDecimal("0.0001")), dollars), runs.at("/1/breaks"));
+    }
+
+    @Test
+    void shouldAddTheCustomersUpWhileTheirBalancesMove()
+    {
+        final Broker books = broker.server.broker();
+        final long customerId = books.customer("carol").orElseThrow().customerId();
+        update("INSERT INTO balances VALUES (250000, 'USD', '0', '0')");
+        final CompletableFuture<?> deposits = CompletableFuture.runAsync(() -> IntStream.range(0, 100)
+            .forEach(i -> books.deposit(customerId, "more" + i, "USD", BigDecimal.ONE).join()));
+
+        do
+        {
+            assertEquals(List.of(), TrialBalance.breaks(books.database()));
+        }
+        while (!deposits.isDone());
+        deposits.join();
     }
 
     @Test
@@ -76,26 +107,65 @@ class ReconcilerTest
         eventually(() -> broker.get(carol, "/v1/ledger").findValuesAsText("kind").contains("DIVIDEND"));
         awaitReporter();
 
-        assertEquals("AGREED", broker.staff("POST", "reconciliations", "").ok().at("/items/0/outcome").asText());
+        assertEquals(List.of("AGREED", "AGREED"), reconcile().findValuesAsText("outcome"));
 
         // The broker has passed it on by itself, so the staff's notice changes nothing.
         final JsonNode ledger = broker.get(carol, "/v1/ledger");
-        broker.staff("POST", "notices", "{'venue':'HOME','eventId':'" + statement().lastEventId() +
+        final long eventId = broker.server.broker().entries(Balance.HOUSE, Long.MAX_VALUE, 1).get(0).execId();
+        broker.staff("POST", "notices", "{'venue':'HOME','eventId':'" + eventId +
             "','asset':'AAPL','newShares':1,'oldShares':1,'cash':'1','cashAsset':'USD'}").ok();
         assertEquals(ledger, broker.get(carol, "/v1/ledger"));
     }
 
     @Test
-    void shouldLeaveOutWhatIsTooYoungForTheStatement()
+    void shouldTakeNoReporterThatIsBehindForABreak()
     {
         awaitReporter();
-        final Statement statement = statement();
+        broker.reporter.close();
 
         broker.fill(carol, 3);
-        assertEquals(List.of(), breaks(statement));
+        assertEquals("AGREED", reconcile().at("/0/outcome").asText());
 
         broker.sandbox.clock().advance(Duration.ofMinutes(2));
-        assertEquals(List.of("AAPL", "USD"), breaks(statement).stream().map(Statement.Break::asset).toList());
+        final JsonNode run = reconcile().get(0);
+        assertEquals("FAILED", run.get("outcome").asText());
+        assertTrue(run.get("detail").asText().contains("reporter is behind"), run::toString);
+    }
+
+    @Test
+    void shouldTakeNoBooksThatAreBehindForABreak() throws IOException
+    {
+        broker.server.close();
+        deposit().join();
+        awaitReporter();
+        final BrokerSettings.Venue home = broker.settings.venues.get(0);
+        broker.settings.venues.set(0, new BrokerSettings.Venue(
+            "HOME", () -> home.context().get().password("wrong".toCharArray()), home.accountId(), home.gateway()));
+
+        try (BrokerServer cutOff = BrokerServer.start(broker.settings))
+        {
+            eventually(cutOff.broker()::isLeader);
+            final Reconciler.Head run = cutOff.reconciler().reconcileNow().join().get(0).head();
+
+            assertEquals(Reconciler.Outcome.FAILED, run.outcome());
+            assertTrue(run.detail().contains("the books may be behind"), run::toString);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldAgreeOnADayWhoseMovementsAreTooManyToFetch()
+    {
+        // As a statement they would take more than the 8 MiB that a gateway sends.
+        for (int i = 0; i < 72; i++)
+        {
+            IntStream.range(0, 500).mapToObj(j -> deposit()).toList().forEach(CompletableFuture::join);
+        }
+        awaitReporter();
+        final BigDecimal dollars = broker.omnibus.balance("USD");
+        eventually(() -> broker.server.broker().omnibus("HOME").get("USD").compareTo(dollars) == 0);
+
+        assertEquals("AGREED", reconcile().at("/0/outcome").asText());
     }
 
     @Test
@@ -103,13 +173,13 @@ class ReconcilerTest
     {
         broker.reports.close();
 
-        assertEquals("FAILED", broker.staff("POST", "reconciliations", "").ok().at("/items/0/outcome").asText());
+        assertEquals(List.of("FAILED", "AGREED"), reconcile().findValuesAsText("outcome"));
         broker.server.reconciler().reconcileWhatIsDue();
-        assertEquals(1, runs().size());
+        assertEquals(2, runs().size());
 
         broker.sandbox.clock().advance(Duration.ofMinutes(61));
         broker.server.reconciler().reconcileWhatIsDue();
-        assertEquals(2, runs().size());
+        assertEquals(3, runs().size());
     }
 
     private void awaitReporter()
@@ -117,14 +187,24 @@ class ReconcilerTest
         eventually(() -> broker.reporter.eventSeq() == broker.sandbox.eventSeq());
     }
 
-    private Statement statement()
+    private CompletableFuture<?> deposit()
     {
-        return Statement.fetch(broker.settings.venues.get(0));
+        return broker.sandbox.operator().deposit(broker.omnibus.accountId(), "USD", BigDecimal.ONE);
     }
 
-    private List<Statement.Break> breaks(final Statement statement)
+    private void update(final String statement, final Object... arguments)
     {
-        return statement.breaks(broker.server.broker().database(), "HOME", broker.settings.clock.instant());
+        broker.server.broker().database().write(sql -> sql.update(statement, arguments)).join();
+    }
+
+    private static JsonNode breakOf(final String asset, final BigDecimal books, final BigDecimal statement)
+    {
+        return Json.MAPPER.valueToTree(List.of(new Break(asset, books, statement)));
+    }
+
+    private JsonNode reconcile()
+    {
+        return broker.staff("POST", "reconciliations", "").ok().get("items");
     }
 
     private JsonNode runs()

@@ -31,7 +31,7 @@ class TwoServersTest
                 eventually(() -> first.reporter.eventSeq() == first.sandbox.eventSeq());
                 second.reconciler().reconcileWhatIsDue();
                 first.server.reconciler().reconcileWhatIsDue();
-                assertEquals(List.of(Reconciler.Outcome.AGREED),
+                assertEquals(List.of(Reconciler.Outcome.AGREED, Reconciler.Outcome.AGREED),
                     second.reconciler().runs(Long.MAX_VALUE, 10).stream().map(run -> run.head().outcome()).toList());
 
                 first.staff("PUT", "customers/carol/password", "{'password':'a new password'}").ok();

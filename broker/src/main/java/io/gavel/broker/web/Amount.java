@@ -1,0 +1,20 @@
+package io.gavel.broker.web;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A balance, or a later entry that is to be taken off it. One query reads both, so they are of one moment, and add up
+ * to an earlier balance while trading goes on.
+ */
+record Amount(boolean isBalance, String asset, BigDecimal amount)
+{
+    /** Adds to sums by asset, and returns them. */
+    static Map<String, BigDecimal> addUp(final List<Amount> amounts, final Map<String, BigDecimal> sums)
+    {
+        amounts.forEach(
+            each -> sums.merge(each.asset, each.isBalance ? each.amount : each.amount.negate(), BigDecimal::add));
+        return sums;
+    }
+}
