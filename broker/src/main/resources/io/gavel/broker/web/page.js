@@ -42,7 +42,8 @@ async function api(method, path, { body, key } = {}) {
   if (token !== sessionStorage.getItem('token')) throw new Refusal('you have logged off');
   if (response.ok) return answer;
   if (response.status === 401 && token) forgetCustomer('Your session has ended. Log on again.');
-  throw response.status < 500 ? new Refusal(answer.detail) : new Error(answer.detail);
+  // A 429 says nothing of an earlier try with the same key.
+  throw response.status < 500 && response.status !== 429 ? new Refusal(answer.detail) : new Error(answer.detail);
 }
 
 /** Starts the page anew, so that nothing of this customer stays in it. @param {string} why */
@@ -134,15 +135,18 @@ async function showAccount() {
 /** An order that got no answer keeps its key, also through a reload, so sending it again can't place it twice. */
 async function place() {
   const body = JSON.stringify(values('ticket'), (_, value) => (typeof value === 'string' ? value.trim() || undefined : value));
-  const key = sessionStorage.getItem(body) ?? newKey();
+  const unansweredKey = sessionStorage.getItem(body);
+  const key = unansweredKey ?? newKey();
   sessionStorage.setItem(body, key);
   field('send').disabled = true;
   try {
     const order = await api('POST', 'orders', { body, key });
     sessionStorage.removeItem(body);
-    element('order-result').textContent = `Order ${order.orderId} is placed.`;
+    element('order-result').textContent = unansweredKey ?
+      `Order ${order.orderId} was placed once, at ${local(order.placedAt)}.` : `Order ${order.orderId} is placed.`;
     cursors.delete('orders');
   } catch (error) {
+    if (error instanceof Refusal) sessionStorage.removeItem(body);
     element('order-result').textContent = error instanceof Refusal ? `Not placed: ${reason(error)}` :
       `No answer (${reason(error)}). Place it again unchanged: it counts once.`;
   }

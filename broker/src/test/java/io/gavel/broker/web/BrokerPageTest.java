@@ -44,8 +44,17 @@ class BrokerPageTest extends BrowserFixture
             loseTheNextOrdersAnswer();
             submit("ticket", Map.of("quantity", "10"));
             awaitText("order-result", "No answer");
+            browser().executeScript("""
+                const real = window.fetch;
+                window.fetch = async (url, request) => {
+                  if (request.method !== 'POST') return real(url, request);
+                  window.fetch = real;
+                  return new Response('{"detail":"too many"}', {status: 429});
+                };""");
             submit("ticket", Map.of());
-            awaitText("order-result", "is placed");
+            awaitText("order-result", "No answer (too many)");
+            submit("ticket", Map.of());
+            awaitText("order-result", "was placed once, at ");
             awaitText("balances", "3000 held for orders");
             assertEquals(1, broker.get(token, "/v1/orders").get("items").size());
 
