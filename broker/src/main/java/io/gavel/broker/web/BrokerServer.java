@@ -55,7 +55,7 @@ public final class BrokerServer implements AutoCloseable
     private void open(final ServerSettings settings) throws IOException
     {
         // The port comes first: a start that fails must not take the venues' sessions from a broker that runs.
-        port = WebServer.bind(settings);
+        port = Port.bind(settings);
         router = settings.marketData.isEmpty() ? null : new SmartRouter(settings.marketData, System::nanoTime);
         broker = Broker.start(new BrokerSettings(
             settings.database, settings.venues, router == null ? Router.DIRECT : router, settings.clock));

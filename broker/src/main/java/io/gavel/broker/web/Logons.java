@@ -2,6 +2,7 @@ package io.gavel.broker.web;
 
 import io.gavel.broker.Broker;
 import io.gavel.broker.Customer;
+import io.gavel.broker.store.Sql;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -57,18 +59,33 @@ final class Logons implements AutoCloseable
         // A guess counts before it is checked, or many at once would all pass.
         guessesOfAddress.take(address);
         guessesOfName.take(name);
-        return CompletableFuture.supplyAsync(() ->
+        final Runnable noGuess = () ->
         {
-            if (customer.isEmpty())
-            {
-                Secrets.hashPassword(password, iterations, Secrets.random());
-            }
-            final Customer found = customer.filter(each -> Secrets.fits(password, each.passwordHash()))
-                .orElseThrow(Logons::wrongPassword);
             guessesOfAddress.giveBack(address);
             guessesOfName.giveBack(name);
-            return found;
-        }, hasher);
+        };
+        try
+        {
+            return CompletableFuture.supplyAsync(() -> requireFit(customer, password), hasher).thenApply(found ->
+            {
+                noGuess.run();
+                return found;
+            });
+        }
+        catch (final RejectedExecutionException unchecked)
+        {
+            noGuess.run();
+            throw unchecked;
+        }
+    }
+
+    private Customer requireFit(final Optional<Customer> customer, final String password)
+    {
+        if (customer.isEmpty())
+        {
+            Secrets.hashPassword(password, iterations, Secrets.random());
+        }
+        return customer.filter(each -> Secrets.fits(password, each.passwordHash())).orElseThrow(Logons::wrongPassword);
     }
 
     private static Problem wrongPassword()
@@ -113,18 +130,25 @@ final class Logons implements AutoCloseable
     {
         final String name = broker.database()
             .read(sql -> sql.list(String.class, "SELECT name FROM customers WHERE customer_id = ?", customerId)).get(0);
-        return check(name, password, address).thenCompose(customer -> setPassword(customerId, newPassword));
+        // The staff may set another meanwhile, which whoever knows the old one must not undo.
+        return check(name, password, address).thenCompose(customer -> hash(newPassword).thenCompose(hash ->
+            broker.database().write(sql -> sql.first(Long.class,
+                "SELECT customer_id FROM customers WHERE customer_id = ? AND password_hash = ?",
+                customerId, customer.passwordHash()).map(id -> replace(sql, id, hash)))))
+            .thenApply(done -> done.orElseThrow(Logons::wrongPassword));
+    }
+
+    CompletableFuture<?> setPassword(final long customerId, final String password)
+    {
+        return hash(password).thenCompose(hash -> broker.database().write(sql -> replace(sql, customerId, hash)));
     }
 
     /** Ends all of the customer's tokens too. */
-    CompletableFuture<?> setPassword(final long customerId, final String password)
+    private static Map<?, ?> replace(final Sql sql, final long customerId, final String hash)
     {
-        return hash(password).thenCompose(hash -> broker.database().write(sql ->
-        {
-            sql.update("UPDATE customers SET password_hash = ? WHERE customer_id = ?", hash, customerId);
-            sql.update("DELETE FROM tokens WHERE customer_id = ?", customerId);
-            return Map.of();
-        }));
+        sql.update("UPDATE customers SET password_hash = ? WHERE customer_id = ?", hash, customerId);
+        sql.update("DELETE FROM tokens WHERE customer_id = ?", customerId);
+        return Map.of();
     }
 
     /** Of a new password. */

@@ -30,6 +30,8 @@ public final class ServerSettings
     public SSLContext tls;
     /** The addresses of load balancers, whose X-Forwarded-For is believed. */
     public Set<String> proxies = Set.of();
+    /** Of each address that is no proxy. */
+    public int connectionsPerAddress = 1_024;
     /** Of each customer; ten times as many after a quiet time. */
     public int requestsPerSecond = 100;
     /** Of the hash of a new password. */

@@ -25,13 +25,14 @@ import javax.net.ssl.SSLContext;
 public final class SettingsFile
 {
     private static final int PORT_DEFAULT = 8060;
+    private static final int PORT_MAX = 65_535;
     private static final int STAFF_SECRET_LENGTH_MIN = 32;
 
     private final Path file;
     private final Properties values;
     private final Set<String> known = new TreeSet<>(List.of("database", "host", "port", "proxies",
         "password.iterations", "requests.per.second", "staff.secret.file", "tls.keystore", "tls.password.file",
-        "venues"));
+        "connections.per.address", "venues"));
 
     private SettingsFile(final Path file) throws IOException
     {
@@ -58,9 +59,11 @@ public final class SettingsFile
         final String database = has("database") ? text("database") : "broker.db";
         settings.database = database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + file.resolveSibling(database);
         settings.host = has("host") ? text("host") : settings.host;
-        settings.port = number("port", PORT_DEFAULT, 0, 65_535);
+        settings.port = number("port", PORT_DEFAULT, 0, PORT_MAX);
         settings.proxies = has("proxies") ? addresses("proxies") : Set.of();
         settings.tls = has("tls.keystore") || has("tls.password.file") ? tls() : null;
+        settings.connectionsPerAddress =
+            number("connections.per.address", settings.connectionsPerAddress, 1, Port.CONNECTIONS_MAX);
         settings.requestsPerSecond = number("requests.per.second", settings.requestsPerSecond, 1, 1_000_000);
         settings.passwordIterations = number("password.iterations", settings.passwordIterations, 1, 10_000_000);
         settings.staffSecret = secret("staff.secret.file");
@@ -176,19 +179,27 @@ public final class SettingsFile
     private URI url(final String key)
     {
         final String text = text(key);
-        if (!text.matches("https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:[0-9]{1,5})?/?"))
+        if (!text.matches("https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:[0-9]{1,5})?/?") ||
+            URI.create(text).getPort() > PORT_MAX)
         {
             throw wrong(key, "expected http://HOST:PORT or https://HOST:PORT");
         }
         return URI.create(text.replaceFirst("/$", ""));
     }
 
-    private Set<String> addresses(final String key) throws UnknownHostException
+    private Set<String> addresses(final String key)
     {
         final Set<String> addresses = new HashSet<>();
         for (final String host : text(key).split("[\\s,]+"))
         {
-            addresses.add(InetAddress.getByName(host).getHostAddress());
+            try
+            {
+                addresses.add(InetAddress.getByName(host).getHostAddress());
+            }
+            catch (final UnknownHostException e)
+            {
+                throw wrong(key, "expected addresses or known hosts, with commas between them: " + e.getMessage());
+            }
         }
         return addresses;
     }

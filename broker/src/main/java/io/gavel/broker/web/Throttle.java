@@ -4,21 +4,18 @@ import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
-import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/**
- * Bounds how often each name may do something at this instance. Its memory is fixed, and no flood of names makes it
- * forget one: names are spread over slots, by a secret salt, and those of one slot share an allowance.
- */
+/** Bounds how often each name may do something at this instance. It forgets the names that were longest unused. */
 final class Throttle
 {
-    private static final int SLOTS = 1 << 16;
+    private static final int NAMES_MAX = 100_000;
+    private static final int NAME_LENGTH_MAX = 128;
 
-    private final AtomicReferenceArray<Bucket> slots = new AtomicReferenceArray<>(SLOTS);
-    private final String salt;
+    private final Map<String, Bucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
     private final Bandwidth allowance;
     private final TimeMeter time;
     private final String what;
@@ -27,7 +24,6 @@ final class Throttle
     Throttle(final String what, final long burst, final Duration interval, final ServerSettings settings)
     {
         this.what = what;
-        salt = settings.staffSecret;
         allowance = Bandwidth.builder().capacity(burst).refillGreedy(1, interval).build();
         time = new TimeMeter()
         {
@@ -61,10 +57,13 @@ final class Throttle
         bucket(name).addTokens(1);
     }
 
-    private Bucket bucket(final String name)
+    private synchronized Bucket bucket(final String name)
     {
-        final int slot = ByteBuffer.wrap(Secrets.sha256(salt + name)).getInt() & (SLOTS - 1);
-        return slots.updateAndGet(slot, bucket ->
-            bucket != null ? bucket : Bucket.builder().addLimit(allowance).withCustomTimePrecision(time).build());
+        if (buckets.size() > NAMES_MAX)
+        {
+            buckets.remove(buckets.keySet().iterator().next());
+        }
+        return buckets.computeIfAbsent(name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX)),
+            key -> Bucket.builder().addLimit(allowance).withCustomTimePrecision(time).build());
     }
 }

@@ -7,12 +7,11 @@ import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.HttpStatus;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
@@ -21,27 +20,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.server.SecureRequestCustomizer;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Serves the routes and the page. It checks who calls before a route sees the request. */
 final class WebServer implements AutoCloseable
 {
     private static final int THREADS = 16;
-    private static final int CONNECTIONS_MAX = 10_000;
-    private static final int BACKLOG = 1_024;
     private static final int BODY_BYTES_MAX = 4_096;
-    private static final long IDLE_TIMEOUT_MS = 30_000;
     private static final String JSON = "application/json";
     private static final String PROBLEM = "application/problem+json";
     // They tell of each start, and forget their level where nobody holds them.
@@ -65,30 +54,17 @@ final class WebServer implements AutoCloseable
         server = Javalin.create(config ->
         {
             configure(config);
-            config.jetty.addConnector((jetty, http) -> connector(jetty, http, port));
+            config.jetty.addConnector((jetty, http) -> new Port(jetty, http, settings, port));
             addFile(config, "/", "index.html", "text/html; charset=utf-8");
             addFile(config, "/page.css", "page.css", "text/css");
             addFile(config, "/page.js", "page.js", "text/javascript");
             addFile(config, "/v1/openapi.json", "openapi.json", JSON);
             routes.forEach(route ->
                 config.routes.addHttpHandler(route.method(), route.path(), context -> serve(route, context)));
+            // Javalin would answer HEAD with 200 and not ask the route, so a broker would always seem healthy.
+            routes.stream().filter(route -> route.method() == HandlerType.GET)
+                .forEach(route -> config.routes.head(route.path(), context -> serve(route, context)));
         }).start();
-    }
-
-    /** Takes the port. Clients wait there until a server is made for it. */
-    static ServerSocketChannel bind(final ServerSettings settings) throws IOException
-    {
-        final ServerSocketChannel port = ServerSocketChannel.open();
-        try
-        {
-            return port.bind(new InetSocketAddress(InetAddress.getByName(settings.host), settings.port), BACKLOG);
-        }
-        catch (final IOException e)
-        {
-            port.close();
-            throw new IOException("cannot serve on " + settings.host + ":" + settings.port +
-                ": choose another port or host, or end the process that has it", e);
-        }
     }
 
     private void configure(final JavalinConfig config)
@@ -107,30 +83,6 @@ final class WebServer implements AutoCloseable
         config.jetty.modifyServer(jetty -> jetty.setErrorHandler(WebServer::refuseEarly));
         config.routes.exception(HttpResponseException.class, WebServer::refuse);
         config.routes.exception(Exception.class, WebServer::refuse);
-    }
-
-    private ServerConnector connector(final Server jetty, final HttpConfiguration http, final ServerSocketChannel port)
-    {
-        http.setSendServerVersion(false);
-        SslContextFactory.Server tls = null;
-        if (settings.tls != null)
-        {
-            tls = new SslContextFactory.Server();
-            tls.setSslContext(settings.tls);
-            http.addCustomizer(new SecureRequestCustomizer(false));
-        }
-        final ServerConnector connector = new ServerConnector(jetty, tls, new HttpConnectionFactory(http));
-        try
-        {
-            connector.open(port);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
-        connector.setIdleTimeout(IDLE_TIMEOUT_MS);
-        jetty.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, connector));
-        return connector;
     }
 
     private static void addFile(final JavalinConfig config, final String path, final String name, final String type)
@@ -181,14 +133,22 @@ final class WebServer implements AutoCloseable
 
     private String address(final Context context)
     {
-        final String peer = context.req().getRemoteAddr().replace("[", "").replace("]", "");
-        if (!settings.proxies.contains(peer))
+        String address = context.req().getRemoteAddr().replace("[", "").replace("]", "");
+        if (settings.proxies.contains(address))
         {
-            return peer;
+            // The proxy appends its own client. What stands before that, the client may have made up.
+            final String forwarded = String.join(",", Collections.list(context.req().getHeaders("X-Forwarded-For")));
+            address = forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
         }
-        // The proxy appends its own client. What stands before that, the client may have made up.
-        final String forwarded = String.join(",", Collections.list(context.req().getHeaders("X-Forwarded-For")));
-        return forwarded.substring(forwarded.lastIndexOf(',') + 1).strip();
+        try
+        {
+            // What stands in brackets is never looked up.
+            return address.contains(":") ? Port.client(InetAddress.getByName("[" + address + "]")) : address;
+        }
+        catch (final UnknownHostException hasPort)
+        {
+            return address.substring(0, address.lastIndexOf(':'));
+        }
     }
 
     private static void send(final Context context, final Object document)

@@ -24,7 +24,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -293,6 +295,46 @@ class BrokerRestTest
         IntStream.range(0, 30).forEach(i -> assertEquals(401, guess.apply(i, "192.0.2.1")));
 
         assertEquals(List.of(429, 401), List.of(guess.apply(30, "192.0.2.1"), guess.apply(31, "192.0.2.2")));
+    }
+
+    @Test
+    void shouldCountTheGuessesOfAnIpv6NetworkTogether()
+    {
+        final Function<String, Integer> guess = address -> broker.call("", "POST", "/v1/session",
+            credentials(address, "a guess"), "X-Forwarded-For", address).status();
+
+        IntStream.range(0, 30).forEach(i -> assertEquals(401, guess.apply("2001:db8::" + i)));
+
+        assertEquals(List.of(429, 401), List.of(guess.apply("2001:db8::f"), guess.apply("2001:db8:0:1::f")));
+    }
+
+    @Test
+    void shouldCountNoLogonAsAGuessThatWasNotChecked()
+    {
+        final Logons refusing = new Logons(broker.server.broker(), broker.settings);
+        refusing.close();
+
+        IntStream.range(0, 31).forEach(i ->
+            assertThrows(RejectedExecutionException.class, () -> refusing.logOn("careless", PASSWORD, "here")));
+    }
+
+    @Test
+    void shouldLetNoChangeOfAPasswordUndoALaterOne()
+    {
+        broker.customer("robbed", "1");
+        final long customerId = broker.server.broker().customer("robbed").orElseThrow().customerId();
+        final CompletableFuture<Void> asked = new CompletableFuture<>();
+        try (Logons logons = new Logons(broker.server.broker(), broker.settings))
+        {
+            broker.server.broker().database().write(sql -> asked.join());
+            final CompletableFuture<?> byStaff = logons.setPassword(customerId, "the staff's one");
+            final CompletableFuture<?> byThief = logons.changePassword(customerId, PASSWORD, "the thief's one", "here");
+            asked.complete(null);
+
+            byStaff.join();
+            assertThrows(CompletionException.class, byThief::join);
+            logons.logOn("robbed", "the staff's one", "here").join();
+        }
     }
 
     @Test

@@ -83,6 +83,9 @@ class SettingsFileTest
         HOME.account=                   | HOME.account: a value is missing
         HOME.api.key=key                | HOME.gateway: a value is missing
         HOME.market.data=localhost:8080 | HOME.market.data: expected http
+        HOME.market.data=http://a:65536 | HOME.market.data: expected http
+        proxies=[::g]                   | proxies: expected addresses
+        connections.per.address=0       | connections.per.address: expected a whole number from 1
         HOME.password.file=none         | HOME.password.file: can't read
         staff.secret.file=short         | staff.secret.file: expected a file with 32
         tls.password.file=secret        | tls.keystore: a value is missing
