@@ -63,24 +63,19 @@ final class DemoBroker implements AutoCloseable
         {
             final DemoAccounts.Funded member = new DemoAccounts(venue, market, operator).addPerson(PARTICIPANT);
             Secrets.write(directory.resolve(name + ".password"), new String(member.password()));
-            final String logon = """
+            final NewKey key = venue.clientGateway().addKey(operator, member.participantId());
+            Secrets.write(directory.resolve(name + ".secret"), key.secret());
+            return """
                 %1$s.members=%2$s
                 %1$s.participant=%3$s
                 %1$s.password.file=%1$s.password
                 %1$s.account=%4$s
                 %1$s.market.data=%5$s
-                """.formatted(name, venue.members(), PARTICIPANT, member.accountId(), venue.gatewayUri());
-            if (!venue.hasClientGateway())
-            {
-                return logon;
-            }
-            final NewKey key = venue.clientGateway().addKey(operator, member.participantId());
-            Secrets.write(directory.resolve(name + ".secret"), key.secret());
-            return logon + """
-                %1$s.gateway=%2$s
-                %1$s.api.key=%3$s
+                %1$s.gateway=%6$s
+                %1$s.api.key=%7$s
                 %1$s.api.secret.file=%1$s.secret
-                """.formatted(name, venue.clientGateway().url(), key.key().keyId());
+                """.formatted(name, venue.members(), PARTICIPANT, member.accountId(), venue.gatewayUri(),
+                venue.clientGateway().url(), key.key().keyId());
         }
     }
 

@@ -77,7 +77,7 @@ public final class DemoCommand extends GavelCommand
         output.checkRange("--venues", venues, 1, 1 + DemoVenues.NAMES.size());
         try (others)
         {
-            others.start(venues - 1, isKept, this::progress);
+            others.start(venues - 1, isKept, hasBroker, this::progress);
             return runDemo();
         }
     }

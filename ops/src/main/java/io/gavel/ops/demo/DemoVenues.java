@@ -35,8 +35,12 @@ final class DemoVenues implements AutoCloseable
     private final List<DemoCrowd> traders = new CopyOnWriteArrayList<>();
     private final StringBuilder feeds = new StringBuilder();
 
-    /** Starts so many venues, which have no instruments yet. Where that fails, the caller closes this. */
-    void start(final int count, final boolean isKept, final Consumer<String> progress)
+    /**
+     * Starts so many venues, which have no instruments yet. Where that fails, the caller closes this.
+     *
+     * @param hasBroker whether each needs a client gateway and a reporter too, for a broker's statements.
+     */
+    void start(final int count, final boolean isKept, final boolean hasBroker, final Consumer<String> progress)
         throws IOException, InterruptedException
     {
         for (final String name : NAMES.subList(0, count))
@@ -44,7 +48,7 @@ final class DemoVenues implements AutoCloseable
             progress.accept("starting the venue " + name);
             final VenueContext context =
                 new VenueContext().nodes(1).nodeHeap("256m").keep(isKept).startTimeout(START_TIMEOUT).withItch();
-            venues.add(LocalVenue.start(context));
+            venues.add(LocalVenue.start(hasBroker ? context.withClientGateway().withReporter() : context));
             feeds.append("""
                 %1$s.kind=itch
                 %1$s.symbols=*
