@@ -20,7 +20,7 @@ public record Entry(
     /** Why the amount moved. */
     public enum Kind
     {
-        DEPOSIT, WITHDRAWAL, TRADE, FEE, BUST, CORRECTION, SPLIT, DIVIDEND,
+        DEPOSIT, WITHDRAWAL, TRADE, FEE, BUST, CORRECTION, SPLIT, DIVIDEND, RENAME,
         /** The house advanced what a customer owed and did not have. */
         SHORTFALL
     }

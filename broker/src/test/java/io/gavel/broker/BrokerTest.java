@@ -158,6 +158,18 @@ class BrokerTest
     }
 
     @Test
+    void shouldGoOnAfterOrdersThatNoVenueCanRepresent()
+    {
+        final long bob = firm.customer("1", 999_999_999_999_999_999L);
+
+        firm.await(firm.place(bob, Firm.limit(Side.SELL, 1, "999999999999999999")), Order.Status.REJECTED);
+        firm.await(firm.place(bob, Firm.limit(Side.SELL, 999_999_999_999_999_999L, "1")), Order.Status.REJECTED);
+
+        firm.rest(alice, Firm.limit(Side.BUY, 1, "100"));
+        assertEquals("", firm.incidents());
+    }
+
+    @Test
     void shouldBoundAMarketOrderByTheLastPrice()
     {
         firm.street.sell("AAPL", 6, "100.00").join();

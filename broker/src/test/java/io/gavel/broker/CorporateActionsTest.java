@@ -1,5 +1,8 @@
 package io.gavel.broker;
 
+import io.gavel.broker.books.Books;
+import io.gavel.broker.books.Custody;
+import io.gavel.broker.store.Database;
 import io.gavel.client.AdminReport;
 import io.gavel.client.CorporateActionDesk;
 import io.gavel.schema.Side;
@@ -12,14 +15,18 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Splits, dividends and deposits at the venue. Its omnibus account has 1,000 shares, all of them the customers'. */
 class CorporateActionsTest
 {
+    private static final Notice ONE_USD = new Notice("AAPL", 1, 1, BigDecimal.ONE, "USD");
+
     private Firm firm;
     private long alice;
     private long bob;
@@ -141,6 +148,81 @@ class CorporateActionsTest
             final Order order = firm.rest(alice, Firm.limit(Side.SELL, 1, "100"));
             assertEquals(Firm.HOME, firm.broker.children(alice, order.orderId()).get(0).slice().venue());
         }
+    }
+
+    @Test
+    void shouldRenameTheCustomersSharesWithTheVenuesAndLetThemBeSold()
+    {
+        start();
+        firm.street.sell("AAPL", 1, "100.00").join();
+        firm.await(firm.place(alice, Firm.limit(Side.BUY, 1, "100")), Order.Status.FILLED);
+        final Order order = firm.rest(alice, Firm.limit(Side.SELL, 9, "500"));
+
+        rename("AAPL", "APPLE");
+
+        firm.awaitBalances(alice, "APPLE 1000, USD 499899.9");
+        Firm.accepted(firm.sandbox.operator().ledger().bustTrade(1));
+        firm.awaitBalances(alice, "APPLE 999, USD 500000");
+        assertEquals("CORPORATE_ACTION", firm.await(order, Order.Status.CANCELED).reason());
+        Firm.until(() -> "APPLE".equals(firm.broker.instruments().get(0).symbol()));
+        firm.rest(alice, OrderRequest.limit("APPLE", Side.SELL, BigDecimal.ONE, BigDecimal.TEN));
+        rename("APPLE", "AAPL");
+        firm.awaitBalances(alice, "AAPL 999, USD 500000");
+        firm.awaitBalances(Balance.HOUSE, "");
+        assertEquals(List.of("Your 1 AAPL are now called APPLE", "Your 1 APPLE are now called AAPL"),
+            firm.notified(bob));
+        assertEquals("", firm.incidents());
+    }
+
+    @Test
+    void shouldLoseNoActionAroundAChangeOfSymbolWhileNoBrokerRan()
+    {
+        firm.withGateway();
+        start();
+        firm.broker.close();
+        split(firm, 2, 1);
+        rename("AAPL", "APPLE");
+        finish(firm, firm.sandbox.operator().corporateActions().payDividend("APPLE", payment(firm, "1"), 0));
+
+        firm.start();
+
+        assertEquals("APPLE 2, USD 500002", firm.balances(bob));
+        assertEquals("", firm.balances(Balance.HOUSE));
+        assertEquals("", firm.incidents());
+    }
+
+    @Test
+    void shouldPayNoDividendOnSharesWhoseSplitIsNotBookedYet()
+    {
+        start();
+        firm.broker.close();
+        try (Database database = new Database(firm.settings().database(), UnaryOperator.identity()))
+        {
+            database.write(sql ->
+            {
+                // A market data gateway that was started between the two knows only the terms of the second.
+                final Custody custody = new Custody(new Books(sql, firm.settings()), Firm.HOME);
+                final long id = custody.omnibus().transferId();
+                custody.book(List.of(
+                    new Custody.Transfer(id + 1, Entry.Kind.SPLIT, Map.of("AAPL", Firm.number("1000")), null),
+                    new Custody.Transfer(id + 2, Entry.Kind.DIVIDEND, Map.of("USD", Firm.number("2000")), ONE_USD)));
+                return null;
+            }).join();
+        }
+        split(firm, 2, 1);
+        dividend(firm, "1");
+        final long execId = firm.start().entries(Balance.HOUSE, Long.MAX_VALUE, 1).get(0).execId();
+
+        firm.broker.bookNotice(Firm.HOME, execId - 1, new Notice("AAPL", 2, 1, BigDecimal.ZERO, "")).join();
+        firm.broker.bookNotice(Firm.HOME, execId, ONE_USD).join();
+
+        assertEquals("AAPL 2, USD 500002", firm.balances(bob));
+        assertEquals("", firm.balances(Balance.HOUSE));
+    }
+
+    private void rename(final String asset, final String symbol)
+    {
+        finish(firm, firm.sandbox.operator().corporateActions().changeSymbol(asset, symbol, 0));
     }
 
     private void start()

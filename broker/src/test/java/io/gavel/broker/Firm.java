@@ -48,13 +48,13 @@ final class Firm implements AutoCloseable
     final Trader street;
     final List<BrokerSettings.Venue> otherVenues = new ArrayList<>();
     Router router = Router.DIRECT;
+    BrokerSettings.Gateway gateway;
     Broker broker;
 
     private final String database;
     private final List<Broker> brokers = new ArrayList<>();
     private final AtomicLong keys = new AtomicLong();
     private SandboxGateways gateways;
-    private BrokerSettings.Gateway gateway;
 
     /** The firm has 1,000,000 USD and 1,000 AAPL. The book is empty, and a taker pays ten basis points. */
     Firm(final String database)

@@ -127,6 +127,42 @@ class RecoveryTest
     }
 
     @Test
+    void shouldCancelWhileTheGatewayCannotExplainADifference()
+    {
+        final Order order = firm.rest(alice, Firm.limit(Side.BUY, 10, "100"));
+        firm.broker.close();
+        Firm.accepted(firm.sandbox.operator().deposit(firm.omnibus.accountId(), "USD", Firm.number("1")));
+        firm.gateway = new BrokerSettings.Gateway(firm.withGateway().gateway.url(), "revoked", "revoked");
+        firm.launch(UnaryOperator.identity());
+        Firm.until(() -> firm.incidents().contains("its gateway can't tell why"));
+
+        firm.broker.cancel(alice, "c", order.orderId()).join();
+
+        firm.await(order, Order.Status.CANCELED);
+    }
+
+    @Test
+    void shouldExpireAnOrderWhileNoVenueCanBeReached()
+    {
+        firm.broker.close();
+        final BrokerSettings.Venue away = new BrokerSettings.Venue(Firm.HOME, () ->
+        {
+            throw new IllegalStateException("out of reach");
+        }, firm.omnibus.accountId(), null);
+        try (Broker broker = Broker.start(
+            new BrokerSettings(Firm.sqlite(directory), List.of(away), Router.DIRECT, firm.settings().clock())))
+        {
+            firm.broker = broker;
+            final Order order = firm.place(alice, Firm.limit(Side.BUY, 10, "100"));
+
+            firm.sandbox.clock().advance(Duration.ofSeconds(61));
+
+            assertEquals("NO_VENUE", firm.await(order, Order.Status.EXPIRED).reason());
+            assertEquals("USD 10000", firm.balances(alice));
+        }
+    }
+
+    @Test
     void shouldNotTradeAtAnotherVenueOrInAnotherAccount()
     {
         firm.street.sell("AAPL", 10, "100.00").join();

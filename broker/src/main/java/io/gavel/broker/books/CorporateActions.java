@@ -27,7 +27,6 @@ public final class CorporateActions
         new Table<>("split_lags", Lag.class, "venue, asset", row -> List.of(row.venue, row.asset));
     // The owner of the keys by which each event is passed on once.
     private static final long NOTICES = Long.MIN_VALUE;
-    private static final int PAGE = 5000;
 
     private final Books books;
 
@@ -67,16 +66,19 @@ public final class CorporateActions
 
     void onPaid(final String venue, final Custody.Transfer transfer)
     {
-        if (transfer.notice() != null && isShare(transfer.notice().asset()))
+        // While an earlier split waits for its notice, the customers' holdings count old shares.
+        final Notice notice = transfer.notice();
+        if (notice != null && isShare(notice.asset()) && lag(venue, notice.asset()) >= 0)
         {
-            passOnOnce(venue, transfer.execId(), transfer.notice(), false);
+            passOnOnce(venue, transfer.execId(), notice, false);
             return;
         }
         final Optional<String> split = transfer.amounts().keySet().stream()
             .filter(asset -> transfer.kind() == Entry.Kind.SPLIT && isShare(asset)).findFirst();
         split.ifPresent(asset -> addLag(venue, asset, -1));
         books.incident(venue + " moved " + transfer.amounts() + " for a " + transfer.kind() + " at event " +
-            transfer.execId() + ", whose terms are not known. The house has it until you book its notice" +
+            transfer.execId() + ", but its terms or those of an earlier split are not known. " +
+            "The house has it until you book its notice, oldest first" +
             split.map(asset -> ". Orders in " + asset + " may wait for that").orElse(""));
     }
 
@@ -126,11 +128,8 @@ public final class CorporateActions
         final BigDecimal here = heldThen.apply(omnibus.account());
         final BigDecimal everywhere = venues.stream().map(Omnibus::account).map(heldThen).reduce(ZERO, BigDecimal::add);
 
-        for (List<Long> holders = holders(asset, 0); !holders.isEmpty();
-            holders = holders(asset, holders.get(holders.size() - 1)))
-        {
-            holders.forEach(customerId -> payout.pay(customerId, heldThen.apply(customerId), here, everywhere));
-        }
+        books.ledger.forEachHolder(
+            asset, customerId -> payout.pay(customerId, heldThen.apply(customerId), here, everywhere));
         if (notice.isSplit())
         {
             // A venue where the firm has none of the shares will tell of no split.
@@ -138,13 +137,6 @@ public final class CorporateActions
                 .forEach(each -> addLag(each.venue(), asset, 1));
         }
         payout.chargeHouse();
-    }
-
-    private List<Long> holders(final String asset, final long afterId)
-    {
-        return books.sql.list(Long.class,
-            "SELECT account FROM balances WHERE account > ? AND asset = ? ORDER BY account LIMIT ?", afterId, asset,
-            PAGE);
     }
 
     private boolean isShare(final String asset)

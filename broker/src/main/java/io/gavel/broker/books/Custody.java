@@ -85,10 +85,11 @@ public final class Custody
     /** Books the transfers beyond the stored position. The trades before them must have been booked. */
     public void book(final List<Transfer> transfers)
     {
-        for (final Transfer transfer : transfers)
+        for (final Transfer told : transfers)
         {
-            if (transfer.execId > omnibus().transferId())
+            if (told.execId > omnibus().transferId())
             {
+                final Transfer transfer = new Symbols(books, venue).current(told);
                 toHouse(transfer);
                 if (transfer.kind != Entry.Kind.DEPOSIT)
                 {

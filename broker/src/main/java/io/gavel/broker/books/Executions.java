@@ -77,12 +77,13 @@ public final class Executions
             ORDER BY child_id LIMIT ?""", venue, afterChildId, limit);
     }
 
-    /** The ids of the children that the venue must cancel. */
-    public List<Long> canceling()
+    /** The ids of the children that the venue must cancel: those that it has accepted, or was sent up to an id. */
+    public List<Long> canceling(final long sentChildId)
     {
         return books.sql.list(Long.class, """
             SELECT child_id FROM orders CROSS JOIN children WHERE status = 'CANCELING'
-            AND children.order_id = orders.order_id AND venue || '' = ? AND state IN ('UNKNOWN', 'OPEN')""", venue);
+            AND children.order_id = orders.order_id AND venue || '' = ?
+            AND (state = 'OPEN' OR state = 'UNKNOWN' AND child_id + 0 <= ?)""", venue, sentChildId);
     }
 
     public Order parent(final Child child)
@@ -198,7 +199,10 @@ public final class Executions
     {
         final Ledger.Cause cause = new Ledger.Cause(
             kind, books.sql.rows(Books.VENUES).get(venue).account(), order.orderId(), report.execId());
-        books.ledger.settle(cause, order.customerId(), instrument.base(), shares);
+        // A trade can be busted after its shares were renamed.
+        final String base =
+            report.type() == ExecType.TRADE ? instrument.base() : new Symbols(books, venue).current(instrument.base());
+        books.ledger.settle(cause, order.customerId(), base, shares);
         books.ledger.settle(cause, order.customerId(), instrument.quote(), cash);
     }
 }

@@ -7,7 +7,9 @@ import io.gavel.broker.RefusedException;
 import io.gavel.broker.store.Rows;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 import static java.math.BigDecimal.ZERO;
 
@@ -17,6 +19,8 @@ import static java.math.BigDecimal.ZERO;
  */
 public final class Ledger
 {
+    private static final int PAGE = 5000;
+
     private final Books books;
 
     /** Why something moves, and against which account. */
@@ -33,6 +37,15 @@ public final class Ledger
     {
         return books.sql.rows(Books.BALANCES).find(account, asset)
             .orElseGet(() -> new Balance(account, asset, ZERO, ZERO));
+    }
+
+    /** Visits the customers who have ever had an asset. */
+    void forEachHolder(final String asset, final Consumer<Long> visitor)
+    {
+        for (List<Long> page = holders(asset, 0); !page.isEmpty(); page = holders(asset, page.get(page.size() - 1)))
+        {
+            page.forEach(visitor);
+        }
     }
 
     /** Refuses unless a customer has so much that is not held. */
@@ -101,6 +114,13 @@ public final class Ledger
         final Rows<Entry> entries = books.sql.rows(Books.ENTRIES);
         return entries.append(new Entry(entries.nextId(), books.now, cause.kind, account, cause.contra, asset, amount,
             balance, cause.orderId, cause.execId));
+    }
+
+    private List<Long> holders(final String asset, final long afterId)
+    {
+        return books.sql.list(Long.class,
+            "SELECT account FROM balances WHERE account > ? AND asset = ? ORDER BY account LIMIT ?", afterId, asset,
+            PAGE);
     }
 
     private Balance change(final long account, final String asset, final BigDecimal amount, final BigDecimal held)

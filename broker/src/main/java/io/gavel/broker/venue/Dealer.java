@@ -2,6 +2,7 @@ package io.gavel.broker.venue;
 
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.books.Books;
+import io.gavel.broker.books.Routing;
 import io.gavel.broker.store.Database;
 
 import java.time.Duration;
@@ -145,6 +146,8 @@ public final class Dealer implements AutoCloseable
                 {
                     incident("no order goes to " + venue.name() + ": " + why);
                 }
+                // Orders expire also while no session runs. Where this fails, the next try repeats it.
+                database.writeAsLeader(term, sql -> new Routing(new Books(sql, settings), this::isTrading).routeDue());
                 final boolean hasLasted = System.nanoTime() - beginNs > RETRY_MAX.toNanos();
                 retry = hasLasted ? RETRY_MIN : Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
                 pause(retry);

@@ -99,7 +99,9 @@ public final class GatewayClient
     private Notice notice(final long eventSeq)
     {
         String problem = "it has not reached that event";
-        for (int i = 0; i < NOTICE_TRIES; i++)
+        // Reports and cancels wait meanwhile, so an API that hangs is not asked again.
+        final long beginNs = System.nanoTime();
+        for (int i = 0; i < NOTICE_TRIES && System.nanoTime() - beginNs < TIMEOUT.toNanos(); i++)
         {
             try
             {

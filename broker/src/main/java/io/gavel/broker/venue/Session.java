@@ -11,6 +11,7 @@ import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Executions;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.broker.books.Routing;
+import io.gavel.broker.books.Symbols;
 import io.gavel.client.Account;
 import io.gavel.venue.Epochs;
 
@@ -161,8 +162,9 @@ final class Session
             // While stored children fill the window, no more are made.
             final boolean isBehind = obstacle == null && executions.working(sentChildId, room).size() == room;
             final int routed = isBehind ? 0 : routing.routeDue();
-            return new Work(executions.working(sentChildId, room).stream()
-                .map(child -> new Outgoing(child, executions.parent(child))).toList(), executions.canceling(), routed);
+            final List<Outgoing> children = executions.working(sentChildId, room).stream()
+                .map(child -> new Outgoing(child, executions.parent(child))).toList();
+            return new Work(children, executions.canceling(sentChildId), routed);
         });
 
         for (final Outgoing outgoing : work.children)
@@ -189,7 +191,7 @@ final class Session
         cancelSentNs.values().removeIf(sentNs -> nowNs - sentNs > CANCEL_AGAIN_NS);
         for (final long childId : childIds)
         {
-            if (childId <= sentChildId && link.isConnected() && link.unanswered() < 2 * window &&
+            if (link.isConnected() && link.unanswered() < 2 * window &&
                 cancelSentNs.putIfAbsent(childId, nowNs) == null)
             {
                 link.cancel(childId);
@@ -257,6 +259,7 @@ final class Session
         return write(books ->
         {
             new Executions(books, venue).book(snapshot.reports());
+            new Symbols(books, venue).follow(snapshot.account());
             return new Custody(books, venue).difference(snapshot.account());
         });
     }

@@ -54,6 +54,8 @@ CREATE TABLE instruments (
     taker_fee TEXT, highest_fee TEXT, last_price TEXT, floor_price TEXT, ceiling_price TEXT, is_listed INTEGER,
     PRIMARY KEY (venue, symbol));
 
+CREATE TABLE assets (venue TEXT, asset_id INTEGER, symbol TEXT, former TEXT, PRIMARY KEY (venue, asset_id));
+
 CREATE TABLE split_lags (venue TEXT, asset TEXT, splits INTEGER, PRIMARY KEY (venue, asset));
 
 CREATE TABLE tokens (hash TEXT PRIMARY KEY, customer_id BIGINT NOT NULL, expires_at BIGINT NOT NULL) CLUSTERED;
