@@ -118,6 +118,19 @@ class ReconcilerTest
     }
 
     @Test
+    void shouldAgreeAfterAChangeOfSymbol()
+    {
+        assertFalse(broker.sandbox.operator().corporateActions().changeSymbol("AAPL", "APPLE", 0).join().isRejected());
+        broker.sandbox.clock().advance(Duration.ofSeconds(1));
+        eventually(() -> broker.get(carol, "/v1/notifications").findValuesAsText("kind").contains("RENAME"));
+        awaitReporter();
+
+        final JsonNode runs = reconcile();
+
+        assertEquals(List.of("AGREED", "AGREED"), runs.findValuesAsText("outcome"), runs::toString);
+    }
+
+    @Test
     void shouldTakeNoReporterThatIsBehindForABreak()
     {
         awaitReporter();
