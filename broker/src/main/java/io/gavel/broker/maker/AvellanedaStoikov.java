@@ -8,6 +8,7 @@ import java.time.Duration;
  * The strategy of Avellaneda and Stoikov, "High-frequency trading in a limit order book" (2008). With inventory q and
  * remaining time t it quotes around {@code mid - q gamma sigma^2 t}, with a spread of
  * {@code gamma sigma^2 t + (2 / gamma) ln(1 + gamma / k)}. Prices count ticks, time seconds, and q whole quotes.
+ * The paper knows no fee. A fee moves each best quote outwards by just that fee.
  */
 public final class AvellanedaStoikov implements Strategy
 {
@@ -46,8 +47,9 @@ public final class AvellanedaStoikov implements Strategy
     public void quote(final Situation now, final Quotes quotes)
     {
         final double risk = riskPerNs * (horizonNs - now.elapsedNs % horizonNs);
-        final double reservation = (now.bidTicks + now.askTicks) / 2.0 - risk * now.inventoryLots / lots;
-        final double halfSpread = (risk + spreadAtHorizon) / 2;
+        final double mid = (now.bidTicks + now.askTicks) / 2.0;
+        final double reservation = mid - risk * now.inventoryLots / lots;
+        final double halfSpread = (risk + spreadAtHorizon) / 2 + now.feeRate * mid;
         quotes.set(Side.BUY, (long)Math.floor(reservation - halfSpread), lots);
         quotes.set(Side.SELL, (long)Math.ceil(reservation + halfSpread), lots);
     }

@@ -11,6 +11,7 @@ final class Checks
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Feed feed;
+    private final Reports reports;
     private final Position position;
     private final long lossMaxMinor;
     private final long sizeMaxLots;
@@ -22,11 +23,17 @@ final class Checks
     /** Why a quote may not stand, in the order of the checks. */
     enum Refusal
     {
-        LOSS, STALE_FEED, NOT_TRADING, NO_MID, PRICE, SIZE, POSITION, RATE
+        LOSS, DISCONNECTED, STALE_FEED, NOT_TRADING, NO_MID, PRICE, SIZE, POSITION, RATE
     }
 
-    Checks(final MakerSettings settings, final Listing listing, final Feed feed, final Position position)
+    Checks(
+        final MakerSettings settings,
+        final Listing listing,
+        final Feed feed,
+        final Reports reports,
+        final Position position)
     {
+        this.reports = reports;
         this.feed = feed;
         this.position = position;
         lossMaxMinor = listing.quote().toMinor(settings.lossMax, "--max-loss");
@@ -43,6 +50,11 @@ final class Checks
     /** Why nothing may be quoted; else null. */
     Refusal ofMarket(final long nowNs)
     {
+        // An order would wait in the SDK's queue, and arrive with an old price.
+        if (!reports.isConnected())
+        {
+            return Refusal.DISCONNECTED;
+        }
         if (!feed.isCurrent(nowNs))
         {
             return Refusal.STALE_FEED;

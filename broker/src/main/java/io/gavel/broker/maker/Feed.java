@@ -29,6 +29,7 @@ final class Feed implements ItchListener, AutoCloseable
     // Null until the session lists the instrument.
     private ItchBook book;
     private boolean hasChanged;
+    private long interruptions;
     private long midnightNs;
     private long tickSequence;
     private long tickNs;
@@ -59,6 +60,7 @@ final class Feed implements ItchListener, AutoCloseable
     public void onReset(final String session)
     {
         book = null;
+        interruptions++;
         bid.reset();
         ask.reset();
         midnightNs = TimeUnit.DAYS.toNanos(ItchSession.date(session).orElse(LocalDate.EPOCH).toEpochDay());
@@ -80,6 +82,7 @@ final class Feed implements ItchListener, AutoCloseable
         switch (message.type())
         {
             case STOCK_DIRECTORY -> onListed(itsBook);
+            case STOCK_TRADING_ACTION -> interruptions++;
             case ADD_ORDER -> (message.addedSide() == 'B' ? bid : ask).onAdded(message);
             case ORDER_EXECUTED, ORDER_EXECUTED_WITH_PRICE, ORDER_CANCEL, ORDER_DELETE ->
             {
@@ -125,6 +128,12 @@ final class Feed implements ItchListener, AutoCloseable
     boolean isTrading()
     {
         return book != null && book.phase() == TradingPhase.CONTINUOUS;
+    }
+
+    /** Counts the changes of phase, and the snapshots that may hide one. */
+    long interruptions()
+    {
+        return interruptions;
     }
 
     boolean canShow(final long priceTicks)

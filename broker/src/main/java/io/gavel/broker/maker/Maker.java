@@ -1,6 +1,7 @@
 package io.gavel.broker.maker;
 
 import io.gavel.client.BackPressure;
+import io.gavel.client.ConnectionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.itch.receiver.ItchReceiver;
 import io.gavel.venue.Listing;
@@ -65,7 +66,7 @@ public final class Maker implements AutoCloseable
             listing = client.instrument(settings.symbol);
             feed = own(new Feed(lines.clock(clock::nanoTime), listing, settings.stale, () -> review(Row.Cause.TICK)));
             account = new TradingAccount(client, listing, settings);
-            final Checks checks = new Checks(settings, listing, feed, account.position());
+            final Checks checks = new Checks(settings, listing, feed, reports, account.position());
             audit = own(new Audit(settings.audit, listing, clock.nanoTime(), Audit.FILE_BYTES_MAX));
             quoter = new Quoter(strategy, account, feed, checks, audit, clock);
             onReport = quoter::onReport;
@@ -94,7 +95,8 @@ public final class Maker implements AutoCloseable
     }
 
     /**
-     * Takes what has come, and moves the quotes. It never waits. A maker that has thrown must be closed.
+     * Takes what has come, and moves the quotes. It waits and allocates only to ask for the holding before it first
+     * quotes, and again after a halt. A maker that has thrown must be closed.
      *
      * @return 0 where the caller may idle.
      * @throws IllegalStateException where the maker must not go on, as at its loss limit.
@@ -102,7 +104,11 @@ public final class Maker implements AutoCloseable
     public int doWork() throws IOException
     {
         turnNs = clock.nanoTime();
-        account.renewTimer(turnNs);
+        // Else renewals would fill the SDK's queue.
+        if (reports.isConnected())
+        {
+            account.renewTimer(turnNs);
+        }
         final int reportCount = reports.drain(onReport);
         // The feed is read before reports are acted on, so that they cause no order at an old price.
         final int packetCount = feed.poll();
@@ -122,6 +128,11 @@ public final class Maker implements AutoCloseable
     {
         quoter.review(cause, turnNs);
         reviewNs = turnNs + REVIEW_INTERVAL_NS;
+    }
+
+    ConnectionListener connectionListener()
+    {
+        return reports;
     }
 
     /** The port of the first line. It tells which one the system chose for port 0. */

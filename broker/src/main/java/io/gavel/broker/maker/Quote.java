@@ -39,6 +39,12 @@ final class Quote
         return openLots > 0;
     }
 
+    /** Whether nothing of it can trade. */
+    boolean isGone()
+    {
+        return !isOpen() && pending == null;
+    }
+
     /** Whether the order may stay. What is left after a fill keeps its place in the queue. */
     boolean isAsWanted()
     {

@@ -21,6 +21,7 @@ final class Quoter
     private final Audit audit;
     private final EpochNanoClock clock;
     private final long startNs;
+    private long checkedInterruptions;
     // Of the current review.
     private Row.Cause cause;
     private long turnNs;
@@ -43,6 +44,7 @@ final class Quoter
         this.clock = clock;
         position = account.position();
         startNs = clock.nanoTime();
+        situation.feeRate = account.feeRate();
     }
 
     /** Asks the strategy, and sends at most one command for each side. */
@@ -51,6 +53,10 @@ final class Quoter
         cause = newCause;
         turnNs = newTurnNs;
         ofMarket = checks.ofMarket(turnNs);
+        if (ofMarket == null && !isHoldingChecked())
+        {
+            ofMarket = Checks.Refusal.NOT_TRADING;
+        }
         bid.wantedLots = 0;
         ask.wantedLots = 0;
         if (ofMarket == null)
@@ -67,6 +73,17 @@ final class Quoter
         final boolean isAskFirst = bid.wouldCross(ask);
         adjust(isAskFirst ? ask : bid, isAskFirst ? bid : ask);
         adjust(isAskFirst ? bid : ask, isAskFirst ? ask : bid);
+    }
+
+    // The feed shows a split only as a halt. The holding tells of it, once no fill can be under way.
+    private boolean isHoldingChecked()
+    {
+        if (checkedInterruptions != feed.interruptions() && bid.isGone() && ask.isGone())
+        {
+            account.checkHolding();
+            checkedInterruptions = feed.interruptions();
+        }
+        return checkedInterruptions == feed.interruptions();
     }
 
     private void decide()
@@ -177,14 +194,18 @@ final class Quoter
 
     void onReport(final Reports.Report report)
     {
-        if (report.type == ExecType.TRADE_CANCEL || report.type == ExecType.TRADE_CORRECT ||
-            report.cancelReason == CancelReason.CORPORATE_ACTION)
+        if (report.cancelReason == CancelReason.CORPORATE_ACTION)
         {
-            throw new IllegalStateException("a bust, a correction or a corporate action has changed the account: " +
-                "start the maker again");
+            throw new IllegalStateException("a corporate action has cancelled a quote: start the maker again");
+        }
+        if (report.type == ExecType.TRADE_CANCEL || report.type == ExecType.TRADE_CORRECT)
+        {
+            position.onAmended(report);
+            audit.post(audit.begin(Row.Event.AMENDED, report.receivedNs).because(report.type)
+                .order(report.clOrdId, report.side, report.fillTicks, report.fillLots), position);
         }
         // Any other order is of an earlier run.
-        if (report.clOrdId != 0 && (report.clOrdId == bid.clOrdId || report.clOrdId == ask.clOrdId))
+        else if (report.clOrdId != 0 && (report.clOrdId == bid.clOrdId || report.clOrdId == ask.clOrdId))
         {
             onReport(report.clOrdId == bid.clOrdId ? bid : ask, report);
         }
@@ -211,7 +232,7 @@ final class Quoter
         }
         else if (report.type == ExecType.TRADE)
         {
-            position.onFill(quote.side, report.fillTicks, report.fillLots, report.feeMinor);
+            position.onFill(report);
             audit.post(audit.begin(Row.Event.FILL, report.receivedNs)
                 .order(quote.clOrdId, quote.side, report.fillTicks, report.fillLots), position);
         }

@@ -1,12 +1,15 @@
 package io.gavel.broker.maker;
 
 import io.gavel.client.CommandKind;
+import io.gavel.client.Connected;
 import io.gavel.client.ConnectionListener;
+import io.gavel.client.Disconnection;
 import io.gavel.client.RawListener;
 import io.gavel.client.RawReport;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
 import org.agrona.concurrent.EpochNanoClock;
 
 import java.util.function.Consumer;
@@ -17,6 +20,7 @@ final class Reports implements RawListener, ConnectionListener
     private final Mailbox<Report> mailbox = new Mailbox<>(Report::new);
     private final EpochNanoClock clock;
     private volatile String failure;
+    private volatile boolean isConnected = true;
 
     /** What the maker needs of a {@link RawReport}. */
     static final class Report
@@ -28,6 +32,9 @@ final class Reports implements RawListener, ConnectionListener
         RejectReason rejectReason;
         CancelReason cancelReason;
         long leavesLots;
+        // Of a trade as it now stands: a bust leaves no lots and no fee.
+        long matchId;
+        Side side;
         long fillTicks;
         long fillLots;
         long feeMinor;
@@ -54,10 +61,29 @@ final class Reports implements RawListener, ConnectionListener
         report.rejectReason = raw.rejectReason();
         report.cancelReason = raw.cancelReason();
         report.leavesLots = raw.leavesQtyLots();
+        report.matchId = raw.matchId();
+        report.side = raw.side();
         report.fillTicks = raw.lastPxTicks();
-        report.fillLots = raw.lastQtyLots();
-        report.feeMinor = raw.feeMinor();
+        report.fillLots = report.type == ExecType.TRADE_CANCEL ? 0 : raw.lastQtyLots();
+        report.feeMinor = report.type == ExecType.TRADE_CANCEL ? 0 : raw.feeMinor();
         mailbox.post(report);
+    }
+
+    @Override
+    public void onConnected(final Connected connected)
+    {
+        isConnected = true;
+    }
+
+    @Override
+    public void onDisconnected(final Disconnection disconnection)
+    {
+        isConnected = false;
+    }
+
+    boolean isConnected()
+    {
+        return isConnected;
     }
 
     @Override

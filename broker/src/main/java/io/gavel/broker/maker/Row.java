@@ -40,7 +40,7 @@ final class Row
 
     enum Event
     {
-        PLACE, REPLACE, CANCEL, FILL, ENDED, REFUSED, MARK
+        PLACE, REPLACE, CANCEL, FILL, AMENDED, ENDED, REFUSED, MARK
     }
 
     /** What made the maker look at its quotes. */

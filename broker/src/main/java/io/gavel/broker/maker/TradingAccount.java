@@ -2,9 +2,11 @@ package io.gavel.broker.maker;
 
 import io.gavel.client.AccountSummary;
 import io.gavel.client.CommandReport;
+import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.RawOrders;
+import io.gavel.client.TradingState;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
@@ -28,6 +30,7 @@ final class TradingAccount implements AutoCloseable
     private final long accountId;
     private final Duration timer;
     private final long renewalIntervalNs;
+    private final long targetLots;
     private final Position position;
     private long renewalNs;
     private long nextClOrdId;
@@ -43,9 +46,38 @@ final class TradingAccount implements AutoCloseable
         renewalIntervalNs = timer.toNanos() / 3;
         // No other run begins at this event, so the ids are unique without a clock or a file.
         nextClOrdId = cancelAll().eventSeq() % IDS_PER_RUN * IDS_PER_RUN + 1;
-        final long lots = answer(client.account(accountId)).balance(listing.base().symbol()).balance()
+        final long lots = heldLots();
+        targetLots = settings.targetLots == null ? lots : settings.targetLots;
+        position = new Position(listing, lots - targetLots);
+    }
+
+    private long heldLots()
+    {
+        return answer(client.account(accountId)).balance(listing.base().symbol()).balance()
             .divideToIntegralValue(listing.lot()).longValueExact();
-        position = new Position(listing, settings.targetLots == null ? 0 : lots - settings.targetLots);
+    }
+
+    /** Asks the venue, and throws an {@link IllegalStateException} where the inventory is wrong. */
+    void checkHolding()
+    {
+        final long heldLots = heldLots();
+        final long countedLots = targetLots + position.inventoryLots();
+        if (heldLots != countedLots)
+        {
+            throw new IllegalStateException("the account holds " + listing.quantity(heldLots).toPlainString() + " " +
+                listing.base().symbol() + ", and the maker counts " + listing.quantity(countedLots).toPlainString() +
+                ": a split or somebody else has changed it. Check the limits, and start the maker again");
+        }
+    }
+
+    /** Asks what share of its worth a fill of a quote costs. */
+    double feeRate()
+    {
+        final int feeClass = answer(client.tradingStates()).instruments().stream()
+            .filter(state -> state.instrument().instrumentId() == listing.instrumentId())
+            .mapToInt(TradingState::feeClass).sum();
+        return answer(client.fees()).stream().filter(rates -> rates.feeClass() == feeClass)
+            .mapToInt(FeeRates::makerRate).sum() / 1e6;
     }
 
     private long onlyAccount()

@@ -1,6 +1,8 @@
 package io.gavel.broker.maker;
 
 import com.sun.management.ThreadMXBean;
+import io.gavel.client.CorporateActionDesk.Payment;
+import io.gavel.client.Disconnection;
 import io.gavel.client.FeeRates;
 import io.gavel.client.NewOrder;
 import io.gavel.itch.receiver.ItchReceiver;
@@ -28,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -124,8 +127,7 @@ class MakerTest
     @Test
     void shouldLeanAgainstItsInventoryAndCountWhatTheVenueBooks() throws IOException
     {
-        sandbox.operator().ledger().setFeeAccount(sandbox.trader("fees").accountId()).join();
-        sandbox.operator().ledger().setFees(new FeeRates(alice.participantId(), 0, 10, 10, 0)).join();
+        chargeAlice(10);
         start(new AvellanedaStoikov(0.01, 2, 1.5, Duration.ofSeconds(100), 10));
         assertEquals(List.of("BUY 10 at 319.97", "SELL 10 at 320.03"), quotes());
 
@@ -294,9 +296,10 @@ class MakerTest
     void shouldKeepTrackThroughRejectsLostAnswersAndFills() throws IOException
     {
         for (final Outcome outcome : List.of(
-            Outcome.rejection(), Outcome.lostAnswer(), Outcome.partialFill(0.4), Outcome.fillBeforeCancel()))
+            Outcome.rejection(), Outcome.lostAnswer(), Outcome.droppedStream(), Outcome.partialFill(0.4),
+            Outcome.fillBeforeCancel()))
         {
-            sandbox.outcomes().share("alice", 0.2, outcome);
+            sandbox.outcomes().share("alice", 0.18, outcome);
         }
         settings.positionMaxLots = 20;
         start(INSIDE);
@@ -312,14 +315,98 @@ class MakerTest
     }
 
     @Test
-    void shouldEndWhenOneOfItsTradesIsBusted() throws IOException
+    void shouldGoOnAfterACorrectionAndABust() throws IOException
+    {
+        chargeAlice(10);
+        start(INSIDE);
+        bob.sell("AAPL", 10, "319.91").join();
+        settle();
+        final long matchId = bob.reports().get(1).matchId();
+
+        sandbox.operator().ledger().correctTrade(matchId, "AAPL", new BigDecimal(319), new BigDecimal(4)).join();
+        settle();
+        assertEquals(4, maker.inventory().intValue());
+        assertEquals(0, alice.balance("USD").add(new BigDecimal(4 * 320 - 1_000_000)).compareTo(maker.profit()));
+
+        sandbox.operator().ledger().bustTrade(matchId).join();
+        settle();
+        assertEquals(BOTH, quotes());
+        assertEquals(List.of("TRADE_CORRECT 4 4 3.98724000", "TRADE_CANCEL  0 0.00000000"),
+            rows("AMENDED", "reason", "quantity", "inventory", "profit"));
+    }
+
+    @Test
+    void shouldEndWhenATradeOfAnEarlierRunIsBusted() throws IOException
+    {
+        start(INSIDE);
+        bob.sell("AAPL", 10, "319.91").join();
+        CloseHelper.closeAll(maker, feed);
+        start(INSIDE);
+        sandbox.operator().ledger().bustTrade(bob.reports().get(1).matchId()).join();
+
+        assertTrue(assertThrows(IllegalStateException.class, this::settle).getMessage().contains("an earlier trade"));
+    }
+
+    @Test
+    void shouldGoOnAfterAHaltUnlessItHidASplit() throws IOException
     {
         start(INSIDE);
         bob.sell("AAPL", 10, "319.91").join();
         settle();
-        sandbox.operator().ledger().bustTrade(bob.reports().get(1).matchId()).join();
+        sandbox.operator().day().halt("AAPL").join();
+        settle();
+        resume();
+        assertEquals(BOTH, quotes());
 
-        assertTrue(assertThrows(IllegalStateException.class, this::settle).getMessage().startsWith("a bust"));
+        sandbox.operator().day().halt("AAPL").join();
+        settle();
+        sandbox.operator().corporateActions().split("AAPL", 2, 1, Payment.NONE, 1).join();
+        pass(100);
+        resume();
+        sandbox.book(APPLE.mid("160.00"));
+
+        assertTrue(assertThrows(IllegalStateException.class, this::settle).getMessage()
+            .contains("holds 20020 AAPL, and the maker counts 10010"));
+        assertEquals(List.of(), quotes());
+    }
+
+    private void resume() throws IOException
+    {
+        assertFalse(sandbox.operator().day().resumeTrading("AAPL", Duration.ZERO).join().isRejected());
+        pass(100);
+    }
+
+    // The sandbox has no outage that lasts, so the test speaks for the SDK.
+    @Test
+    void shouldQueueNothingButCancelsDuringAnOutage() throws IOException
+    {
+        start(INSIDE);
+        maker.connectionListener().onDisconnected((Disconnection)null);
+        pass(100);
+        pass(settings.timer.toMillis());
+        final long eventSeq = sandbox.eventSeq();
+        pass(1_000);
+        assertEquals(eventSeq, sandbox.eventSeq());
+
+        maker.connectionListener().onConnected(null);
+        pass(100);
+        assertEquals(BOTH, quotes());
+        assertEquals(List.of("DISCONNECTED", "DISCONNECTED"), rows("CANCEL", "reason"));
+    }
+
+    @Test
+    void shouldQuoteBeyondItsFee() throws IOException
+    {
+        chargeAlice(1_000);
+        start(new AvellanedaStoikov(0.01, 2, 1.5, Duration.ofSeconds(100), 10));
+
+        assertEquals(List.of("BUY 10 at 319.65", "SELL 10 at 320.35"), quotes());
+    }
+
+    private void chargeAlice(final int millionths)
+    {
+        sandbox.operator().ledger().setFeeAccount(sandbox.trader("fees").accountId()).join();
+        sandbox.operator().ledger().setFees(new FeeRates(alice.participantId(), 0, millionths, 2_000, 0)).join();
     }
 
     @Test
