@@ -73,6 +73,7 @@ public final class VenueOptions
     private final Connector connector;
     private final Map<String, List<String>> readingsByName = new HashMap<>();
     private VenueFile file;
+    private boolean mayBeGateways;
 
     /** Logs a client on. */
     @FunctionalInterface
@@ -254,11 +255,15 @@ public final class VenueOptions
             name, output);
     }
 
-    private static VenueFile check(final VenueFile file, final String name, final Output output)
+    private VenueFile check(final VenueFile file, final String name, final Output output)
     {
         try
         {
-            Members.parse(file.members());
+            // The SDK checks the addresses of gateways.
+            if (!mayBeGateways || !file.members().contains("tls://"))
+            {
+                Members.parse(file.members());
+            }
             return file;
         }
         catch (final IllegalArgumentException e)
@@ -367,6 +372,12 @@ public final class VenueOptions
     {
         final String name = participant(output);
         return context(output, name, SERVER_CONNECTION_ID).password(password(output, name));
+    }
+
+    /** Lets the members be {@code tls://} gateways, for a command that needs no node's address. Call it first. */
+    public void allowGateways()
+    {
+        mayBeGateways = true;
     }
 
     private GavelClient connect(final Output output, final String name, final ExecutionListener listener)

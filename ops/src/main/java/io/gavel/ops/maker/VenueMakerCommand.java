@@ -7,9 +7,11 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 
 /** The maker's command, which finds its venue and its password as every other command does. */
 @Command(name = "maker")
@@ -24,15 +26,23 @@ public final class VenueMakerCommand extends MakerCommand
     @Mixin
     private VenueOptions venue;
 
+    @Option(names = "--trust", paramLabel = "FILE", description = "The PEM certificates of the gateways, where " +
+        "--members is tls://HOST:PORT,... (default: those that the JVM trusts).")
+    private Path trust;
+
     @Override
     protected GavelClient.Context logon() throws IOException
     {
-        return venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID));
+        venue.allowGateways();
+        final GavelClient.Context logon =
+            venue.serverContext(output).connectionId(venue.connectionId(output, CONNECTION_ID));
+        return trust == null ? logon : logon.trust(trust);
     }
 
     @Override
     protected URI gateway() throws IOException
     {
+        venue.allowGateways();
         return venue.gateway(output);
     }
 

@@ -59,6 +59,16 @@ class VenueMakerCommandTest
     }
 
     @Test
+    void shouldLeaveTheAddressesOfTlsGatewaysToTheSdk() throws IOException
+    {
+        final Run run = Run.of("maker", "AAPL", "--members", "tls://127.0.0.1", "--lines", "127.0.0.1:0",
+            "--participant", "alice", "--password-file", Files.writeString(folder.resolve("password"), "x").toString());
+
+        assertEquals(2, run.status());
+        assertTrue(run.err().contains("expected tls://host:port"), run.err());
+    }
+
+    @Test
     @Tag("slow")
     void shouldLoseItsQuotesByTheTimerWhenItIsKilled() throws Exception
     {
