@@ -1,0 +1,146 @@
+package io.gavel.released;
+
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Guards a library's public types, and every type of Gavel that their signatures lead to. */
+public final class ReleasedTypes
+{
+    private static final Pattern OWN_TYPE = Pattern.compile("io\\.gavel\\.[\\w.$]+");
+    private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
+
+    private final Queue<String> reached = new ArrayDeque<>();
+    private final ReleasedList list;
+    private final Pattern usualPackage;
+
+    /** The {@link ReleasedList} of this name, whose lines leave out the library's package. */
+    public ReleasedTypes(final String name, final String packageName)
+    {
+        list = new ReleasedList(name);
+        usualPackage = Pattern.compile("(java\\.lang|" + Pattern.quote(packageName) + ")\\.(?=[A-Z])");
+    }
+
+    /** Compares these types with the list, as far as they are public. */
+    public void check(final Collection<Class<?>> types) throws ReflectiveOperationException, IOException
+    {
+        types.forEach(type -> reached.add(type.getName()));
+        final Set<Class<?>> seen = new HashSet<>();
+        while (!reached.isEmpty())
+        {
+            final Class<?> type = Class.forName(reached.remove());
+            if (isPublic(type) && seen.add(type))
+            {
+                addType(type);
+                addMembers(type);
+            }
+        }
+        list.check();
+    }
+
+    private void addType(final Class<?> type)
+    {
+        list.add(name(type), type.isInterface() ? "interface" : "class");
+        if (isExtensible(type))
+        {
+            list.add(name(type) + " can be extended");
+        }
+        supertypes(type).filter(supertype -> supertype != Object.class && isPublic(supertype))
+            .forEach(supertype -> list.add(name(type) + " is a " + name(supertype)));
+    }
+
+    private void addMembers(final Class<?> type) throws IllegalAccessException
+    {
+        final String owner = name(type);
+        for (final Constructor<?> constructor : type.getConstructors())
+        {
+            final String prefix = Modifier.isAbstract(type.getModifiers()) ? " super" : " new";
+            list.add(owner + prefix + parameters(constructor));
+        }
+        for (final Method method : type.getMethods())
+        {
+            if (method.isBridge() || OF_EVERY_OBJECT.contains(method.getName()))
+            {
+                continue;
+            }
+            final String signature = method.getName() + parameters(method);
+            if (isOwn(method.getDeclaringClass()))
+            {
+                list.add(owner + "." + signature, result(method, method.getGenericReturnType()));
+            }
+            if (Modifier.isAbstract(method.getModifiers()) && isExtensible(type))
+            {
+                list.addRequirement(owner, signature);
+            }
+        }
+        for (final Field field : type.getFields())
+        {
+            // The compiler copies a constant into its users, so its value counts too.
+            final boolean isConstant = Modifier.isStatic(field.getModifiers()) &&
+                (field.getType().isPrimitive() || field.getType() == String.class);
+            final String detail = result(field, field.getGenericType()) + (isConstant ? " " + field.get(null) : "");
+            list.add(owner + "." + field.getName(), field.isEnumConstant() ? "enum constant" : detail);
+        }
+    }
+
+    private String parameters(final Executable executable)
+    {
+        final String thrown = names(executable.getGenericExceptionTypes());
+        return "(" + names(executable.getGenericParameterTypes()) + (executable.isVarArgs() ? "...)" : ")") +
+            (thrown.isEmpty() ? "" : " throws " + thrown);
+    }
+
+    private String result(final Member member, final Type type)
+    {
+        return (Modifier.isStatic(member.getModifiers()) ? "static " : "") + name(type);
+    }
+
+    private String names(final Type[] types)
+    {
+        return Stream.of(types).map(this::name).collect(Collectors.joining(", "));
+    }
+
+    /** Also queues the types of Gavel that the name mentions. */
+    private String name(final Type type)
+    {
+        OWN_TYPE.matcher(type.getTypeName()).results().forEach(match -> reached.add(match.group()));
+        return usualPackage.matcher(type.getTypeName()).replaceAll("");
+    }
+
+    /** Stops at the JDK's types, because their supertypes differ between JDKs. */
+    private static Stream<Class<?>> supertypes(final Class<?> type)
+    {
+        return !isOwn(type) ? Stream.empty() :
+            Stream.<Class<?>>concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .filter(Objects::nonNull).flatMap(direct -> Stream.concat(Stream.of(direct), supertypes(direct)));
+    }
+
+    private static boolean isOwn(final Class<?> type)
+    {
+        return OWN_TYPE.matcher(type.getName()).matches();
+    }
+
+    private static boolean isExtensible(final Class<?> type)
+    {
+        return !Modifier.isFinal(type.getModifiers()) && !type.isSealed();
+    }
+
+    private static boolean isPublic(final Class<?> type)
+    {
+        return type == null || Modifier.isPublic(type.getModifiers()) && isPublic(type.getEnclosingClass());
+    }
+}
