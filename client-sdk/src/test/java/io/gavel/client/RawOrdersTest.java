@@ -209,18 +209,23 @@ class RawOrdersTest implements RawListener
         final GavelClient.Context context = new GavelClient.Context().journal(dir.resolve("journal"))
             .recoveredCommandListener((command) -> recovered.add(command.clOrdId() + " " + command.outcome()));
         connect(context);
-        buy(1);
-        run();
+        // So many that the last is a command which has had another place in the journal.
+        for (long id = 1; id < 40; id++)
+        {
+            buy(id);
+            run();
+        }
         transport.loseIn((message) -> true);
-        buy(2);
+        buy(40);
         run();
         journal.close();
 
         connect(context);
         journal.close();
 
-        assertEquals(List.of("2 EXECUTED"), recovered);
-        assertEquals(List.of(1L, 2L), reports.stream().map(ExecutionReport::clOrdIdNumber).toList());
+        assertEquals(List.of("40 EXECUTED"), recovered);
+        assertEquals(LongStream.rangeClosed(1, 40).boxed().toList(),
+            reports.stream().map(ExecutionReport::clOrdIdNumber).toList());
     }
 
     @Test
@@ -237,6 +242,22 @@ class RawOrdersTest implements RawListener
         core.session().end(new FencedException("taken over"));
         assertThrows(ClientClosedException.class, () -> buy(3));
         assertEquals(List.of("NEW_ORDER 2 FencedException"), failures);
+    }
+
+    @Test
+    void shouldTellTheFailureOfACommandThatHasFailedInAnEarlierUse()
+    {
+        connect(new GavelClient.Context());
+        for (int i = 0; i < 40; i++)
+        {
+            client.withDeadline(Instant.ofEpochSecond(1)).rawOrders().deadMansTimer(Duration.ofSeconds(2));
+            letASecondPass();
+        }
+        buy(7);
+        core.session().end(new FencedException("taken over"));
+
+        assertEquals(41, failures.size());
+        assertEquals("NEW_ORDER 7 FencedException", failures.get(40));
     }
 
     @Test
