@@ -36,7 +36,7 @@ public final class AllCommand extends Benchmark
     private List<Step> steps;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Benchmarks to run: engine, cluster, " +
-        "curve (more rates for the plot), rest, fix, fanout, recovery, ipc, idle (default: all).")
+        "curve (more rates for the plot), rest, fix, fanout, recovery, ipc, maker, idle (default: all).")
     private List<String> only = Step.ALL.stream().map(Step::benchmark).collect(Collectors.toList());
 
     @Option(names = "--runs", defaultValue = "3", paramLabel = "COUNT",

@@ -53,6 +53,8 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
             run -> Math.max(number(million(run), "/snapshotPauseMs"), number(million(run), "/clientGapMs"))),
         of("recovery", "a restart of all nodes with them, ms", run -> number(million(run), "/restartMs")),
         at("ipc", "median round trip over IPC to UDP's", "/medianToUdp"),
+        of("maker", "median from a packet to an order, to a bare loop's",
+            run -> Math.max(number(run, "/sleeps/ratio"), number(run, "/spins/ratio"))),
         // The first round has an order every second.
         of("idle", "cores of three idle nodes and a gateway", run -> each(run.path("rounds")).skip(1)
             .mapToDouble(round -> number(round, "/cores")).max().orElse(Double.NaN)));

@@ -17,7 +17,7 @@ record Step(String benchmark, List<String> arguments, List<String> optional)
         new Step("curve", List.of("cluster", "--rates", "10000,100000,150000", "--rounds", "1"), List.of());
 
     static final List<Step> ALL = List.of(of("engine"), of("cluster", "--batches"), CURVE, of("rest"), of("fix"),
-        of("fanout"), of("recovery"), of("ipc"), of("idle"));
+        of("fanout"), of("recovery"), of("ipc"), of("maker"), of("idle"));
 
     private static Step of(final String benchmark, final String... optional)
     {
