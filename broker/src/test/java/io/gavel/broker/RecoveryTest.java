@@ -212,11 +212,11 @@ class RecoveryTest
             place.get().join();
 
             // This stands for the orders in between. A failed statement makes the writer forget its rows.
-            database.write(sql -> sql.update("UPDATE orders SET order_id = 131071 WHERE order_id = 2")).join();
+            database.write(sql -> sql.update("UPDATE orders SET order_id = 32767 WHERE order_id = 2")).join();
             database.write(sql -> sql.update("INSERT INTO broker VALUES (NULL, '', 0, '')")).exceptionally(e -> 0)
                 .join();
 
-            assertEquals(131_072, place.get().join().orderId());
+            assertEquals(32_768, place.get().join().orderId());
             Firm.refused(RefusedException.Code.UNAVAILABLE, place.get());
         }
     }

@@ -179,6 +179,7 @@ final class BrokerLoad
     {
         private final Iterator<Call> calls;
         private Call call;
+        private long sentNs;
 
         Sender(final Iterator<Call> calls)
         {
@@ -190,6 +191,7 @@ final class BrokerLoad
             if (calls.hasNext())
             {
                 call = calls.next();
+                sentNs = System.nanoTime();
                 wire.send(call.request);
             }
             else
@@ -202,6 +204,12 @@ final class BrokerLoad
         @Override
         public void accept(final Wires.Wire wire, final String answer)
         {
+            if (answer.startsWith("HTTP/1.1 503") && System.nanoTime() - sentNs < PATIENCE.toNanos())
+            {
+                // The broker is behind, and asks for the same request again.
+                wire.send(call.request);
+                return;
+            }
             expect(answer.startsWith("HTTP/1.1 200"), "status 200", answer);
             call.onAnswer.accept(answer.substring(answer.indexOf("\r\n\r\n")));
             sendNext(wire);

@@ -27,7 +27,7 @@ public final class Orders
 
     private static final BigDecimal MARKET_BAND = new BigDecimal("0.05");
     // About a minute's work. More would only expire.
-    private static final int BACKLOG_MAX = 131_072;
+    private static final int BACKLOG_MAX = 32_768;
     private static final int BACKLOG_CHECKED_EVERY = 64;
     private static final Duration WORKING_MAX = Duration.ofDays(1);
     private static final String IS_OPEN = "status IN ('OPEN', 'CANCELING')";

@@ -13,13 +13,16 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
 /**
@@ -40,6 +43,7 @@ public final class Database implements AutoCloseable
     private static final int READERS = 4;
     private static final long TICK_MS = 200;
     private static final long PATIENCE_SECONDS = 10;
+    private static final long CHECKPOINT_SECONDS = 2;
 
     private final Dialect dialect;
     private final String instance = UUID.randomUUID().toString();
@@ -47,6 +51,8 @@ public final class Database implements AutoCloseable
     private final Semaphore reading = new Semaphore(READERS);
     private final Queue<Sql> idleReaders = new ArrayBlockingQueue<>(READERS);
     private final Thread thread = new Thread(this::run, "broker-database");
+    private final ScheduledExecutorService checkpoints =
+        Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "broker-checkpoint"));
     private final String name;
     private volatile long term;
     private volatile boolean isClosed;
@@ -112,6 +118,11 @@ public final class Database implements AutoCloseable
             throw new IllegalStateException("can't open the broker's database: " + e.getMessage(), e);
         }
         thread.start();
+        if (dialect.isSqlite())
+        {
+            checkpoints.scheduleWithFixedDelay(
+                this::checkpoint, CHECKPOINT_SECONDS, CHECKPOINT_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     /** Eight random characters that tell this database from others. */
@@ -195,14 +206,29 @@ public final class Database implements AutoCloseable
     public void close()
     {
         isClosed = true;
+        checkpoints.shutdown();
         write(sql -> null);
         try
         {
             thread.join();
+            checkpoints.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
         catch (final InterruptedException e)
         {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    // Copies SQLite's log into its file. The writer has only the last seconds left to copy when the log is full.
+    private void checkpoint()
+    {
+        try
+        {
+            read(sql -> sql.list(Long.class, "PRAGMA wal_checkpoint(PASSIVE)"));
+        }
+        catch (final RefusedException e)
+        {
+            LOG.log(DEBUG, "the checkpoint is left to the writer", e);
         }
     }
 

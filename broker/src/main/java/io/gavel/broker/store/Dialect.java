@@ -28,6 +28,10 @@ final class Dialect implements AutoCloseable
     private static final int SQLITE_ERROR = 1;
     private static final int SQLITE_BUSY = 5;
     private static final int SQLITE_CONSTRAINT = 19;
+    // Each order changes pages all over the file. So pages are small, and a long log gathers their changes.
+    private static final String SQLITE_WRITER =
+        "PRAGMA page_size = 2048; PRAGMA journal_mode = WAL; PRAGMA wal_autocheckpoint = 150000; " +
+        "PRAGMA cache_size = -131072";
     // PostgreSQL's advisory locks, one pair for each schema.
     private static final String WRITE_LOCK = "hashtext('gavel broker writer'), hashtext(current_schema())";
     private static final String LEADER_LOCK = "hashtext('gavel broker leader'), hashtext(current_schema())";
@@ -59,13 +63,18 @@ final class Dialect implements AutoCloseable
         }
     }
 
+    boolean isSqlite()
+    {
+        return isSqlite;
+    }
+
     Sql connect() throws SQLException
     {
         // The driver's own complaint would show the URL, with its password.
         final Driver driver = DriverManager.getDriver(url);
         final Properties properties = new Properties();
         properties.putAll(isSqlite ?
-            Map.of("journal_mode", "WAL", "synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
+            Map.of("synchronous", "FULL", "busy_timeout", "10000", "cache_size", "-32768",
                 "jdbc.get_generated_keys", "false") :
             // The server ends the session of an instance that hangs, which frees its locks. Every query has an index.
             // An error's detail would bring rows into the log.
@@ -84,7 +93,7 @@ final class Dialect implements AutoCloseable
         final Sql sql = connect();
         try (Statement statement = sql.connection().createStatement())
         {
-            statement.execute(isSqlite ? "PRAGMA wal_autocheckpoint = 10000" : "SET idle_session_timeout = '10s'");
+            statement.executeUpdate(isSqlite ? SQLITE_WRITER : "SET idle_session_timeout = '10s'");
             sql.connection().setAutoCommit(false);
             return sql;
         }

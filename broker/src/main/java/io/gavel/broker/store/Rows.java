@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public final class Rows<R extends Record>
 {
-    private static final int KEPT_MAX = 20_000;
+    private static final int KEPT_MAX = 60_000;
 
     private final Sql sql;
     private final Table<R> table;
@@ -32,8 +32,10 @@ public final class Rows<R extends Record>
         this.table = table;
         final List<String> columns = sql.columnsOf(table.name);
         select = "SELECT * FROM " + table.name + " WHERE " + String.join(" = ? AND ", table.keyColumns) + " = ?";
+        // No row changes its customer. SQLite would write the index of that column again even for the same value.
         upsert = "INSERT INTO " + table.name + " VALUES (?" + ", ?".repeat(columns.size() - 1) + ") ON CONFLICT (" +
             String.join(", ", table.keyColumns) + ") DO UPDATE SET " + columns.stream().skip(table.keyColumns.size())
+            .filter(column -> !"customer_id".equals(column))
             .map(column -> column + " = excluded." + column).collect(Collectors.joining(", "));
     }
 
