@@ -26,6 +26,7 @@ class FrozenFilesTest
 
     // Named here, because a folder that is removed takes its sums with it.
     private static final List<String> LISTS = List.of(
+        "broker/" + FROZEN,
         "client-gateway/" + FROZEN + "/113992e2",
         "client-sdk/" + FROZEN + "/113992e2",
         "client-sdk/" + FROZEN + "/b0dbf227",
