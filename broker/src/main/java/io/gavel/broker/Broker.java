@@ -163,6 +163,12 @@ public final class Broker implements AutoCloseable
             settings.venues().get(0).name());
     }
 
+    /** Whether some venue has yet to make a split of this asset that another has made, or staff to book it. */
+    public boolean isSplitting(final String asset)
+    {
+        return !list(String.class, "SELECT venue FROM split_lags WHERE asset = ? AND splits <> 0", asset).isEmpty();
+    }
+
     /** What the omnibus account at a venue has by the ledger, by asset. */
     public Map<String, BigDecimal> omnibus(final String venue)
     {

@@ -153,8 +153,19 @@ class BrokerTest
         final Order late = firm.rest(alice, Firm.limit(Side.BUY, 10, "100"));
         broker.cancel(alice, "d", late.orderId()).join();
         firm.await(late, Order.Status.FILLED);
-        assertEquals(List.of("Your order to buy has ended with 10 AAPL unfilled: requested",
+        assertEquals(List.of("Your order to buy has ended with 10 AAPL unfilled: you cancelled it",
             "Bought 10 AAPL at 100 USD, fee 0.333"), firm.notified(alice));
+    }
+
+    @Test
+    void shouldBlameTheFirmAndTellStaffWhereTheOmnibusAccountIsShort()
+    {
+        final long bob = firm.customer("9000000", 0);
+
+        final Order order = firm.place(bob, Firm.limit(Side.BUY, 20_000, "100"));
+
+        assertEquals("BROKER_LACKS_FUNDS", firm.await(order, Order.Status.REJECTED).reason());
+        assertTrue(firm.incidents().contains("too little USD for order " + order.orderId()), firm::incidents);
     }
 
     @Test

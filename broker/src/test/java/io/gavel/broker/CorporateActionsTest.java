@@ -21,6 +21,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Splits, dividends and deposits at the venue. Its omnibus account has 1,000 shares, all of them the customers'. */
 class CorporateActionsTest
@@ -91,6 +93,7 @@ class CorporateActionsTest
             split(firm, 2, 1);
             firm.awaitBalances(carol, "AAPL 2000, USD 1000000");
             routeOne(carol);
+            assertTrue(firm.broker.isSplitting("AAPL"));
             split(second, 2, 1);
             Firm.until(() -> "2000".equals(Firm.text(firm.broker.omnibus("AWAY").get("AAPL"))));
             routeOne(carol);
@@ -99,6 +102,11 @@ class CorporateActionsTest
             dividend(second, "1");
             firm.awaitBalances(carol, "AAPL 2000, USD 1002000");
 
+            assertFalse(firm.broker.isSplitting("AAPL"));
+            assertEquals(List.of("NO_LIQUIDITY", "NO_LIQUIDITY"),
+                firm.all(Order.class, "orders").stream().map(Order::reason).toList());
+            assertTrue(firm.notified(carol).contains("A dividend paid 1000 USD on your 2000 AAPL. " +
+                "That is AWAY's part of 1 USD a share, as several venues keep the shares"));
             assertEquals(List.of(List.of("HOME"), List.of("HOME", "AWAY")), offered);
             assertEquals("", firm.balances(Balance.HOUSE));
         }

@@ -109,7 +109,7 @@ public final class CorporateActions
     private void passOn(final Omnibus omnibus, final long execId, final Notice notice)
     {
         final String asset = notice.asset();
-        final Payout payout = new Payout(notice, new Ledger.Cause(
+        final Payout payout = new Payout(omnibus.venue(), notice, new Ledger.Cause(
             notice.isSplit() ? Entry.Kind.SPLIT : Entry.Kind.DIVIDEND, omnibus.account(), 0, execId));
         books.orders.cancelAllIn(asset);
 
@@ -153,6 +153,7 @@ public final class CorporateActions
     /** What the customers get by one notice. */
     private final class Payout
     {
+        private final String venue;
         private final Notice notice;
         private final Ledger.Cause cause;
         private final int decimals;
@@ -160,8 +161,9 @@ public final class CorporateActions
         private BigDecimal sharesPaid = ZERO;
         private BigDecimal cashPaid = ZERO;
 
-        Payout(final Notice notice, final Ledger.Cause cause)
+        Payout(final String venue, final Notice notice, final Ledger.Cause cause)
         {
+            this.venue = venue;
             this.notice = notice;
             this.cause = cause;
             decimals = books.decimals(notice.asset());
@@ -193,9 +195,16 @@ public final class CorporateActions
                 final BigDecimal cash =
                     held.multiply(notice.cash()).multiply(here).divide(everywhere, cashDecimals, RoundingMode.DOWN);
                 books.notify(customerId, Notification.Kind.DIVIDEND, 0,
-                    "A dividend paid " + Books.text(cash) + " " + notice.cashAsset() + " on your " + holding);
+                    "A dividend paid " + Books.text(cash) + " " + notice.cashAsset() + " on your " + holding +
+                    (here.compareTo(everywhere) == 0 ? "" : partText()));
                 credit(customerId, ZERO, cash);
             }
+        }
+
+        private String partText()
+        {
+            return ". That is " + venue + "'s part of " + Books.text(notice.cash()) + " " + notice.cashAsset() +
+                " a share, as several venues keep the shares";
         }
 
         void chargeHouse()

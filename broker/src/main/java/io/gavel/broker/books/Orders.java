@@ -127,8 +127,17 @@ public final class Orders
         final String rest = Books.text(order.unrouted()) + " " + order.terms().symbol();
         books.notify(order.customerId(), Notification.Kind.valueOf(status.name()), order.orderId(),
             "Your order to " + (order.terms().side() == Side.BUY ? "buy" : "sell") + " has ended with " + rest +
-            " unfilled: " + (reason.matches("[A-Z_]+") ? reason.toLowerCase(Locale.ROOT).replace('_', ' ') : reason));
+            " unfilled: " + inWords(reason));
         return store(order.with(status, reason).wakingAt(null));
+    }
+
+    private static String inWords(final String reason)
+    {
+        if (CancelReason.REQUESTED.name().equals(reason))
+        {
+            return "you cancelled it";
+        }
+        return reason.matches("[A-Z_]+") ? reason.toLowerCase(Locale.ROOT).replace('_', ' ') : reason;
     }
 
     Order get(final long orderId)

@@ -4,6 +4,7 @@ import io.gavel.broker.Child;
 import io.gavel.broker.Instrument;
 import io.gavel.broker.Order;
 import io.gavel.broker.Router;
+import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 
@@ -27,6 +28,7 @@ public final class Routing
     public static final int BATCH = 1024;
 
     private static final int CHILDREN_MAX = 10_000;
+    private static final String LACKS_FUNDS = "BROKER_LACKS_FUNDS";
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Books books;
@@ -70,7 +72,7 @@ public final class Routing
             Objects.requireNonNullElse(order.terms().endAt(), order.placedAt()).plus(Orders.PATIENCE);
         if (books.now.isAfter(lastChance) || children.size() >= CHILDREN_MAX)
         {
-            follow(order, children, Router.Plan.NOTHING);
+            follow(order, children, Router.Plan.NOTHING, List.of());
             return;
         }
         final List<Router.Funds> venues = funds(order);
@@ -86,22 +88,44 @@ public final class Routing
             books.orders.cancel(order, "ROUTER_FAILED");
             return;
         }
-        follow(order, children, plan);
+        follow(order, children, plan, venues);
     }
 
-    private void follow(final Order order, final List<Child> children, final Router.Plan plan)
+    private void follow(
+        final Order order, final List<Child> children, final Router.Plan plan, final List<Router.Funds> venues)
     {
         if (plan.slices().isEmpty() && plan.askAgainAt() == null && order.progress().working().signum() == 0)
         {
             final Child last = children.isEmpty() ? null : children.get(children.size() - 1);
             final boolean isRejected =
                 last != null && last.state() == Child.State.REJECTED && order.progress().filled().signum() == 0;
-            books.orders.end(order, isRejected ? Order.Status.REJECTED : Order.Status.EXPIRED,
-                last == null || last.reason().isEmpty() ? "NO_VENUE" : last.reason());
+            final String reason = whyUnfilled(order, last == null ? "" : last.reason(), venues);
+            if (LACKS_FUNDS.equals(reason))
+            {
+                books.incident("the omnibus accounts have too little " + order.hold().asset() + " for order " +
+                    order.orderId());
+            }
+            books.orders.end(order, isRejected ? Order.Status.REJECTED : Order.Status.EXPIRED, reason);
             return;
         }
         books.orders.store(order.wakingAt(plan.askAgainAt()));
         plan.slices().forEach(slice -> books.orders.addChild(order.orderId(), slice));
+    }
+
+    // The customer's funds are held, so a balance that falls short is the firm's.
+    private static String whyUnfilled(final Order order, final String childsReason, final List<Router.Funds> venues)
+    {
+        if (!childsReason.isEmpty())
+        {
+            return RejectReason.INSUFFICIENT_BALANCE.name().equals(childsReason) ? LACKS_FUNDS : childsReason;
+        }
+        if (venues.isEmpty())
+        {
+            return "NO_VENUE";
+        }
+        final boolean isShort =
+            venues.stream().allMatch(funds -> funds.free().compareTo(order.hold().of(funds.instrument().lot())) < 0);
+        return isShort ? LACKS_FUNDS : "NO_LIQUIDITY";
     }
 
     private List<Router.Funds> funds(final Order order)

@@ -103,7 +103,7 @@ final class Audit implements AutoCloseable
                 {
                     draw();
                     LOGGER.log(System.Logger.Level.INFO,
-                        chart.title() + (lastReason == null ? "" : "; held back by " + lastReason));
+                        chart.title() + (lastReason == null ? "" : "; last held back by " + lastReason));
                     lastReason = null;
                 }
                 LockSupport.parkNanos(PAUSE_NS);

@@ -62,9 +62,15 @@ final class PublicRoutes
 
     private CompletableFuture<Price> price(final String symbol)
     {
-        if (broker.instruments().stream().noneMatch(instrument -> instrument.symbol().equals(symbol)))
+        if (symbol == null)
         {
-            throw Problem.notFound("symbol: expected one that /v1/instruments lists");
+            throw Problem.invalid("symbol is missing");
+        }
+        final String share = broker.instruments().stream().filter(each -> each.symbol().equals(symbol)).findAny()
+            .orElseThrow(() -> Problem.notFound("symbol: expected one that /v1/instruments lists")).base();
+        if (broker.isSplitting(share))
+        {
+            throw Problem.unavailable(share + " is being split, and its prices would mix old and new shares");
         }
         if (marketData == null)
         {

@@ -95,7 +95,7 @@ class BrokerRestTest
         final Map<String, Attempt> attempts = Map.ofEntries(
             Map.entry("GET /v1/health", new Attempt("", 200)),
             Map.entry("GET /v1/instruments", new Attempt("", 200)),
-            Map.entry("GET /v1/price", new Attempt("", 404)),
+            Map.entry("GET /v1/price", new Attempt("", 400)),
             Map.entry("POST /v1/session", new Attempt(credentials("owner", "not the password"), 401)),
             Map.entry("DELETE /v1/session", new Attempt("", 200)),
             Map.entry("PUT /v1/password",
