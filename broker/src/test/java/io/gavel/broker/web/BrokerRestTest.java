@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.Customer;
+import io.gavel.broker.store.Database;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
@@ -199,6 +200,19 @@ class BrokerRestTest
         assertEquals(List.of(59_999.0, 60_001.0), List.of(price.get("bid").asDouble(), price.get("ask").asDouble()));
         assertEquals("1000000", broker.staff("GET", "books", "").ok().at("/venues/0/balances/USDT").asText());
         assertEquals(0, broker.staff("GET", "incidents", "").ok().get("items").size());
+    }
+
+    @Test
+    void shouldShowNoPriceWhileAVenueHasYetToSplit()
+    {
+        final Database database = broker.server.broker().database();
+        database.write(sql -> sql.update("INSERT INTO split_lags VALUES ('AWAY', 'BTC', 1)")).join();
+        final ServedBroker.Answer during = broker.call("", "GET", "/v1/price?symbol=BTC/USDT", "");
+        database.write(sql -> sql.update("DELETE FROM split_lags WHERE venue = 'AWAY'")).join();
+
+        assertEquals(503, during.status());
+        assertTrue(during.body().toString().contains("BTC is being split"), during::toString);
+        assertEquals(200, broker.call("", "GET", "/v1/price?symbol=BTC/USDT", "").status());
     }
 
     @ParameterizedTest
