@@ -107,7 +107,7 @@ final class Reconciler implements AutoCloseable
             {
                 final Statement statement = Statement.fetch(venue);
                 final List<Break> breaks = lastingBreaks(statement, venue.name());
-                final String detail = statement.closing().size() + " balances of the statement of " + statement.day();
+                final String detail = "the statement of " + statement.day() + ", assets: " + statement.closing().size();
                 if (breaks.isEmpty())
                 {
                     return store(venue.name(), Outcome.AGREED, detail, breaks);
