@@ -79,11 +79,15 @@
 
   <build>
     <plugins>
-      <!-- Tests that mostly wait for Aeron's timers ask to run side by side. -->
+      <!--
+        Tests that mostly wait for Aeron's timers ask to run side by side. Each class has a JVM of its own: every feed
+        in a process moves the turn of nodes on, and JUnit would run other classes beside them.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <reuseForks>false</reuseForks>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
