@@ -7,6 +7,9 @@ import io.gavel.schema.AuctionIndicativeEncoder;
 import io.gavel.schema.AuctionUncrossedEncoder;
 import io.gavel.schema.BalanceAdjustedEncoder;
 import io.gavel.schema.CollarSetEncoder;
+import io.gavel.schema.CorporateActionBeganEncoder;
+import io.gavel.schema.CorporateActionEndedEncoder;
+import io.gavel.schema.CorporateActionType;
 import io.gavel.schema.DayStatisticsEncoder;
 import io.gavel.schema.EpochBeganEncoder;
 import io.gavel.schema.InstrumentAddedEncoder;
@@ -168,6 +171,24 @@ public final class EventEncoder
         return end(new InstrumentAdjustedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
             .timeNs(timeNs).instrumentId(instrumentId).lastPriceTicks(lastTicks).newShares(newShares)
             .oldShares(oldShares).encodedLength());
+    }
+
+    /** CorporateActionBegan of a dividend on SHARE, in USD. */
+    public EventEncoder dividendBegan(final long actionId, final long cents)
+    {
+        next();
+        return end(new CorporateActionBeganEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+            .timeNs(timeNs).actionId(actionId).actionType(CorporateActionType.CASH_DIVIDEND).assetId(SHARE.assetId())
+            .symbol(SHARE.symbol()).newSymbol("").newShares(1).oldShares(1).cashAssetId(USD.assetId())
+            .cashAmount(cents).cashDecimals((short)2).encodedLength());
+    }
+
+    /** CorporateActionEnded. */
+    public EventEncoder actionEnded(final long actionId)
+    {
+        next();
+        return end(new CorporateActionEndedEncoder().wrapAndApplyHeader(buffer, length, header).eventSeq(eventSeq)
+            .timeNs(timeNs).actionId(actionId).assetId(SHARE.assetId()).encodedLength());
     }
 
     /** InstrumentRenamed of each instrument, and AssetRenamed. */

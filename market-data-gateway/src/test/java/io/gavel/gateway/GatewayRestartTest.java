@@ -63,6 +63,30 @@ class GatewayRestartTest
     }
 
     @Test
+    void shouldTellTheTermsOfEarlierDividends() throws IOException
+    {
+        final String path = "/v1/marketdata/corporateActions";
+        try (GatewayRig rig = new GatewayRig(directory))
+        {
+            trade(rig);
+            rig.events().dividendBegan(1, 25).actionEnded(1);
+            rig.publish();
+            final JsonNode before = rig.json(path).at("/actions/0");
+            rig.gateway().close();
+            rig.startGateway();
+            rig.events().dividendBegan(2, 75);
+            rig.publish();
+            rig.awaitHistory();
+
+            final JsonNode after = rig.json(path);
+            assertEquals(List.of("0.75", "0.25"), after.findValuesAsText("cash"));
+            assertEquals(before, after.at("/actions/1"));
+            assertEquals("USD", before.get("cashAsset").asText());
+            assertFalse(after.get("stale").asBoolean());
+        }
+    }
+
+    @Test
     void shouldStartWithADamagedCheckpoint() throws IOException
     {
         try (GatewayRig rig = new GatewayRig(directory))

@@ -98,7 +98,7 @@ public final class GatewayClient
     /** The terms of the action that an event belongs to; null where the market data API does not tell them in time. */
     private Notice notice(final long eventSeq)
     {
-        String problem = "it has not reached that event";
+        String problem = "it or its history has not reached that event";
         // Reports and cancels wait meanwhile, so an API that hangs is not asked again.
         final long beginNs = System.nanoTime();
         for (int i = 0; i < NOTICE_TRIES && System.nanoTime() - beginNs < TIMEOUT.toNanos(); i++)
@@ -107,9 +107,11 @@ public final class GatewayClient
             {
                 final JsonNode answer =
                     send(HttpRequest.newBuilder(gateway.marketData().resolve("/v1/marketdata/corporateActions")));
-                if (answer.get("eventSeq").asLong() >= eventSeq)
+                final Notice notice = notice(answer.get("actions"), eventSeq);
+                final boolean isFinal = notice != null || !answer.path("stale").asBoolean();
+                if (isFinal && answer.get("eventSeq").asLong() >= eventSeq)
                 {
-                    return notice(answer.get("actions"), eventSeq);
+                    return notice;
                 }
             }
             catch (final IllegalStateException e)

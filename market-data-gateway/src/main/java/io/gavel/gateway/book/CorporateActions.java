@@ -8,8 +8,11 @@ import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 
-/** The newest splits and dividends. No checkpoint has them, so they begin where the gateway began to read. */
+/** The newest splits and dividends. No checkpoint has them: those from before the start are in the history. */
 public final class CorporateActions
 {
     /** How many are kept. */
@@ -30,10 +33,34 @@ public final class CorporateActions
     {
     }
 
+    /** An action as the history keeps it, which knows no asset's symbol by its id. The id is 0 for no cash. */
+    public record Stored(
+        long beginSeq, long endSeq, CorporateActionType type, String asset, int newShares, int oldShares,
+        BigDecimal cash, int cashAssetId)
+    {
+    }
+
     /** Newest first. */
     public List<Action> list()
     {
         return List.copyOf(actions);
+    }
+
+    /** With stored ones. One whose cash asset the gateway has not come to yet is left out. */
+    List<Action> with(final List<Stored> stored, final IntFunction<Asset> assets)
+    {
+        final NavigableMap<Long, Action> all = new TreeMap<>();
+        for (final Stored each : stored)
+        {
+            final Asset cashAsset = assets.apply(each.cashAssetId);
+            if (null != cashAsset || 0 == each.cashAssetId)
+            {
+                all.put(each.beginSeq, new Action(each.beginSeq, each.endSeq, each.type, each.asset, each.newShares,
+                    each.oldShares, each.cash, null == cashAsset ? null : cashAsset.symbol()));
+            }
+        }
+        actions.forEach(each -> all.put(each.beginSeq, each));
+        return all.descendingMap().values().stream().limit(KEPT_MAX).toList();
     }
 
     void onBegan(final CorporateActionBeganDecoder event, final Asset cashAsset)

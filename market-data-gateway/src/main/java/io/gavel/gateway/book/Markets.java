@@ -241,6 +241,12 @@ public final class Markets
         return actions;
     }
 
+    /** The same with those of a history, newest first. */
+    public List<CorporateActions.Action> actions(final List<CorporateActions.Stored> stored)
+    {
+        return actions.with(stored, assets::get);
+    }
+
     /** Forgets everything: the events begin anew. */
     public void clear()
     {

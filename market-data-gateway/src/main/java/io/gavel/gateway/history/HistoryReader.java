@@ -1,5 +1,6 @@
 package io.gavel.gateway.history;
 
+import io.gavel.gateway.book.CorporateActions;
 import io.gavel.gateway.book.Succession;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.projection.DatabaseException;
@@ -84,6 +85,19 @@ public final class HistoryReader
         catch (final SQLException e)
         {
             throw new DatabaseException("cannot read the splits", e);
+        }
+    }
+
+    /** The newest splits and dividends that have ended, newest first. */
+    public List<CorporateActions.Stored> corporateActions()
+    {
+        try
+        {
+            return ActionRows.readEnded(connection);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot read the corporate actions", e);
         }
     }
 

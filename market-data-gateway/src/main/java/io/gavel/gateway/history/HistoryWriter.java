@@ -8,6 +8,8 @@ import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
+import io.gavel.schema.CorporateActionBeganDecoder;
+import io.gavel.schema.CorporateActionEndedDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.Side;
@@ -85,6 +87,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         marks = new HistoryMarks(connection, committedSeq);
         // An earlier release writes a history anew, and leaves these.
         Splits.deleteBehind(connection, committedSeq);
+        ActionRows.deleteBehind(connection, committedSeq);
         lastMatchId = number("SELECT MAX((SELECT MAX(match_id) FROM trade " +
             "WHERE trade.instrument_id = trading_day.instrument_id)) FROM trading_day");
         insertTrade = connection.prepareStatement("INSERT INTO trade (instrument_id, match_id, time_ns, " +
@@ -151,6 +154,32 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
         catch (final SQLException e)
         {
             throw new DatabaseException("cannot write the split of instrument " + event.instrumentId(), e);
+        }
+    }
+
+    @Override
+    public void onActionBegan(final CorporateActionBeganDecoder event)
+    {
+        try
+        {
+            ActionRows.begin(connection, event);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot write corporate action " + event.actionId(), e);
+        }
+    }
+
+    @Override
+    public void onActionEnded(final CorporateActionEndedDecoder event)
+    {
+        try
+        {
+            ActionRows.end(connection, event);
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException("cannot end corporate action " + event.actionId(), e);
         }
     }
 
@@ -415,6 +444,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
                 deleteBehind(instrumentId, mark.matchId());
             }
             Splits.deleteBehind(connection, mark.place().eventSeq());
+            ActionRows.deleteBehind(connection, mark.place().eventSeq());
             HistoryStore.REACHED.commit(connection, mark.place());
             return true;
         }
@@ -477,7 +507,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             newestNs = 0;
             connection.rollback();
             store.clear(connection, HistoryStore.REACHED.table(), "trade", "candle", "trading_day", "trade_mark",
-                "trade_before", "trade_split");
+                "trade_before", "trade_split", "corporate_action");
             trimmer.clear();
             connection.commit();
         }

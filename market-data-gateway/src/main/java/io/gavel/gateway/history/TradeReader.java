@@ -3,6 +3,8 @@ package io.gavel.gateway.history;
 import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeChange;
 import io.gavel.schema.AuctionExecutedDecoder;
+import io.gavel.schema.CorporateActionBeganDecoder;
+import io.gavel.schema.CorporateActionEndedDecoder;
 import io.gavel.schema.DayStatisticsDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -11,7 +13,7 @@ import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import org.agrona.DirectBuffer;
 
-/** Reads what events say of trades, and passes all others over. For one thread. */
+/** Reads what events say of trades and corporate actions, and passes all others over. For one thread. */
 final class TradeReader
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -35,6 +37,14 @@ final class TradeReader
 
         /** A split or a dividend has moved an instrument's prices. Its trades stay as they were. */
         default void onAdjusted(final InstrumentAdjustedDecoder event)
+        {
+        }
+
+        default void onActionBegan(final CorporateActionBeganDecoder event)
+        {
+        }
+
+        default void onActionEnded(final CorporateActionEndedDecoder event)
         {
         }
     }
@@ -82,6 +92,10 @@ final class TradeReader
             }
             case InstrumentAdjustedDecoder.TEMPLATE_ID ->
                 listener.onAdjusted(new InstrumentAdjustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CorporateActionBeganDecoder.TEMPLATE_ID ->
+                listener.onActionBegan(new CorporateActionBeganDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CorporateActionEndedDecoder.TEMPLATE_ID ->
+                listener.onActionEnded(new CorporateActionEndedDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
             }

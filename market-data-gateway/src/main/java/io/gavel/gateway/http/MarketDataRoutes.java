@@ -3,7 +3,6 @@ package io.gavel.gateway.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.gavel.gateway.book.AuctionHistory;
 import io.gavel.gateway.book.BookOrder;
-import io.gavel.gateway.book.CorporateActions;
 import io.gavel.gateway.book.DayStatistics;
 import io.gavel.gateway.book.InstrumentState;
 import io.gavel.gateway.book.Market;
@@ -134,7 +133,7 @@ final class MarketDataRoutes
             Route.get("/v1/marketdata/averages", this::averages),
             Route.get("/v1/marketdata/auctions", this::auctions),
             Route.get("/v1/marketdata/statistics", this::statistics),
-            Route.get("/v1/marketdata/corporateActions", this::corporateActions),
+            Route.get("/v1/marketdata/corporateActions", new CorporateActionsRoute(republisher)::answer),
             Route.get("/v1/status", this::status),
             Route.get("/v1/openapi.json", (request) -> openApi));
     }
@@ -160,31 +159,6 @@ final class MarketDataRoutes
                 }
                 json.writeEndArray();
                 json.writeStringField("next", page.next());
-            }), request.eventLoop());
-    }
-
-    private CompletableFuture<String> corporateActions(final RestRequest request)
-    {
-        return republisher.ask((desk) ->
-            new Answer<>(null, desk.corporateActions(), desk.status().eventSeq(), 0, false))
-            .thenApplyAsync((answer) -> Json.object((json) ->
-            {
-                json.writeArrayFieldStart("actions");
-                for (final CorporateActions.Action action : answer.what())
-                {
-                    json.writeStartObject();
-                    json.writeNumberField("beginSeq", action.beginSeq());
-                    json.writeNumberField("endSeq", action.endSeq());
-                    json.writeStringField("type", action.type().name());
-                    json.writeStringField("asset", action.asset());
-                    json.writeNumberField("newShares", action.newShares());
-                    json.writeNumberField("oldShares", action.oldShares());
-                    Json.decimal(json, "cash", action.cash());
-                    json.writeStringField("cashAsset", action.cashAsset());
-                    json.writeEndObject();
-                }
-                json.writeEndArray();
-                json.writeNumberField("eventSeq", answer.eventSeq());
             }), request.eventLoop());
     }
 

@@ -453,6 +453,12 @@ public final class Republisher implements EventListener, MarketListener
         return markets.actions().list();
     }
 
+    /** The same with those of the history. */
+    public List<CorporateActions.Action> corporateActions(final List<CorporateActions.Stored> stored)
+    {
+        return markets.actions(stored);
+    }
+
     /**
      * The market that has the consolidated quote of a symbol, for a question.
      *

@@ -301,6 +301,38 @@ class HistoryTest
     }
 
     @Test
+    void shouldKeepTheEndedDividendsThatARestoreLeaves() throws SQLException
+    {
+        final long kept = trade(FIRST, 600, 10).dividendBegan(1, 25).actionEnded(1).dividendBegan(2, 50).eventSeq();
+        write();
+        trade(FIRST + 5 * SECOND_NS, 600, 1).actionEnded(2).dividendBegan(3, 75).actionEnded(3);
+        write();
+        assertEquals(List.of("0.75", "0.50", "0.25"), dividends());
+
+        assertTrue(writer.goBack(new Checkpoint(kept, 64 * kept)));
+        assertEquals(List.of("0.25"), dividends());
+    }
+
+    @Test
+    void shouldKeepTheNewestThousandDividends() throws SQLException
+    {
+        for (int id = 1; id <= 1_000; id++)
+        {
+            deliver(events.dividendBegan(id, id).actionEnded(id).batch(), new TradeReader(writer));
+        }
+        events.dividendBegan(1_001, 1_001).actionEnded(1_001);
+        write();
+
+        assertEquals(1_000, dividends().size());
+        assertEquals("0.02", dividends().get(999));
+    }
+
+    private List<String> dividends() throws SQLException
+    {
+        return read(HistoryReader::corporateActions).stream().map(action -> action.cash().toPlainString()).toList();
+    }
+
+    @Test
     void shouldGoBackToWhatItHadBeforeLostEvents() throws SQLException
     {
         trade(FIRST, 100, 1);
