@@ -76,6 +76,22 @@ class CorporateActionsTest
     }
 
     @Test
+    void shouldSendNoOrderThatCountsOldSharesRightAfterASplit()
+    {
+        firm.withGateway();
+        start();
+        split(firm, 1, 10);
+        firm.street.buy("AAPL", 50, "1000.00").join();
+
+        // It is refused where the broker has booked the split already.
+        firm.broker.place(bob, firm.key(), Firm.limit(Side.SELL, 1, "100")).exceptionally(refused -> null).join();
+
+        firm.awaitBalances(alice, "AAPL 99, USD 500054");
+        firm.awaitBalances(bob, "USD 500006");
+        assertEquals("", firm.incidents());
+    }
+
+    @Test
     void shouldSplitOnceForTwoVenuesAndShareOutWhatEachPays(@TempDir final Path unused)
     {
         try (Firm second = new Firm(Firm.sqlite(unused)).withGateway())

@@ -167,6 +167,12 @@ final class Session
             return new Work(children, executions.canceling(sentChildId), routed);
         });
 
+        // The venue takes an order that counts old shares, so the last look for a split is right before the sending.
+        if (!work.children.isEmpty() && !compare().isEmpty())
+        {
+            checkAtNs = System.nanoTime();
+            return true;
+        }
         for (final Outgoing outgoing : work.children)
         {
             if (outgoing.child.state() == Child.State.UNKNOWN)
