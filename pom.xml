@@ -163,6 +163,12 @@
       </dependency>
       <dependency>
         <groupId>io.gavel</groupId>
+        <artifactId>sandbox</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
         <artifactId>itch</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -110,6 +110,12 @@
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
+      <artifactId>sandbox</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gavel</groupId>
       <artifactId>itch</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.ops.console.AuditTrail.Outcome;
 import io.gavel.ops.storage.MessageSchema;
+import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.CommandReportDecoder;
@@ -14,8 +15,6 @@ import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
-import io.gavel.venue.ArchiveCredentials;
-import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
 
 import java.time.Duration;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -44,8 +44,7 @@ final class AuditAdapter
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Answered> commands = new ArrayList<>();
     private final AuditNames names;
-    private final Members members;
-    private final ArchiveCredentials credentials;
+    private final Supplier<PastEvents> source;
     private final AuditTrail audit;
     private final ObjLongConsumer<String> onAccessChanged;
     // The command whose effects may still follow; else null.
@@ -62,12 +61,11 @@ final class AuditAdapter
     }
 
     /** The consumer gets the name of who was disabled or given another password or role, and when, in epoch ms. */
-    AuditAdapter(final Members members, final ArchiveCredentials credentials, final AuditTrail audit,
-        final ObjLongConsumer<String> onAccessChanged)
+    AuditAdapter(
+        final Supplier<PastEvents> source, final AuditTrail audit, final ObjLongConsumer<String> onAccessChanged)
     {
         this.onAccessChanged = onAccessChanged;
-        this.members = members;
-        this.credentials = credentials;
+        this.source = source;
         this.audit = audit;
         names = new AuditNames(audit);
     }
@@ -79,7 +77,7 @@ final class AuditAdapter
         {
             return false;
         }
-        try (RecordedEvents recorded = new RecordedEvents(members, credentials))
+        try (PastEvents recorded = source.get())
         {
             lastSeq = audit.reached().eventSeq();
             final RecordedEvents.End end =

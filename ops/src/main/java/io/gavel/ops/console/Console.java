@@ -1,9 +1,12 @@
 package io.gavel.ops.console;
 
+import io.gavel.client.GavelClient;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.storage.PastEvents;
+import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.ops.venue.Supervisor;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.reporter.Reports;
@@ -23,6 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A running console. It has no session of its own with the venue, and starts whether the venue answers or not. */
 public final class Console implements Monitored, AutoCloseable
@@ -68,6 +73,9 @@ public final class Console implements Monitored, AutoCloseable
         public Path drillReports = Optional.ofNullable(System.getProperty("gavel.home"))
             .map(home -> Path.of(home, ".gavel", "drills")).orElse(null);
         InstantSource clock = InstantSource.system();
+        Supplier<GavelClient.Context> logons = () -> new GavelClient.Context().members(venue.members());
+        Function<ArchiveCredentials, PastEvents> events =
+            reader -> new RecordedEvents(Members.parse(venue.members()), reader);
     }
 
     /**
@@ -106,12 +114,13 @@ public final class Console implements Monitored, AutoCloseable
         final Members members = Members.parse(settings.venue.members());
         views.add(new MarketsView(settings.venue.gateway()));
         views.add(new ParticipantsView());
-        views.add(new OrdersView(members));
+        views.add(new OrdersView(settings.events));
         final boolean isOfFile = settings.reports == null && settings.venue.reports() != null;
         views.add(new ReportsView(isOfFile ? Reports.at(settings.venue.reports()) : settings.reports, members));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
-        final AuditAdapter adapter = new AuditAdapter(members, settings.follower, audit, sessions::onAccessChanged);
+        final AuditAdapter adapter =
+            new AuditAdapter(() -> settings.events.apply(settings.follower), audit, sessions::onAccessChanged);
         views.add(new AuditView(audit, adapter));
         every(AUDIT_SECONDS, () -> adapter.catchUp(Duration.ofSeconds(AUDIT_SECONDS)));
     }

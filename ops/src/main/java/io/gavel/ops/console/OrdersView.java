@@ -5,6 +5,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.action.MarketChanges;
 import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
+import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.trading.OrderLife;
 import io.gavel.ops.trading.OrderSearch;
 import io.gavel.ops.trading.OrderSearch.Found;
@@ -13,7 +14,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
-import io.gavel.venue.Members;
+import io.gavel.venue.ArchiveCredentials;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -24,6 +25,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds orders, tells their lives, and busts or corrects their trades. */
@@ -32,13 +34,13 @@ final class OrdersView implements View
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final int STEPS_SHOWN_MAX = 1_000;
 
-    private final Members members;
+    private final Function<ArchiveCredentials, PastEvents> events;
     // Each search has a node replay its events as fast as it can.
     private final Semaphore searches = new Semaphore(2, true);
 
-    OrdersView(final Members members)
+    OrdersView(final Function<ArchiveCredentials, PastEvents> events)
     {
-        this.members = members;
+        this.events = events;
     }
 
     @Override
@@ -198,7 +200,8 @@ final class OrdersView implements View
         searches.acquire();
         try
         {
-            return new OrderSearch(call.client(), members, call.person().credentials(), PATIENCE).find(wanted);
+            return new OrderSearch(call.client(), () -> events.apply(call.person().credentials()), PATIENCE)
+                .find(wanted);
         }
         finally
         {

@@ -1,6 +1,5 @@
 package io.gavel.ops.console;
 
-import io.gavel.client.GavelClient;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.ApiException;
@@ -92,9 +91,9 @@ final class Sessions implements AutoCloseable
         }
         try
         {
-            final Person person = new Person(name, knownRole, new GavelClient.Context()
-                .members(settings.venue.members()).password(password.toCharArray())
-                .connectionId(settings.connectionId).connectTimeout(settings.logonTimeout));
+            final Person person = new Person(name, knownRole, settings.logons.get()
+                .password(password.toCharArray()).connectionId(settings.connectionId)
+                .connectTimeout(settings.logonTimeout));
             if (!person.connect() && knownRole == null)
             {
                 throw new ApiException(503, "VENUE_AWAY", "the venue does not answer, and this console has not seen " +

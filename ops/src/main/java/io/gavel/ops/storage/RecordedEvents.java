@@ -18,7 +18,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** Reads a stretch of the events from a running node's archive. It needs no quorum. For one thread. */
-public final class RecordedEvents implements AutoCloseable
+public final class RecordedEvents implements PastEvents
 {
     // A feed tells of each start, and a logger forgets its level where nobody holds it.
     private static final Logger FEED_LOGGER = Logger.getLogger(EventFeed.class.getPackageName());
@@ -40,13 +40,13 @@ public final class RecordedEvents implements AutoCloseable
         venue = new VenueEvents(members, credentials);
     }
 
-    /** A place shortly before an event. */
+    @Override
     public Checkpoint before(final long eventSeq)
     {
         return found(() -> venue.before(eventSeq));
     }
 
-    /** A place shortly before a log time. */
+    @Override
     public Checkpoint before(final Instant time)
     {
         return found(() -> venue.before(time));
@@ -64,12 +64,7 @@ public final class RecordedEvents implements AutoCloseable
         }
     }
 
-    /**
-     * Reads up to the newest event, or until the time is up or the consumer has enough. Purged events are skipped.
-     * After a restore it goes on behind the last event that the venue has kept.
-     *
-     * @param knownSeq an event that is known to exist, for which a node that is behind is waited for; or 0.
-     */
+    @Override
     public End read(final Checkpoint from, final long knownSeq, final Duration patience,
         final EventStream.EventConsumer consumer, final BooleanSupplier isEnough)
     {

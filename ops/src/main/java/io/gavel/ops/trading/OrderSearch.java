@@ -8,6 +8,7 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.storage.PastEvents;
 import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -38,8 +40,7 @@ public final class OrderSearch
     private static final long RECENT_EVENTS = 500_000;
     private static final int WIDENING = 16;
 
-    private final Members members;
-    private final ArchiveCredentials credentials;
+    private final Supplier<PastEvents> source;
     private final Duration patience;
     private final Map<Integer, String> names;
     private final Map<Integer, Listing> instruments;
@@ -64,8 +65,14 @@ public final class OrderSearch
     public OrderSearch(final GavelClient client, final Members members, final ArchiveCredentials credentials,
         final Duration patience) throws InterruptedException
     {
-        this.members = members;
-        this.credentials = credentials;
+        this(client, () -> new RecordedEvents(members, credentials), patience);
+    }
+
+    /** The same in the events that the source opens for each search. */
+    public OrderSearch(final GavelClient client, final Supplier<PastEvents> source, final Duration patience)
+        throws InterruptedException
+    {
+        this.source = source;
         this.patience = patience;
         newestSeq = VenueOptions.await(client.self()).eventSeq();
         names = VenueOptions.await(client.operator().participants()).stream()
@@ -76,7 +83,7 @@ public final class OrderSearch
 
     public Found find(final Wanted wanted)
     {
-        try (RecordedEvents events = new RecordedEvents(members, credentials))
+        try (PastEvents events = source.get())
         {
             final Found found = find(events, wanted);
             // An order that got its client's id by a replace has a life before that.
@@ -85,7 +92,7 @@ public final class OrderSearch
         }
     }
 
-    private Found find(final RecordedEvents events, final Wanted wanted)
+    private Found find(final PastEvents events, final Wanted wanted)
     {
         if (wanted.from != null)
         {
@@ -114,7 +121,7 @@ public final class OrderSearch
             fromNs = wanted.from == null ? 0 : TimeUnit.MILLISECONDS.toNanos(wanted.from.toEpochMilli());
         }
 
-        Found read(final RecordedEvents events, final Checkpoint from)
+        Found read(final PastEvents events, final Checkpoint from)
         {
             final RecordedEvents.End end =
                 events.read(from, newestSeq, patience, this::onEvent, () -> steps > STEPS_MAX);

@@ -7,6 +7,7 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.schema.AdjustBalanceEncoder;
+import io.gavel.ops.storage.RecordedEvents;
 import io.gavel.schema.AdminReportEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
@@ -39,7 +40,8 @@ class AuditTrailTest
         final Members members = EventNode.freeMembers(1);
         try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), Retention.ofDays(0)))
         {
-            final AuditAdapter adapter = new AuditAdapter(members, ArchiveCredentials.NONE, trail, (name, ms) -> {});
+            final AuditAdapter adapter =
+                new AuditAdapter(() -> new RecordedEvents(members, ArchiveCredentials.NONE), trail, (name, ms) -> {});
             try (EventNode node = new EventNode(members.nodes().get(0), directory.resolve("first")).start())
             {
                 final EventEncoder events = new EventEncoder();

@@ -9,6 +9,8 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.reporter.Reporter;
+import io.gavel.reporter.Reports;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
@@ -69,6 +71,7 @@ class ClusterConsoleTest extends ConsoleFixture
         settings.logonTimeout = Duration.ofSeconds(30);
         settings.supervisor = venue;
         settings.follower = venue.follower();
+        settings.reports = Reports.at(directory.resolve("reporter").toString());
         settings.backup = directory.toUri();
         settings.drillCommand = List.of("sh", "-c", DRILL);
         console = new Console(settings);
@@ -172,6 +175,23 @@ class ClusterConsoleTest extends ConsoleFixture
         final List<String> sections = texts("tbody th");
         assertEquals("2", texts("tbody td").get(sections.indexOf("assets")), sections::toString);
         picture("console-snapshot");
+    }
+
+    @Test
+    void shouldReconcileTheLedgerWithASnapshot() throws Exception
+    {
+        final long eventSeq = broker.self().get().eventSeq();
+        try (Reporter reporter = Reporter.launch(
+            new Reporter.Context().directory(directory.resolve("reporter")).venue(venue.members(), venue.follower())))
+        {
+            until(true, () -> reporter.eventSeq() >= eventSeq);
+            click("Reports");
+            click("Reconcile");
+            click("Take a snapshot");
+            confirm("to reconcile", null);
+            click("Compare");
+            see(".note", " balances, 0 breaks");
+        }
     }
 
     @Test

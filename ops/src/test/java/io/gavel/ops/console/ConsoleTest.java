@@ -1,10 +1,10 @@
 package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.ops.Gavel;
-import io.gavel.ops.cli.Caller;
+import io.gavel.client.GavelClient;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.released.ReleasedList;
+import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Side;
 import io.gavel.trading.RouteTable;
 import io.gavel.trading.TradedVenue.Trader;
@@ -13,33 +13,24 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.net.Socket;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 import static io.gavel.ops.console.ConsoleVenue.PASSWORD;
@@ -49,7 +40,6 @@ import static io.gavel.ops.console.Visitor.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,9 +50,6 @@ class ConsoleTest
 {
     private static final String PAGE = "/api/views/participants";
     private static final Map<String, String> AAPL = Map.of("symbol", "AAPL");
-    private static final List<String> INJECTIONS = List.of("'; DROP TABLE audit; --", "<script>alert(1) </script>",
-        "$(reboot) `reboot`", "../../../../../../../etc/passwd", "a\r\nSet-Cookie: b\0", "${jndi:ldap://x} %s%n",
-        "9".repeat(40), "-1e99999999999999999", "\u202e\u00ff", "x".repeat(300));
 
     private static ConsoleVenue rig;
     private static Trader trader;
@@ -73,7 +60,7 @@ class ConsoleTest
     @BeforeAll
     static void start() throws IOException
     {
-        rig = new ConsoleVenue();
+        rig = ConsoleVenue.onASandbox();
         trader = rig.venue.trader();
         olga = new Visitor(rig.console).logOn("olga");
         rita = new Visitor(rig.console).logOn("rita");
@@ -92,7 +79,7 @@ class ConsoleTest
     }
 
     /** Arguments that work, for actions in an order that works. */
-    private static Map<String, Map<String, String>> examples(final Trader of)
+    static Map<String, Map<String, String>> examples(final Trader of)
     {
         final Map<String, String> account = Map.of("scope", "ACCOUNT", "account", "" + of.accountId());
         final Map<String, Map<String, String>> all = new LinkedHashMap<>();
@@ -192,7 +179,7 @@ class ConsoleTest
         assertEquals(expected, olga.audited("no-role"));
         assertEquals(401, stranger.get(PAGE).statusCode());
         assertEquals(401, stranger.tryLogOn("olga", "wrong").statusCode());
-        assertEquals(403, stranger.tryLogOn(name(trader), PASSWORD).statusCode());
+        assertEquals(403, stranger.tryLogOn(name(trader), Sandbox.PASSWORD).statusCode());
         assertEquals(List.of(AuditTrail.NOBODY + "|Log on|Refused"), olga.audited("for+operators+and"));
         assertEquals(before, eventSeq());
     }
@@ -217,61 +204,13 @@ class ConsoleTest
         assertEquals(before, eventSeq());
     }
 
-    @Test
-    void shouldRefuseAnInjectionInEveryField()
-    {
-        final Map<String, Map<String, String>> examples = examples(trader);
-        List.of("halt", "resume").forEach(name -> examples.put(name, AAPL));
-        List.of("bust", "correct").forEach(name -> examples.put(name, Map.of("trade", "1")));
-        final long before = eventSeq();
-        for (final JsonNode action : actions)
-        {
-            final String name = action.path("name").asText();
-            final Map<String, String> good = examples.getOrDefault(name, Map.of());
-            final Set<String> fields = new TreeSet<>(good.keySet());
-            fields.addAll(action.path("fields").findValuesAsText("name"));
-            for (final String injection : INJECTIONS)
-            {
-                for (final String field : fields)
-                {
-                    final Map<String, String> arguments = new HashMap<>(good);
-                    arguments.put(field, injection);
-                    assertRefused(olga.act(name, arguments, INJECTIONS.get(0), injection));
-                }
-                assertNoCrash(olga.post("/api/plans/" + name, Map.of("arguments", Map.of("node", injection))));
-            }
-            List.of("", "null", "[".repeat(5_000), "{\"arguments\":{\"a\":{}}}", "{\"role\":\"OPERATOR\"}")
-                .forEach(body -> assertRefused(olga.post("/api/actions/" + name, body)));
-        }
-        assertEquals(before, eventSeq());
-        assertFalse(olga.audited("DROP+TABLE").isEmpty());
-    }
-
-    @Test
-    void shouldTakeAnInjectionInASearchOrALogonAsText() throws IOException
-    {
-        try (Console console = new Console(rig.settings(2)))
-        {
-            for (final String injection : INJECTIONS)
-            {
-                assertRefused(new Visitor(console).tryLogOn(injection, injection));
-                for (final String search : List.of("markets?symbol", "markets?text", "participants?participant",
-                    "participants?text", "orders?order", "orders?account", "orders?trade", "orders?from", "audit?text",
-                    "audit?skip", "drills?report", "cluster?snapshot"))
-                {
-                    assertNoCrash(olga.get("/api/views/" + search + "=" + URLEncoder.encode(injection, UTF_8)));
-                }
-            }
-        }
-    }
-
-    private static void assertRefused(final HttpResponse<String> answer)
+    static void assertRefused(final HttpResponse<String> answer)
     {
         assertNotEquals(200, answer.statusCode(), answer.uri() + ": " + answer.body());
         assertNoCrash(answer);
     }
 
-    private static void assertNoCrash(final HttpResponse<String> answer)
+    static void assertNoCrash(final HttpResponse<String> answer)
     {
         assertNotEquals(500, answer.statusCode(), answer.uri() + ": " + answer.body());
         assertTrue(answer.headers().firstValue("Content-Type").orElseThrow().contains("json"));
@@ -323,6 +262,7 @@ class ConsoleTest
         }
         final Console.Settings away = rig.settings(4);
         away.venue = new VenueFile("127.0.0.77:20000", null, null, Map.of(VenueFile.OPERATOR, PASSWORD), null);
+        away.logons = () -> new GavelClient.Context().members(away.venue.members());
         away.logonTimeout = Duration.ofMillis(200);
         try (Console console = new Console(away))
         {
@@ -405,20 +345,5 @@ class ConsoleTest
         IntStream.range(0, 70).forEach(i -> place(busy, "%036d".formatted(i), Side.BUY, 1 + i, "10.01"));
         assertEquals(Call.await(busy.sdk().account(busy.accountId())).balance("USD").held(),
             Call.await(busy.sdk().openOrders(0)).stream().map(order -> order.held()).reduce(BigDecimal::add).get());
-    }
-
-    @Test
-    void shouldTellOnTheCommandLineWhyAnOrderWasRejected(@TempDir final Path directory) throws IOException
-    {
-        place(trader, "too-dear", Side.BUY, 100_000, "300");
-        final String password = Files.writeString(directory.resolve("password"), PASSWORD).toString();
-        final StringWriter text = new StringWriter();
-        final PrintWriter out = new PrintWriter(text, true);
-        final ToIntFunction<String> why = order -> Gavel.execute(Caller.PROGRAM, out, out, "why", order,
-            "--members", rig.venue.cluster().membersText(), "--participant", "rita", "--password-file", password);
-
-        assertEquals(0, why.applyAsInt("too-dear"), text::toString);
-        assertTrue(text.toString().contains("Rejected, INSUFFICIENT_BALANCE"), text::toString);
-        assertEquals(1, why.applyAsInt("never-sent"), text::toString);
     }
 }

@@ -4,9 +4,11 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.TestCluster;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.reporter.Reporter;
 import io.gavel.reporter.Reports;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
 import org.agrona.CloseHelper;
 
@@ -22,34 +24,61 @@ final class ConsoleVenue implements AutoCloseable
 {
     static final String PASSWORD = "secret";
 
-    final TradedVenue venue = new TradedVenue();
+    final TradedVenue venue;
     final Console console;
+    // Null on a node.
+    private final SandboxCore core;
+    private final String members;
 
-    ConsoleVenue() throws IOException
+    private ConsoleVenue(final SandboxCore core) throws IOException
     {
+        this.core = core;
+        venue = core == null ? new TradedVenue() : new TradedVenue(core);
+        members = core == null ? venue.cluster().membersText() : TestCluster.freeMembers(1).toString();
         TradedVenue.done(venue.operator().addParticipant("olga", PASSWORD.toCharArray(), Role.OPERATOR));
         TradedVenue.done(venue.operator().addParticipant("rita", PASSWORD.toCharArray(), Role.RISK_OFFICER));
         console = new Console(settings(13));
+    }
+
+    static ConsoleVenue onANode() throws IOException
+    {
+        return new ConsoleVenue(null);
+    }
+
+    /** It has no status port and no snapshots, so the console shows its one node as down. */
+    static ConsoleVenue onASandbox() throws IOException
+    {
+        return new ConsoleVenue(new SandboxCore());
     }
 
     /** Of a console that has a connection and a directory to itself. */
     Console.Settings settings(final int connectionId)
     {
         final Console.Settings settings = new Console.Settings();
-        settings.venue = new VenueFile(venue.cluster().membersText(), URI.create(venue.url()), null, Map.of(), null);
-        settings.directory = venue.cluster().dir().resolve("console-" + connectionId);
+        settings.venue = new VenueFile(members, URI.create(venue.url()), null, Map.of(), null);
+        settings.directory = venue.directory().resolve("console-" + connectionId);
         settings.reports = Reports.at(reporterDirectory().toString());
         settings.follower = TestCluster.FOLLOWER;
         settings.connectionId = connectionId;
         settings.logonTimeout = Duration.ofSeconds(60);
         settings.requestsPerSecond = 0;
+        if (core != null)
+        {
+            settings.logons = () -> core.context(VenueFile.OPERATOR);
+            settings.events = reader -> new SandboxEvents(core.sandbox());
+        }
         return settings;
     }
 
-    /** What the console reads. A test that needs reports starts a reporter on it. */
-    Path reporterDirectory()
+    /** Of a sandbox: starts the reporter whose ledger the console reads. The caller closes it. */
+    Reporter reporter() throws IOException
     {
-        return venue.cluster().dir().resolve("reporter");
+        return Reporter.launch(new Reporter.Context().directory(reporterDirectory()).source(core.events()));
+    }
+
+    private Path reporterDirectory()
+    {
+        return venue.directory().resolve("reporter");
     }
 
     static String name(final TradedVenue.Trader trader)

@@ -49,7 +49,7 @@ class CredentialsTest
     @BeforeAll
     static void launch() throws IOException
     {
-        site = new ConsoleVenue();
+        site = ConsoleVenue.onANode();
         venue = site.venue;
         olga = new Visitor(site.console).logOn("olga");
     }

@@ -38,7 +38,7 @@ class ListingsAndDaysTest
     @BeforeAll
     static void start(@TempDir final Path directory) throws IOException
     {
-        rig = new ConsoleVenue();
+        rig = ConsoleVenue.onANode();
         olga = new Visitor(rig.console).logOn("olga");
         password = Files.writeString(directory.resolve("password"), PASSWORD);
     }

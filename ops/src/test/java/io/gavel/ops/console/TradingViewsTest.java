@@ -1,7 +1,6 @@
 package io.gavel.ops.console;
 
 import io.gavel.client.Account;
-import io.gavel.cluster.TestCluster;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.schema.RejectReason;
@@ -10,7 +9,6 @@ import io.gavel.trading.ClientGateway;
 import io.gavel.trading.SigningClient;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
-import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,9 +42,8 @@ class TradingViewsTest extends ConsoleFixture
     @BeforeAll
     static void start() throws IOException
     {
-        rig = new ConsoleVenue();
-        reporter = Reporter.launch(new Reporter.Context().directory(rig.reporterDirectory())
-            .venue(Members.parse(rig.venue.cluster().membersText()), TestCluster.FOLLOWER));
+        rig = ConsoleVenue.onASandbox();
+        reporter = rig.reporter();
         maker = rig.venue.trader();
         for (int level = 1; level <= 6; level++)
         {
@@ -144,7 +141,7 @@ class TradingViewsTest extends ConsoleFixture
     }
 
     @Test
-    void shouldShowDownloadAndReconcileReports() throws IOException
+    void shouldShowAndDownloadReports() throws IOException
     {
         awaitLedger();
         click("Reports");
@@ -159,12 +156,6 @@ class TradingViewsTest extends ConsoleFixture
         final String csv = new Visitor(rig.console).logOn("rita").get("/" + attribute("a[href*=csv]", "href")).body();
         assertTrue(csv.startsWith("time,kind,trade_id") && csv.contains(",AAPL,320.23,40,"), csv);
         assertEquals(401, new Visitor(rig.console).get("/api/downloads/reports").statusCode());
-
-        click("Reconcile");
-        click("Take a snapshot");
-        confirm("to reconcile", null);
-        click("Compare");
-        see(".note", " balances, 0 breaks");
     }
 
     @Test
