@@ -27,12 +27,20 @@ public final class ReleasedTypes
     private final Queue<String> reached = new ArrayDeque<>();
     private final ReleasedList list;
     private final Pattern usualPackage;
+    private String guardedPrefix = "";
 
     /** The {@link ReleasedList} of this name, whose lines leave out the library's package. */
     public ReleasedTypes(final String name, final String packageName)
     {
         list = new ReleasedList(name);
         usualPackage = Pattern.compile("(java\\.lang|" + Pattern.quote(packageName) + ")\\.(?=[A-Z])");
+    }
+
+    /** Follows signatures only into this package and those below it, as other lists guard the rest. */
+    public ReleasedTypes within(final String packageName)
+    {
+        guardedPrefix = packageName + ".";
+        return this;
     }
 
     /** Compares these types with the list, as far as they are public. */
@@ -43,7 +51,7 @@ public final class ReleasedTypes
         while (!reached.isEmpty())
         {
             final Class<?> type = Class.forName(reached.remove());
-            if (isPublic(type) && seen.add(type))
+            if (isPublic(type) && type.getName().startsWith(guardedPrefix) && seen.add(type))
             {
                 addType(type);
                 addMembers(type);

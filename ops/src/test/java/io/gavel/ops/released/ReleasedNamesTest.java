@@ -71,6 +71,8 @@ class ReleasedNamesTest
             scan(list, "market-data", WORD, sources("market-data-gateway", "gateway/" + part));
         }
         scan(list, "market-data", WORD, sources("server-support", "gateway"));
+        scan(list, "sandbox", WORD, sources("ops", "ops/sandbox/SandboxRoutes.java"));
+        scan(list, "broker-settings", WORD, sources("broker", "broker/web/SettingsFile.java"));
         list.check();
     }
 

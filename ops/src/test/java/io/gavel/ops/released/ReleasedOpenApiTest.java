@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
 
-/** Guards both OpenAPI documents. Each gateway's own tests compare its document with its routes and answers. */
+/** Guards the OpenAPI documents. Each server's own tests compare its document with its routes and answers. */
 @Tag("released")
 class ReleasedOpenApiTest
 {
@@ -23,6 +23,7 @@ class ReleasedOpenApiTest
     {
         addDocument("market-data", "/openapi.json");
         addDocument("trading", "/io/gavel/trading/v1/openapi.json");
+        addDocument("broker", "/io/gavel/broker/web/openapi.json");
         list.check();
     }
 
