@@ -44,7 +44,14 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
     {
         final String hash = String.format("%016x", report.resultId());
         return new Patience(timeout, POLL_MS)
-            .poll(() -> new StateHash(VenueStatus.ask(members, null), hash, report.eventSeq()), StateHash::areEqual);
+            .poll(() -> new StateHash(VenueStatus.ask(members, null), hash, report.eventSeq()), StateHash::isSettled);
+    }
+
+    // A node shows the hash while it executes the command, and counts the command's events only afterwards.
+    private boolean isSettled()
+    {
+        return areEqual() && status.nodes().stream().flatMap(Optional::stream)
+            .allMatch(node -> node.eventSeq() >= node.stateHashEventSeq());
     }
 
     /**

@@ -11,6 +11,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,7 @@ class StateHashTest
     private static final long REPORT_SEQ = 77;
     private static final int STATUS_PORT = 6;
 
+    private final Queue<String> firstAnswers = new ConcurrentLinkedQueue<>();
     private HttpServer server;
     private volatile String answer;
     private Members.Node up;
@@ -36,7 +40,8 @@ class StateHashTest
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/status", (exchange) ->
         {
-            final byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            final byte[] body =
+                Objects.requireNonNullElse(firstAnswers.poll(), answer).getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -96,15 +101,30 @@ class StateHashTest
         assertFalse(hash(255, up, down).isMajorityEqual(), "one of two is no majority");
     }
 
+    @Test
+    void shouldWaitForANodeThatShowsTheHashBeforeItsEvent() throws InterruptedException
+    {
+        show("00000000000000ff", REPORT_SEQ + 1);
+        firstAnswers.add(answer.replace("\"eventSeq\":78", "\"eventSeq\":76"));
+        final StateHash hash = hash(Duration.ofMinutes(1), 255, up);
+        assertEquals(REPORT_SEQ + 1, hash.status().nodes().get(0).orElseThrow().eventSeq());
+    }
+
     private void show(final String stateHash, final long eventSeq)
     {
         answer = "{\"stateHash\":\"" + stateHash + "\",\"stateHashLogPosition\":4096,\"stateHashEventSeq\":" +
-            eventSeq + "}";
+            eventSeq + ",\"eventSeq\":" + eventSeq + "}";
     }
 
     private static StateHash hash(final long reported, final Members.Node... nodes) throws InterruptedException
     {
+        return hash(SHORT, reported, nodes);
+    }
+
+    private static StateHash hash(final Duration timeout, final long reported, final Members.Node... nodes)
+        throws InterruptedException
+    {
         return StateHash.await(new Members(List.of(nodes)), new AdminReport(REPORT_SEQ, 0, 1, 1, reported,
-            HashStateDecoder.TEMPLATE_ID, RejectReason.NONE, "unspecified"), SHORT);
+            HashStateDecoder.TEMPLATE_ID, RejectReason.NONE, "unspecified"), timeout);
     }
 }
