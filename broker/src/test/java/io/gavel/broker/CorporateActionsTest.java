@@ -88,6 +88,7 @@ class CorporateActionsTest
 
         firm.awaitBalances(alice, "AAPL 99, USD 500054");
         firm.awaitBalances(bob, "USD 500006");
+        Firm.until(() -> firm.all(Order.class, "orders").stream().allMatch(order -> order.status().isFinal()));
         assertEquals("", firm.incidents());
     }
 
