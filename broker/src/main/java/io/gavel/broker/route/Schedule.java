@@ -18,9 +18,10 @@ record Schedule(Instant start, Instant end, VolumeCurve curve)
     {
         final Duration whole = Duration.between(start, end);
         final long slices = Math.max(1, Math.min(SLICES_MAX, whole.toSeconds()));
-        final Duration slice = whole.dividedBy(slices);
-        final long begun = now.isBefore(start) ? 0 : Duration.between(start, now).dividedBy(slice) + 1;
-        return begun >= slices ? end : start.plus(slice.multipliedBy(begun));
+        final long begun =
+            now.isBefore(start) ? 0 : Duration.between(start, now).multipliedBy(slices).dividedBy(whole) + 1;
+        // Rounded up: a slice that ends a nanosecond early would be a lot short.
+        return begun >= slices ? end : start.plus(whole.multipliedBy(begun).plusNanos(slices - 1).dividedBy(slices));
     }
 
     /**

@@ -38,12 +38,14 @@ final class VolumeCurve
     BigDecimal weight(final Instant from, final Instant until)
     {
         BigDecimal weight = BigDecimal.ZERO;
-        long atMs = from.toEpochMilli();
-        while (atMs < until.toEpochMilli())
+        Instant at = from;
+        while (at.isBefore(until))
         {
-            final long nextMs = Math.min(until.toEpochMilli(), (atMs / QUARTER_MS + 1) * QUARTER_MS);
-            weight = weight.add(volumes[quarter(atMs)].multiply(BigDecimal.valueOf(nextMs - atMs)));
-            atMs = nextMs;
+            final Instant quarterEnd = Instant.ofEpochMilli((at.toEpochMilli() / QUARTER_MS + 1) * QUARTER_MS);
+            final Instant next = quarterEnd.isBefore(until) ? quarterEnd : until;
+            final long lengthNs = Duration.between(at, next).toNanos();
+            weight = weight.add(volumes[quarter(at.toEpochMilli())].multiply(BigDecimal.valueOf(lengthNs)));
+            at = next;
         }
         return weight;
     }

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 import static java.math.BigDecimal.valueOf;
@@ -18,6 +19,25 @@ class ScheduleTest
     void shouldJoinSlicesBelowALotAndLeaveNothingOver()
     {
         assertEquals(List.of(0L, 100L, 100L, 200L, 200L, 300L, 300L), targets(VolumeCurve.FLAT, 6_000, 300, 100));
+    }
+
+    @Test
+    void shouldCutEqualSlicesWhereTheTimeDoesNotDivide()
+    {
+        final SplittableRandom random = new SplittableRandom(1);
+        for (int round = 0; round < 100; round++)
+        {
+            final Instant start = START.plusNanos(random.nextLong(1_000_000_000));
+            final Instant end = start.plusSeconds(10_000).minusNanos(random.nextLong(1_000_000_000));
+            final Schedule schedule = new Schedule(start, end, VolumeCurve.FLAT);
+            Instant now = start;
+            for (int slice = 1; slice <= 100; slice++)
+            {
+                assertEquals(valueOf(10 * slice), schedule.target(valueOf(1_000), valueOf(1), now), schedule::toString);
+                now = schedule.sliceEnd(now);
+            }
+            assertEquals(end, now);
+        }
     }
 
     @Test
