@@ -16,4 +16,9 @@ public record Instrument(
     BigDecimal lot, BigDecimal takerFee, BigDecimal highestFee, BigDecimal lastPrice, BigDecimal floor,
     BigDecimal ceiling)
 {
+    public Instrument withLastPrice(final BigDecimal price)
+    {
+        return new Instrument(venue, symbol, base, quote, baseDecimals, quoteDecimals, tick, lot, takerFee, highestFee,
+            price, floor, ceiling);
+    }
 }

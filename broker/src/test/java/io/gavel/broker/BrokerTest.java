@@ -186,7 +186,6 @@ class BrokerTest
         firm.street.sell("AAPL", 6, "100.00").join();
         firm.street.sell("AAPL", 5, "105.01").join();
         firm.await(firm.place(alice, Firm.limit(Side.BUY, 1, "100")), Order.Status.FILLED);
-        Firm.until(() -> broker.instruments().get(0).lastPrice().signum() > 0);
 
         final Order order = firm.place(alice, OrderRequest.market("AAPL", Side.BUY, BigDecimal.TEN));
 

@@ -78,6 +78,17 @@ public final class Books
         changed.values().forEach(sql.rows(INSTRUMENTS)::put);
     }
 
+    /** Gives an instrument its first price with the trade. The venue's own list follows half a second later. */
+    void noteTrade(final Instrument instrument, final BigDecimal price)
+    {
+        if (instrument.lastPrice().signum() == 0)
+        {
+            final Rows<Listed> rows = sql.rows(INSTRUMENTS);
+            rows.put(new Listed(
+                instrument.withLastPrice(price), rows.get(instrument.venue(), instrument.symbol()).isListed));
+        }
+    }
+
     /** Stores and logs something that staff must look at. */
     public void incident(final String text)
     {

@@ -169,6 +169,7 @@ public final class Executions
         if (report.type() == ExecType.TRADE && fill.quantity.compareTo(child.working()) <= 0)
         {
             books.orders.fill(child, fill.quantity, fill.price, fill.fee);
+            books.noteTrade(instrument, fill.price);
             books.notify(order.customerId(), Notification.Kind.FILL, order.orderId(),
                 (fill.side == Side.BUY ? "Bought " : "Sold ") + fill.text(instrument));
             settle(Entry.Kind.TRADE, order, report, instrument, fill.shares(), fill.cash());

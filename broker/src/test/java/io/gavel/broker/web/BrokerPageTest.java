@@ -97,12 +97,18 @@ class BrokerPageTest extends BrowserFixture
             field.clear();
             field.sendKeys(text);
         });
-        browser().findElement(By.cssSelector("#" + form + " button")).click();
+        final WebElement button = browser().findElement(By.cssSelector("#" + form + " button"));
+        eventually(button::isEnabled);
+        button.click();
     }
 
     private static void awaitText(final String id, final String text)
     {
-        eventually(() -> (Boolean)browser().executeScript("const found = document.getElementById(arguments[0]);" +
-            "return !!found?.checkVisibility() && found.innerText.includes(arguments[1])", id, text));
+        // A wait that fails tells what the whole page says.
+        until(text, () -> browser().executeScript("""
+            const [id, text] = arguments;
+            const found = document.getElementById(id);
+            return found?.checkVisibility() && found.innerText.includes(text) ? text : document.body?.innerText;""",
+            id, text));
     }
 }
