@@ -2,24 +2,30 @@ package io.gavel.ops.sandbox;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.sandbox.SandboxGateways;
 import io.gavel.venue.ProcessDirectory;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.SocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 /** Serves one sandbox after the other on the same ports, with the routes that steer it. For any thread. */
 final class SandboxServer implements AutoCloseable
 {
     // For the answer to a reset, which the server of before has to carry.
     private static final long RETIREMENT_S = 2;
+    private static final int TRIES = 3;
 
     private final Scenario scenario;
     private final SandboxGateways.Settings settings = new SandboxGateways.Settings();
@@ -38,15 +44,25 @@ final class SandboxServer implements AutoCloseable
     /** Returns when it takes orders. A port of 0 is any that is free. */
     SandboxServer(final Scenario scenario, final int port, final int fixPort) throws IOException, InterruptedException
     {
+        // A reset frees the ports for a moment. The system could then give one of its own choice to another socket.
+        this(scenario, port, fixPort, () -> FreePorts.blocks(1));
+    }
+
+    SandboxServer(final Scenario scenario, final int port, final int fixPort, final IntSupplier freePort)
+        throws IOException, InterruptedException
+    {
         this.scenario = scenario;
         steering.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        settings.port = port;
-        settings.fixPort = fixPort;
         settings.fixDirectory = directory.path().resolve("fix");
         settings.dialects = requests -> List.of(new SandboxRoutes(this, requests, steering));
         try
         {
-            begin();
+            for (int tries = 1; current == null; tries++)
+            {
+                settings.port = port == 0 ? freePort.getAsInt() : port;
+                settings.fixPort = fixPort == 0 ? freePort.getAsInt() : fixPort;
+                tryToBegin(tries == TRIES || port != 0 && fixPort != 0);
+            }
         }
         catch (final IOException | InterruptedException | RuntimeException e)
         {
@@ -55,12 +71,27 @@ final class SandboxServer implements AutoCloseable
         }
     }
 
+    /** Another process that starts at the same time may have found the same port free. */
+    private void tryToBegin(final boolean isLastTry) throws IOException, InterruptedException
+    {
+        try
+        {
+            begin();
+        }
+        catch (final UncheckedIOException e)
+        {
+            if (isLastTry || Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .noneMatch(BindException.class::isInstance))
+            {
+                throw e;
+            }
+        }
+    }
+
     private synchronized void begin() throws IOException, InterruptedException
     {
         IoUtil.delete(settings.fixDirectory.toFile(), false);
         current = new ServedSandbox(scenario, settings);
-        settings.port = URI.create(current.access().url()).getPort();
-        settings.fixPort = current.fixPort();
     }
 
     synchronized ServedSandbox current()

@@ -5,6 +5,7 @@ import io.gavel.client.GavelOperator;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.demo.DemoAccess;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.yaml.YamlFile;
 import io.gavel.sandbox.Sandbox;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 import static org.awaitility.Awaitility.await;
@@ -37,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SandboxServerTest
 {
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final String START = "2026-01-05T15:00:00Z";
     // The crowd trades MSFT alone.
     private static final String MARKET = """
@@ -62,8 +66,13 @@ class SandboxServerTest
 
     private static SandboxServer serve(final String yaml) throws IOException, InterruptedException
     {
+        return new SandboxServer(scenario(yaml), 0, 0);
+    }
+
+    private static Scenario scenario(final String yaml) throws IOException
+    {
         final MarketFile market = MarketFile.of(YamlFile.parse("market.yaml", yaml), Path.of("market.yaml"));
-        return new SandboxServer(new Scenario(market, null, Instant.parse(START), 7, 20, 0, "bob"), 0, 0);
+        return new Scenario(market, null, Instant.parse(START), 7, 20, 0, "bob");
     }
 
     @AfterAll
@@ -94,6 +103,29 @@ class SandboxServerTest
         assertEquals(0, get("/v2/orders?status=all").size());
         assertEquals(0, get("/api/v3/trades?symbol=AAPLUSD").size());
         assertEquals(first.get("businessHash"), trade().get("businessHash"));
+    }
+
+    @Test
+    void shouldServeOnPortsThatTheSystemGivesToNobodyElseDuringAReset()
+    {
+        assertTrue(URI.create(bob.url()).getPort() < FIRST_EPHEMERAL_PORT, bob.url());
+        assertTrue(server.current().fixPort() < FIRST_EPHEMERAL_PORT, bob.fixAddress());
+    }
+
+    @Test
+    void shouldTryOtherPortsWhereAFreeOneWasTakenButNotForEver() throws IOException, InterruptedException
+    {
+        final int taken = server.current().fixPort();
+        final int free = FreePorts.blocks(1);
+        final Iterator<Integer> ports = List.of(taken, free, free, taken, free, free + 1).iterator();
+
+        try (SandboxServer second = new SandboxServer(scenario(MARKET), 0, 0, ports::next))
+        {
+            assertEquals(free + 1, second.current().fixPort());
+        }
+        final String message = assertThrows(
+            UncheckedIOException.class, () -> new SandboxServer(scenario(MARKET), taken, 0)).getMessage();
+        assertTrue(message.startsWith("cannot serve on 127.0.0.1:" + taken), message);
     }
 
     private static JsonNode trade() throws IOException
