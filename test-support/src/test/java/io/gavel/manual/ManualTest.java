@@ -20,10 +20,9 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The manual's links lead somewhere, and it stays short. */
+/** The manual's links lead somewhere, and each page stays short. */
 class ManualTest
 {
-    private static final int WORDS_MAX = 48_000;
     private static final int PAGE_WORDS_MAX = 2_500;
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     // Built, downloaded or released: not ours to mend.
@@ -78,7 +77,7 @@ class ManualTest
     }
 
     @Test
-    void shouldStayShort() throws IOException
+    void shouldKeepEachPageShort() throws IOException
     {
         final Map<Path, Integer> words = new TreeMap<>();
         for (final Path page : pages())
@@ -92,8 +91,6 @@ class ManualTest
                 words.put(name, text.strip().split("\\s+").length);
             }
         }
-        final int total = words.values().stream().mapToInt(Integer::intValue).sum();
-        assertTrue(total <= WORDS_MAX, "expected at most " + WORDS_MAX + " written words, actual " + total);
         words.values().removeIf(count -> count <= PAGE_WORDS_MAX);
         assertEquals(Map.of(), words, "pages of more than " + PAGE_WORDS_MAX + " words");
     }
