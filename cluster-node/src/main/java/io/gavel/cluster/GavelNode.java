@@ -7,6 +7,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeContexts;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
@@ -139,6 +140,7 @@ public final class GavelNode implements AutoCloseable
             throw new NodeException(context.dataDir() + " is a backup, whose recording log may lack terms: make the " +
                 "directories of nodes from it by ./gavel restore");
         }
+        Membership.admit(context);
         final CrashRecovery recovery = new CrashRecovery(directory, out);
         recovery.removeTraces();
         final CredentialDirectory credentials = new CredentialDirectory(context.operatorVerifier());

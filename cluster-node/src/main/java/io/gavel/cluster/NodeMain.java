@@ -89,6 +89,11 @@ public final class NodeMain
             }
             return null == node.failure() ? 0 : STATUS_FAILED;
         }
+        catch (final ConfigurationException e)
+        {
+            err.println(e.getMessage());
+            return STATUS_CONFIGURATION;
+        }
         catch (final RuntimeException | Error e)
         {
             // A full disk shows as an InternalError of a mapped file: without this, the threads that run already would

@@ -10,6 +10,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeHeap;
 import io.gavel.cluster.logon.FailedLogons;
@@ -103,6 +104,7 @@ final class NodeStatus implements AutoCloseable
         final long logPosition = Math.max(logRecorded(), commitPosition);
         final StringBuilder json = new StringBuilder(768)
             .append("{\"nodeId\":").append(context.node().nodeId())
+            .append(",\"members\":").append(LogFormat.quote(Membership.of(context).members().toString()))
             .append(",\"role\":\"").append(role()).append('"')
             .append(",\"leadershipTermId\":").append(counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, -1))
             .append(",\"logPosition\":").append(logPosition)

@@ -15,6 +15,9 @@ public enum NodeSetting
     /** All nodes of the venue. */
     MEMBERS("gavel.members", "host:port[,host:port...] in the order of the node ids", null, null),
 
+    /** Confirms that nodes have moved to other addresses: the list that the data directory has stored. */
+    MEMBERS_PREVIOUS("gavel.members.previous", "host:port[,host:port...]", "", ""),
+
     /** Where the log, the snapshots and the events are kept. */
     DATA_DIR("gavel.data.dir", "a directory", null, null),
 

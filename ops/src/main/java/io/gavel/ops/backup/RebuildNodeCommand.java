@@ -8,6 +8,8 @@ import io.gavel.cluster.backup.BackupStatus;
 import io.gavel.cluster.backup.RebuiltDirectory;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
+import io.gavel.cluster.config.ConfigurationException;
+import io.gavel.cluster.config.Membership;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.VenueCommand;
@@ -33,7 +35,8 @@ import picocli.CommandLine.Option;
     footer = {
         "",
         "Run on the machine of the dead node. From the peers it takes all that was committed when it began. What the",
-        "node had is kept beside it as DIR.broken-TIME."
+        "node had is kept beside it as DIR.broken-TIME. A venue of one node, or one that has lost most of its",
+        "nodes, needs restore instead."
     })
 public final class RebuildNodeCommand extends VenueCommand
 {
@@ -67,6 +70,13 @@ public final class RebuildNodeCommand extends VenueCommand
         {
             throw output.wrongArgument("--from and --peer both name where to copy from: leave one out");
         }
+        if (node.members().nodes().size() == 1)
+        {
+            throw new CommandFailure("the venue has no other node to catch up from, so it would give lost ids out " +
+                "again: move " + node.dataDir() + " away, and run ./gavel restore --from " +
+                (from == null ? "BACKUP" : from) + " --config " + config + ", which begins a new epoch");
+        }
+        checkPeers(node);
         try (RebuiltDirectory directory = RebuiltDirectory.open(node.dataDir()))
         {
             final Path source = from != null ? from : directory.copy();
@@ -86,6 +96,19 @@ public final class RebuildNodeCommand extends VenueCommand
         }
     }
 
+    // The new directory takes the configured list, so nothing else would see a wrong one.
+    private static void checkPeers(final NodeConfiguration node)
+    {
+        try
+        {
+            new Membership(node.nodeId(), node.members()).checkPeers();
+        }
+        catch (final ConfigurationException e)
+        {
+            throw new CommandFailure(e.getMessage(), e);
+        }
+    }
+
     private Members peers(final NodeConfiguration node)
     {
         final List<Members.Node> others = new ArrayList<>();
@@ -100,9 +123,7 @@ public final class RebuildNodeCommand extends VenueCommand
         }
         if (others.isEmpty())
         {
-            throw peer == null ?
-                new CommandFailure("the venue has no other node: restore this one from a backup by --from") :
-                output.wrongArgument("--peer " + peer + " is not among gavel.members=" + node.members());
+            throw output.wrongArgument("--peer " + peer + " is not among gavel.members=" + node.members());
         }
         return new Members(others);
     }
@@ -139,7 +160,7 @@ public final class RebuildNodeCommand extends VenueCommand
         if (answers.isEmpty())
         {
             throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
-                ": start the other nodes first, or copy from a backup by --from");
+                ": start the other nodes first. If they are lost too, make all nodes anew by ./gavel restore");
         }
         return answers;
     }

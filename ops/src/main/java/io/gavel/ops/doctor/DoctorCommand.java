@@ -73,7 +73,7 @@ public final class DoctorCommand extends VenueCommand
         final VenueFile file = venue.knownVenue(output).orElse(null);
         if (file != null && config == null)
         {
-            findings.addAll(VenueChecks.strictness(Members.parse(file.members())));
+            findings.addAll(VenueChecks.nodes(Members.parse(file.members())));
         }
         if (file != null && file.clientGateway() != null)
         {

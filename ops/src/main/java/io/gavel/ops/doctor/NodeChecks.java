@@ -4,6 +4,7 @@ import io.gavel.cluster.NodeException;
 import io.gavel.cluster.NodePorts;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.CpuPinning;
+import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeProfile;
 import io.gavel.cluster.config.NodeSetting;
@@ -48,7 +49,8 @@ record NodeChecks(MachineChecks machine, Path file)
             MachineChecks.fileSystem(data), machine.sharedMemory(node.aeronDir()),
             machine.socketBuffers("receive buffers", "rmem_max", bufferBytes),
             machine.socketBuffers("send buffers", "wmem_max", bufferBytes), cpus(node), pinning(node.pinning())));
-        findings.addAll(VenueChecks.strictness(node.members()));
+        findings.add(membership(node));
+        findings.addAll(VenueChecks.nodes(node.members()));
         if (node.profile() == NodeProfile.PRODUCTION)
         {
             findings.addAll(List.of(members(node.members()), machine.governor(), machine.swap()));
@@ -95,6 +97,19 @@ record NodeChecks(MachineChecks machine, Path file)
                 .filter(status -> context.dataDir().exists())
                 .map(status -> Finding.ok("ports", "node " + node.nodeId() + " has them, as process " + status.pid()))
                 .orElseGet(() -> Finding.ofRefusal("ports", Finding.Level.PROBLEM, e.getMessage()));
+        }
+    }
+
+    private static Finding membership(final NodeContext node)
+    {
+        try
+        {
+            Membership.check(node);
+            return Finding.ok("membership", "it may start as " + Membership.of(node));
+        }
+        catch (final ConfigurationException e)
+        {
+            return Finding.ofRefusal("membership", Finding.Level.PROBLEM, e.getMessage());
         }
     }
 

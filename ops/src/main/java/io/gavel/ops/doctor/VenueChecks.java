@@ -7,6 +7,7 @@ import io.gavel.ops.watch.Verdict;
 import io.gavel.venue.Members;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +18,17 @@ final class VenueChecks
     {
     }
 
-    static List<Finding> strictness(final Members members) throws InterruptedException
+    static List<Finding> nodes(final Members members) throws InterruptedException
     {
         final VenueStatus status = VenueStatus.ask(members, null);
+        final List<Finding> findings = new ArrayList<>(strictness(status));
+        status.differingMembers().ifPresent(lists -> findings.add(new Finding("member lists", Finding.Level.PROBLEM,
+            lists + ": two leaders could be elected", Verdict.MEMBERS_MEND)));
+        return findings;
+    }
+
+    private static List<Finding> strictness(final VenueStatus status)
+    {
         final OldCallers old = OldCallers.of(status);
         return status.nodes().stream().allMatch(Optional::isEmpty) ? List.of() : List.of(old.areServed() ?
             new Finding("strict", Finding.Level.WARNING, OldCallers.HARM + " " + old.who(), old.nextStep()) :

@@ -10,9 +10,12 @@ import io.gavel.venue.Members;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * What every part of a venue told about itself.
@@ -63,6 +66,23 @@ public record VenueStatus(
     public long highest(final ToLongFunction<NodeStatus> figure)
     {
         return nodes.stream().flatMap(Optional::stream).mapToLong(figure).max().orElse(-1);
+    }
+
+    /** Says which node has which list of members, where they differ. Nodes of older releases don't tell theirs. */
+    public Optional<String> differingMembers()
+    {
+        final Map<String, List<String>> nodesByList = new LinkedHashMap<>();
+        for (int i = 0; i < nodes.size(); i++)
+        {
+            final String list = nodes.get(i).map(node -> node.document().path("members").asText()).orElse("");
+            if (!list.isEmpty())
+            {
+                nodesByList.computeIfAbsent(list, first -> new ArrayList<>()).add("node " + i);
+            }
+        }
+        return nodesByList.size() < 2 ? Optional.empty() : Optional.of(nodesByList.entrySet().stream()
+            .map(each -> each.getKey() + " on " + String.join(" and ", each.getValue()))
+            .collect(Collectors.joining("; ")));
     }
 
     /** The nodes that do not answer. */

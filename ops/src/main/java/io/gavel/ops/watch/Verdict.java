@@ -21,6 +21,10 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     public static final String MASTER_KEY_MEND =
         "Restart it with the right --master-key-file, or end those keys by ./gavel key revoke.";
 
+    /** What to do about nodes whose lists of members differ. */
+    public static final String MEMBERS_MEND =
+        "Stop the nodes that have the wrong list, and correct their gavel.members.";
+
     private static final double DISK_FREE_SHARE_MIN = 0.05;
     private static final long DISK_FULL_IN_MS_MIN = TimeUnit.HOURS.toMillis(2);
 
@@ -38,7 +42,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     static Verdict of(final Sample sample)
     {
         // In the order of their urgency.
-        final List<Verdict> findings = Stream.of(divergence(sample), leadership(sample),
+        final List<Verdict> findings = Stream.of(members(sample), divergence(sample), leadership(sample),
             CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), consumers(sample),
             gateways(sample), masterKey(sample), errors(sample), builds(sample), strictness(sample))
@@ -53,6 +57,13 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         final Verdict worst = findings.get(0);
         return new Verdict(worst.level, worst.sentence,
             findings.stream().flatMap(finding -> finding.reasons.stream()).toList(), worst.nextStep);
+    }
+
+    private static Stream<Verdict> members(final Sample sample)
+    {
+        return sample.status().differingMembers().stream().map(lists -> critical(
+            "The nodes have different lists of members, so two leaders could be elected.",
+            "The lists are " + lists + ".", MEMBERS_MEND));
     }
 
     private static Stream<Verdict> divergence(final Sample sample)

@@ -68,6 +68,18 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldNameNodesWhoseListsOfMembersDiffer()
+    {
+        // Node 2 is of a release that does not tell its list.
+        nodes[0].put("members", MEMBERS);
+        nodes[1].put("members", MEMBERS);
+        assertVerdict(0, Level.OK, HEALTHY);
+        nodes[2].put("members", "c:9000");
+        assertEquals(List.of("The lists are " + MEMBERS + " on node 0 and node 1; c:9000 on node 2."), assertVerdict(1,
+            Level.CRITICAL, "The nodes have different lists of members, so two leaders could be elected.").reasons());
+    }
+
+    @Test
     void shouldNotBelieveALeaderWithoutAQuorum()
     {
         nodes[1] = null;
