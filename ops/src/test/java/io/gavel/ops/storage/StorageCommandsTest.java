@@ -76,7 +76,8 @@ class StorageCommandsTest
     @Tag("released")
     void shouldKeepEveryReleasedField() throws Exception
     {
-        Calls.assertReleasedAnswers("stopped-venue", Map.of("node0", node0, "node1", node1));
+        Calls.assertReleasedAnswers("stopped-venue",
+            Map.of("node0", node0, "node1", node1, "newFolder", dir.resolve("new-venue").toString()));
     }
 
     @Test

@@ -257,8 +257,10 @@ class MonitoringTest
         }
         final String password = "\"" + Files.writeString(dir.resolve("password"), Secrets.random()) + "\"";
         final String operator = "--venue \"" + venue.venueFile() + "\"";
+        final Path marketFile = Files.writeString(dir.resolve("market.yaml"), "assets: [{symbol: SEK, decimals: 2}]");
         final Map<String, String> given = new TreeMap<>(Map.of(
             "fixDirectory", Files.createDirectory(dir.resolve("fix")).toString(), "passwordFile", password,
+            "reports", dir.resolve("reporter").toString(), "marketFile", marketFile.toString(),
             "operator", operator, "operatorPassword", new String(venue.operatorPassword()),
             "tom", operator + " --participant Tom --password-file " + password,
             "market", "http://" + venue.gatewayUri().getAuthority(), "console", "http://127.0.0.1:" + consolePort));
