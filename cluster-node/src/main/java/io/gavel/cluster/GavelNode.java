@@ -54,6 +54,7 @@ public final class GavelNode implements AutoCloseable
     private final NodeErrors errors;
     private final Function<ServiceParts, NodeService> services;
     private DataDirectory directory;
+    private PowerCutRecovery powerCuts;
     private DriverDirectory driverDirectory;
     private ClusteredMediaDriver driver;
     private ClusteredServiceContainer container;
@@ -143,6 +144,8 @@ public final class GavelNode implements AutoCloseable
         Membership.admit(context);
         final CrashRecovery recovery = new CrashRecovery(directory, out);
         recovery.removeTraces();
+        powerCuts = new PowerCutRecovery(context, errors);
+        powerCuts.repair();
         final CredentialDirectory credentials = new CredentialDirectory(context.operatorVerifier());
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
@@ -161,12 +164,16 @@ public final class GavelNode implements AutoCloseable
             credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
+        contexts.setUpModuleBy(powerCuts::install);
+        powerCuts.begin();
         retention = openRetention(format);
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
             room::takeNotice, retention, figures::behaviourVersion));
+        powerCuts.onLaunched();
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
+        status.logInDoubt(powerCuts::isInDoubt);
         retention.start(new Retention.Node(driver.mediaDriver().context(), driver.consensusModule().context(),
             status::isElected, figures::eventRecordedPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs,
@@ -177,7 +184,7 @@ public final class GavelNode implements AutoCloseable
             errors, room.capacityMaxBytes());
         final NodeService service = services.apply(new ServiceParts(
             state, emptyStates, sessions, figures, errors, contexts.eventPeers(), format, strictness, room,
-            snapshots, files.logTo()));
+            snapshots, powerCuts, files.logTo()));
         container = ClusteredServiceContainer.launch(contexts.service(service, service::afterWork));
     }
 
@@ -319,6 +326,6 @@ public final class GavelNode implements AutoCloseable
         // A service that died of an Error has not closed its client, whose thread reads the driver's memory.
         final Aeron serviceClient = null == container ? null : container.context().aeron();
         CloseHelper.closeAll(figures.hops(), retention, snapshots, status, statusServer, consensusModule, container,
-            serviceClient, archive, mediaDriver, driverDirectory, directory);
+            serviceClient, archive, mediaDriver, driverDirectory, powerCuts, directory);
     }
 }

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
@@ -19,10 +20,12 @@ import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.SlowCommands;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.engine.Exchange;
+import io.gavel.engine.Lineage;
 import io.gavel.engine.session.CommandBatch;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.util.concurrent.TimeUnit;
@@ -49,6 +52,7 @@ final class MatchingService implements NodeService
     private final Strictness strictness;
     private final NodeRoom room;
     private final SnapshotTaker snapshots;
+    private final PowerCutRecovery powerCuts;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
     // Null once the service has begun.
@@ -76,6 +80,7 @@ final class MatchingService implements NodeService
         strictness = parts.strictness();
         room = parts.room();
         snapshots = parts.snapshots();
+        powerCuts = parts.powerCuts();
         commandTimes = figures.commandTimes();
     }
 
@@ -93,8 +98,7 @@ final class MatchingService implements NodeService
             {
                 sessions.onOpened(session.id(), VenueAuthenticator.participantId(session.encodedPrincipal()));
             }
-            events = EventPublisher.open(cluster.aeron(), cluster.context().archiveContext(), cluster.idleStrategy(),
-                peers, exchange.eventSeq(), eventPosition);
+            events = openEvents(eventPosition);
             output.start(cluster, events);
             noteBehaviour();
             figures.eventStream(events.eventSeq(), events.position());
@@ -105,6 +109,17 @@ final class MatchingService implements NodeService
         {
             throw stop(e);
         }
+    }
+
+    // After a power cut the recording stays short until there is a leader. While it is stopped, followers wait for it.
+    // If it ran, they would soon take it for the recording of another venue, and begin anew.
+    private EventPublisher openEvents(final long eventPosition)
+    {
+        final AeronArchive.Context archive = cluster.context().archiveContext();
+        final IdleStrategy idle = cluster.idleStrategy();
+        return powerCuts.isInDoubt() ?
+            EventPublisher.prepare(cluster.aeron(), archive, idle, peers, exchange.eventSeq(), eventPosition) :
+            EventPublisher.open(cluster.aeron(), archive, idle, peers, exchange.eventSeq(), eventPosition);
     }
 
     private long load(final Image snapshotImage)
@@ -223,6 +238,10 @@ final class MatchingService implements NodeService
             {
                 format.markNewVenue();
             }
+            if (NodeBuild.beginningEpoch(appVersion) == appVersion)
+            {
+                checkEpoch(termBaseLogPosition, timestamp);
+            }
             exchange.onNewLeadershipTerm(
                 timestamp, NodeBuild.behaviourVersionMax(appVersion), NodeBuild.restores(appVersion));
             room.look(exchange.venue());
@@ -231,6 +250,19 @@ final class MatchingService implements NodeService
         catch (final RuntimeException | Error e)
         {
             throw stop(e);
+        }
+    }
+
+    private void checkEpoch(final long logPosition, final long timestampNs)
+    {
+        if (events.hasRecordedAheadBefore(timestampNs))
+        {
+            throw powerCuts.goBack(logPosition);
+        }
+        if (Lineage.RESTORES_MAX == exchange.venue().lineage().events().restores().size())
+        {
+            errors.warn("a power cut may have lost events, but the venue has used all " + Lineage.RESTORES_MAX +
+                " epochs: their ids may be given out again");
         }
     }
 
@@ -362,6 +394,7 @@ final class MatchingService implements NodeService
             if (CountersReader.NULL_COUNTER_ID != election &&
                 ElectionState.CLOSED.code() == counters.getCounterValue(election))
             {
+                events.record();
                 room.require(exchange.venue().capacity());
                 times.endAll(figures.commandCount());
                 errors.tell("takes part after " + times.text());

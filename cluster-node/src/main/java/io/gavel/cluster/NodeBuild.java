@@ -1,6 +1,7 @@
 package io.gavel.cluster;
 
 import io.gavel.engine.Behaviour;
+import io.gavel.engine.Lineage;
 import io.gavel.schema.NewOrderSingleDecoder;
 import org.agrona.SemanticVersion;
 
@@ -121,6 +122,15 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
     public int appVersion(final int restores)
     {
         return appVersion() + restores;
+    }
+
+    /**
+     * The appVersion of a leader whose term begins an epoch after a power cut. It claims the most restores that there
+     * can be, which is more than the venue has had. So every build that knows epochs begins one there.
+     */
+    public static int beginningEpoch(final int appVersion)
+    {
+        return appVersion - restores(appVersion) + Lineage.RESTORES_MAX;
     }
 
     /** The restores that a leader's files have come through, by its appVersion; 0 where it does not say. */

@@ -98,6 +98,8 @@ record NodeMonitor(
             counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID));
         meters.counter("gavel_cluster_elections_total", "Elections that the node took part in.",
             counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID));
+        meters.flag("gavel_cluster_log_in_doubt", "1 while a power cut may have taken entries from the node's log.",
+            status::isLogInDoubt);
         meters.gauge("gavel_cluster_log_position_bytes", "Log that the node has.", status::logPosition);
         meters.gauge("gavel_cluster_commit_position_bytes", "Log that a majority has.",
             counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID));

@@ -24,6 +24,7 @@ import org.agrona.concurrent.status.CountersReader;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -50,6 +51,7 @@ final class NodeStatus implements AutoCloseable
     private long logRecordingId = Aeron.NULL_VALUE;
     private boolean closed;
     private Retention retention;
+    private BooleanSupplier logInDoubt;
 
     NodeStatus(
         final NodeContext context,
@@ -78,6 +80,17 @@ final class NodeStatus implements AutoCloseable
     void retention(final Retention ofNode)
     {
         retention = ofNode;
+    }
+
+    /** Once, before anybody asks. */
+    void logInDoubt(final BooleanSupplier source)
+    {
+        logInDoubt = source;
+    }
+
+    boolean isLogInDoubt()
+    {
+        return logInDoubt.getAsBoolean();
     }
 
     Retention retention()
@@ -150,6 +163,7 @@ final class NodeStatus implements AutoCloseable
         final CommandTimes.Durations answers = figures.commandTimes().durations(CommandTimes.Stage.ANSWER);
         json.append(",\"electionState\":\"")
             .append(ElectionState.get(counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, 0))).append('"')
+            .append(",\"logInDoubt\":").append(isLogInDoubt())
             .append(",\"elections\":").append(counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, 0))
             .append(",\"snapshotAgeMs\":").append(snapshots.ageMs())
             .append(",\"diskFreeBytes\":").append(context.dataDir().getUsableSpace())

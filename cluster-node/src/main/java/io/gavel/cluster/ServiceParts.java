@@ -24,6 +24,7 @@ record ServiceParts(
     Strictness strictness,
     NodeRoom room,
     SnapshotTaker snapshots,
+    PowerCutRecovery powerCuts,
     long logEnd)
 {
 }

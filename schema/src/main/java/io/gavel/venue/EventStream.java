@@ -67,6 +67,12 @@ public final class EventStream
         return length;
     }
 
+    /** The log time of any event, in nanoseconds since 1970: it follows the eventSeq. */
+    public static long timeNs(final DirectBuffer buffer, final int offset)
+    {
+        return buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Whether release b0dbf227 wrote a batch. It never packed one. */
     public static boolean isOfRetiredSchema(final DirectBuffer batch, final int offset, final int length)
     {

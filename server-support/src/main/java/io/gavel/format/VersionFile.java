@@ -5,9 +5,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.UUID;
 
 /**
  * Names the format version of the files beside it, as one number. It serves files in which a released build would not
@@ -54,9 +51,7 @@ public record VersionFile(String store, Path file, int version)
     {
         if (check() < least)
         {
-            final Path draft = file.resolveSibling(UUID.randomUUID() + ".tmp");
-            Files.writeString(draft, least + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            SyncedFiles.replace(file, (least + "\n").getBytes(StandardCharsets.US_ASCII));
         }
     }
 }

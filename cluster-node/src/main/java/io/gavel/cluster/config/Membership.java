@@ -2,6 +2,7 @@ package io.gavel.cluster.config;
 
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.format.SyncedFiles;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
@@ -10,12 +11,9 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLConnection;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,13 +55,9 @@ public record Membership(int nodeId, Members members)
     {
         check(context);
         final Path file = context.dataDir().toPath().resolve(FILE_NAME);
-        final Path draft = file.resolveSibling(FILE_NAME + ".tmp");
-        try (FileChannel directory = FileChannel.open(file.getParent()))
+        try
         {
-            Files.writeString(draft, of(context) + "\n", StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            directory.force(true);
+            SyncedFiles.replace(file, (of(context) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         catch (final IOException e)
         {

@@ -44,7 +44,9 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -56,6 +58,8 @@ public final class NodeContexts
     static final String SERVICE_NAME = "matching";
 
     private static final String UDP = "aeron:udp?endpoint=";
+    // Votes, terms and the catalog change only at elections and snapshots. A repair after a power cut relies on them.
+    private static final Durability RARE_WRITES = Durability.SYNC;
     private static final int SNAPSHOT_MTU = 16 * 1024;
     // Little enough to stay in the processor's cache, and enough for what is written while the archive's thread sleeps.
     // The terms are sparse, as the driver makes three for each part of a snapshot while the service and the log wait.
@@ -71,6 +75,7 @@ public final class NodeContexts
     private final Runnable onTermination;
     private final SteadyClock clock;
     private final Aeron.Context serviceClient = new Aeron.Context().awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE);
+    private Consumer<ConsensusModule.Context> moduleSetUp = Objects::requireNonNull;
     private Supplier<IdleStrategy> archiveIdle;
     private Supplier<IdleStrategy> consensusIdle;
     private Supplier<IdleStrategy> serviceIdle;
@@ -101,6 +106,12 @@ public final class NodeContexts
         return clock;
     }
 
+    /** Lets the caller add to the consensus module's context right before its launch. */
+    public void setUpModuleBy(final Consumer<ConsensusModule.Context> setUp)
+    {
+        moduleSetUp = setUp;
+    }
+
     /** Launches driver, archive and consensus module. */
     public ClusteredMediaDriver launch(
         final VenueAuthenticator authenticator, final CredentialDirectory credentials, final Strictness strictness,
@@ -127,6 +138,7 @@ public final class NodeContexts
             .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
         final Archive.Context archive = archive();
         final ConsensusModule.Context consensus = consensusModule(authenticator);
+        moduleSetUp.accept(consensus);
         if (context.threads().sleeps())
         {
             letSleep(new DriverSignals(driver), consensus);
@@ -213,7 +225,7 @@ public final class NodeContexts
             .replayChecksum(Checksums.crc32c())
             .segmentFileLength(context.sizes().segmentLength())
             .fileSyncLevel(context.sizes().durability().syncLevel())
-            .catalogFileSyncLevel(context.sizes().durability().syncLevel())
+            .catalogFileSyncLevel(RARE_WRITES.syncLevel())
             .threadingMode(context.threads().archive())
             .errorHandler(errors);
     }
@@ -237,7 +249,7 @@ public final class NodeContexts
             .snapshotChannel(snapshotChannel())
             .replicationChannel(UDP + node.host() + ":0")
             .clusterClock(new SteadyClusterClock(clock))
-            .fileSyncLevel(context.sizes().durability().syncLevel())
+            .fileSyncLevel(RARE_WRITES.syncLevel())
             // The authenticator counts the sessions; logons under way must not take their places.
             .maxConcurrentSessions(context.sizes().sessionsMax() + 2 * VenueAuthenticator.LOGONS_MAX)
             .sessionTimeoutNs(context.timeouts().sessionNs())

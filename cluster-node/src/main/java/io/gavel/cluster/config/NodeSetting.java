@@ -42,6 +42,9 @@ public enum NodeSetting
     /** How long a starting node waits for all members before a majority is enough. */
     STARTUP_CANVASS_TIMEOUT("gavel.startup.canvass.timeout", "a duration such as 2s", "2s", "10s"),
 
+    /** How long a majority waits for absent nodes after a power cut, before it gives up what only those may have. */
+    POWER_CUT_WAIT("gavel.power.cut.wait", "a duration such as 60s", "60s", "60s"),
+
     /** A client session that is silent for so long is closed. */
     SESSION_TIMEOUT("gavel.session.timeout", "a duration such as 10s", "10s", "10s"),
 

@@ -9,6 +9,7 @@ package io.gavel.cluster.config;
  * @param sessionNs                 silence of a client after which its session is closed.
  * @param eventRefillNs             for a peer that can fill a hole in the event stream.
  * @param warmUpNs                  for the warm-up, at most; 0 where there is to be none.
+ * @param powerCutWaitNs            for absent members, where a power cut may have taken entries from the others.
  */
 public record NodeTimeouts(
     long leaderHeartbeatNs,
@@ -17,7 +18,8 @@ public record NodeTimeouts(
     long startupCanvassNs,
     long sessionNs,
     long eventRefillNs,
-    long warmUpNs)
+    long warmUpNs,
+    long powerCutWaitNs)
 {
     private static final long MIN_NS = 10_000_000L;
     private static final long MAX_NS = 3_600_000_000_000L;
@@ -32,7 +34,8 @@ public record NodeTimeouts(
             duration(context, NodeSetting.STARTUP_CANVASS_TIMEOUT),
             duration(context, NodeSetting.SESSION_TIMEOUT),
             duration(context, NodeSetting.EVENT_REFILL_TIMEOUT),
-            context.text(NodeSetting.WARM_UP).durationNs(0, WARM_UP_MAX_NS));
+            context.text(NodeSetting.WARM_UP).durationNs(0, WARM_UP_MAX_NS),
+            duration(context, NodeSetting.POWER_CUT_WAIT));
         if (timeouts.leaderHeartbeatIntervalNs > timeouts.leaderHeartbeatNs / 2)
         {
             throw new ConfigurationException(context.both(NodeSetting.LEADER_HEARTBEAT_INTERVAL,

@@ -16,9 +16,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Puts {@link MatchedLog}, {@link HeldVote}, {@link SnapshotListing} and a guard of the ingress into Aeron's consensus
- * module, by changing three classes before they are loaded. The module has no setting or port for how it counts a
- * majority, keeps a vote, lists a snapshot, and knows who sent a frame.
+ * Puts {@link MatchedLog}, {@link HeldVote}, {@link DoubtedLogs}, {@link SnapshotListing} and a guard of the ingress
+ * into Aeron's consensus module, by changing three classes before they are loaded. The module has no setting or port
+ * for how it counts a majority, keeps a vote, chooses a candidate, lists a snapshot, and knows who sent a frame.
  *
  * <p>The classes must be the very ones that the change was written for. Another version of Aeron is refused until
  * somebody has looked whether it still needs the change, and whether the change still fits.
@@ -133,24 +133,24 @@ public final class ConsensusModulePatch
 
     private static MethodVisitor patchedAgent(final String name, final MethodVisitor method)
     {
-        return switch (name)
+        return new PowerCutPatch("Agent." + name, switch (name)
         {
             case "quorumPositionBoundedByLeaderLog" -> new CountMatchedLogs(method);
             case "onAppendPosition" -> new CountFollowersThatCatchUp(method);
             case "takeSnapshot" -> new SnapshotListing.HoldEntries(method);
             case "slowTickWork" -> new SnapshotListing.ListEntries(method);
             default -> method;
-        };
+        });
     }
 
     private static MethodVisitor patchedElection(final String name, final MethodVisitor method)
     {
-        return switch (name)
+        return new PowerCutPatch("Election." + name, switch (name)
         {
             case "onRequestVote" -> new HeldVote.StepDown(method);
             case "onNewLeadershipTerm" -> new HeldVote.FollowNoOlderTerm(method);
             default -> method;
-        };
+        });
     }
 
     /** Passes the handler of each fragment assembler through {@link #guarded}. */

@@ -11,11 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Lists a snapshot in the recording log, and counts it, only when the service's part is whole.
+ * Lists a snapshot in the recording log, and counts it, only when it is whole and the disk has all before it.
  *
  * <p>Aeron does both as soon as the service goes on. Here the service may go on while another thread still writes its
  * part. A node that dies meanwhile leaves two recordings that nothing names, as one does that dies in Aeron's pause.
@@ -38,6 +39,7 @@ public final class SnapshotListing
     // These belong to the consensus module's thread.
     private final Queue<Held> held = new ArrayDeque<>();
     private long serviceRecordingId;
+    private Supplier<CompletableFuture<Boolean>> sync = () -> WHOLE;
 
     private SnapshotListing()
     {
@@ -47,6 +49,12 @@ public final class SnapshotListing
     public static SnapshotListing of(final ConsensusModule.Context module)
     {
         return BY_MODULE.computeIfAbsent(module, (key) -> new SnapshotListing());
+    }
+
+    /** Has a snapshot listed only after this sync of the node's files has ended well. Before the module's launch. */
+    void syncBy(final Supplier<CompletableFuture<Boolean>> filesSync)
+    {
+        sync = filesSync;
     }
 
     /**
@@ -87,8 +95,10 @@ public final class SnapshotListing
             return;
         }
         final CompletableFuture<Boolean> isWhole = listing.deferred.remove(listing.serviceRecordingId);
+        final CompletableFuture<Boolean> isSynced = (null == isWhole ? WHOLE : isWhole)
+            .thenCompose((whole) -> whole ? listing.sync.get() : CompletableFuture.completedFuture(false));
         listing.held.add(new Held(listing.serviceRecordingId, recordingId, termId, termBasePosition, logPosition,
-            timestamp, null == isWhole ? WHOLE : isWhole));
+            timestamp, isSynced));
     }
 
     /**

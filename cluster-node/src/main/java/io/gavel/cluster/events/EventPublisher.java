@@ -7,8 +7,10 @@ import io.aeron.Publication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.gavel.venue.EventStream;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.util.concurrent.TimeUnit;
@@ -27,36 +29,54 @@ public final class EventPublisher implements AutoCloseable
     private static final int OFFERS_BEFORE_CLOCK = 16;
 
     private final IdleStrategy idle;
+    private final Aeron aeron;
     private final CountersReader counters;
-    private final ExclusivePublication publication;
-    private final long recordingId;
-    private final int counterId;
+    private final AeronArchive.Context archiveContext;
     // Invariant: what is recorded at the start is a prefix of what the log makes, and ends at this event.
     private final EventTail recorded;
+    // Null until the recording is extended.
+    private ExclusivePublication publication;
+    private long recordingId;
+    private int counterId;
     private long eventSeq;
     private long position;
     private long waitedNs;
 
     private EventPublisher(
-        final Aeron aeron,
-        final EventArchive archive,
-        final IdleStrategy idle,
-        final EventArchive.Recording recording,
-        final EventTail recorded)
+        final Aeron aeron, final AeronArchive.Context archiveContext, final IdleStrategy idle, final EventTail recorded)
     {
+        this.aeron = aeron;
+        this.archiveContext = archiveContext;
         this.idle = idle;
         this.recorded = recorded;
         counters = aeron.countersReader();
-        publication = aeron.addExclusivePublication(new ChannelUriStringBuilder()
-            .media("ipc")
-            .alias(EventStream.ALIAS)
-            .mtu(EventStream.MTU_LENGTH)
-            .initialPosition(recorded.position(), 0, EventStream.TERM_LENGTH)
-            .linger(0L)
-            .build(), EventStream.STREAM_ID);
-        checkEqual("position of the publication", publication.position(), recorded.position());
-        recordingId = archive.record(recording, publication.sessionId());
-        counterId = archive.awaitRecordingCounter(publication.sessionId());
+    }
+
+    /** Extends the recording, unless that is done. The first new event does it at the latest. */
+    public void record()
+    {
+        if (null == publication)
+        {
+            // The service's own idle strategy would call back into the service.
+            record(new SleepingMillisIdleStrategy(1));
+        }
+    }
+
+    private void record(final IdleStrategy waiting)
+    {
+        try (EventArchive archive = new EventArchive(archiveContext, waiting))
+        {
+            publication = aeron.addExclusivePublication(new ChannelUriStringBuilder()
+                .media("ipc")
+                .alias(EventStream.ALIAS)
+                .mtu(EventStream.MTU_LENGTH)
+                .initialPosition(recorded.position(), 0, EventStream.TERM_LENGTH)
+                .linger(0L)
+                .build(), EventStream.STREAM_ID);
+            checkEqual("position of the publication", publication.position(), recorded.position());
+            recordingId = archive.record(archive.find(), publication.sessionId());
+            counterId = archive.awaitRecordingCounter(publication.sessionId());
+        }
     }
 
     /**
@@ -69,6 +89,20 @@ public final class EventPublisher implements AutoCloseable
      * @return the publisher, which takes the events that follow the snapshot.
      */
     public static EventPublisher open(
+        final Aeron aeron,
+        final AeronArchive.Context archiveContext,
+        final IdleStrategy idle,
+        final EventPeers peers,
+        final long snapshotSeq,
+        final long snapshotPosition)
+    {
+        final EventPublisher publisher = prepare(aeron, archiveContext, idle, peers, snapshotSeq, snapshotPosition);
+        publisher.record(idle);
+        return publisher;
+    }
+
+    /** As {@link #open}, but leaves the recording stopped until {@link #record()}. */
+    public static EventPublisher prepare(
         final Aeron aeron,
         final AeronArchive.Context archiveContext,
         final IdleStrategy idle,
@@ -92,7 +126,7 @@ public final class EventPublisher implements AutoCloseable
                 throw new EventStreamException("recorded events end at event " + tail.eventSeq() + ", position " +
                     tail.position() + "; the snapshot says event " + snapshotSeq + ", position " + snapshotPosition);
             }
-            final EventPublisher publisher = new EventPublisher(aeron, archive, idle, recording, tail);
+            final EventPublisher publisher = new EventPublisher(aeron, archiveContext, idle, tail);
             publisher.eventSeq = snapshotSeq;
             publisher.position = snapshotPosition;
             return publisher;
@@ -160,6 +194,7 @@ public final class EventPublisher implements AutoCloseable
 
     private void offer(final DirectBuffer buffer, final int offset, final int length, final long expected)
     {
+        record();
         long result = publication.offer(buffer, offset, length);
         if (result < 0)
         {
@@ -210,7 +245,7 @@ public final class EventPublisher implements AutoCloseable
     /** Checks that the archive is still recording. */
     public void checkRecording()
     {
-        if (!RecordingPos.isActive(counters, counterId, recordingId) || publication.isClosed())
+        if (null != publication && (!RecordingPos.isActive(counters, counterId, recordingId) || publication.isClosed()))
         {
             throw new EventStreamException("the archive stopped recording the event stream at position " + position);
         }
@@ -224,6 +259,15 @@ public final class EventPublisher implements AutoCloseable
             throw new EventStreamException("this node leads with a log that ends at event " + eventSeq +
                 ", but event " + recorded.eventSeq() + " is recorded: the log has lost what was committed");
         }
+    }
+
+    /**
+     * Whether events are recorded that the log has not made yet, although they are older than its next entry. Then
+     * they came from entries that the log has lost.
+     */
+    public boolean hasRecordedAheadBefore(final long entryTimeNs)
+    {
+        return eventSeq < recorded.eventSeq() && recorded.timeNs() < entryTimeNs;
     }
 
     /** Waits until all that was published is recorded. */
@@ -245,7 +289,7 @@ public final class EventPublisher implements AutoCloseable
     /** How far the recording is. */
     public long recordedPosition()
     {
-        return counters.getCounterValue(counterId);
+        return null == publication ? recorded.position() : counters.getCounterValue(counterId);
     }
 
     /** The last event, recorded before or published now: 0 before the first. */
@@ -271,6 +315,6 @@ public final class EventPublisher implements AutoCloseable
     @Override
     public void close()
     {
-        publication.close();
+        CloseHelper.close(publication);
     }
 }

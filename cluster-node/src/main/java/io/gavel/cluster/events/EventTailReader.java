@@ -25,6 +25,8 @@ final class EventTailReader
     private final IdleStrategy idle;
     private long eventSeq;
     private long batchSeq;
+    private long timeNs;
+    private long batchTimeNs;
     private long position;
     private boolean broken;
 
@@ -51,7 +53,7 @@ final class EventTailReader
             replay(recordingId, from, to);
             if (eventSeq > 0)
             {
-                return new EventTail(eventSeq, position);
+                return new EventTail(eventSeq, position, timeNs);
             }
             to = from;
         }
@@ -101,6 +103,7 @@ final class EventTailReader
             return;
         }
         eventSeq = batchSeq;
+        timeNs = batchTimeNs;
         position = frame.position();
     }
 
@@ -112,5 +115,6 @@ final class EventTailReader
             throw new IllegalStateException("event " + seq + " follows event " + batchSeq);
         }
         batchSeq = seq;
+        batchTimeNs = EventStream.timeNs(buffer, offset);
     }
 }

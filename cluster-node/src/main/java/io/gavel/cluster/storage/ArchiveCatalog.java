@@ -3,14 +3,19 @@ package io.gavel.cluster.storage;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.gavel.venue.EventStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -93,6 +98,42 @@ public final class ArchiveCatalog
     public Path file()
     {
         return file;
+    }
+
+    /** Changes where a recording ends in the file of an archive that does not run. This object stays as it is. */
+    void setStopPosition(final Recording recording, final long position) throws IOException
+    {
+        change(recording, (header, descriptor) ->
+        {
+            new RecordingDescriptorEncoder().wrap(descriptor, 0).stopPosition(position)
+                .stopTimestamp(System.currentTimeMillis());
+            final CRC32C crc = new CRC32C();
+            crc.update(descriptor.byteArray(), DESCRIPTOR_HEADER, descriptor.capacity());
+            header.checksum((int)crc.getValue());
+        });
+    }
+
+    /** Takes a recording out likewise, but leaves its segment files. */
+    void delete(final Recording recording) throws IOException
+    {
+        change(recording, (header, descriptor) -> header.state(RecordingState.DELETED));
+    }
+
+    private void change(final Recording recording,
+        final BiConsumer<RecordingDescriptorHeaderEncoder, UnsafeBuffer> change) throws IOException
+    {
+        try (RandomAccessFile catalog = new RandomAccessFile(file.toFile(), "rwd"))
+        {
+            catalog.seek(recording.descriptorOffset() + RecordingDescriptorHeaderDecoder.lengthEncodingOffset());
+            final int length = Integer.reverseBytes(catalog.readInt());
+            final byte[] entry = new byte[DESCRIPTOR_HEADER + length];
+            catalog.seek(recording.descriptorOffset());
+            catalog.readFully(entry);
+            change.accept(new RecordingDescriptorHeaderEncoder().wrap(new UnsafeBuffer(entry), 0),
+                new UnsafeBuffer(entry, DESCRIPTOR_HEADER, length));
+            catalog.seek(recording.descriptorOffset());
+            catalog.write(entry);
+        }
     }
 
     /** Walks over one catalog. */

@@ -2,8 +2,8 @@ package io.gavel.cluster.storage;
 
 import org.agrona.DirectBuffer;
 
-/** Takes a snapshot that is read for its checks alone. */
-enum NoConsumer implements SnapshotConsumer
+/** Takes nothing, for a caller that only wants a snapshot or a log checked. */
+enum NoConsumer implements SnapshotConsumer, LogConsumer
 {
     NONE;
 

@@ -4,14 +4,13 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import io.gavel.gateway.feed.ReplayConnector.FirstEvent;
-import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.ByteOrder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -66,7 +65,7 @@ public final class EventSearch
     /** The log time of any event: it follows the eventSeq. */
     public static long timeNs(final DirectBuffer buffer, final int offset)
     {
-        return buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+        return EventStream.timeNs(buffer, offset);
     }
 
     private Checkpoint find(final Predicate<FirstEvent> isEarly)

@@ -1,0 +1,168 @@
+package io.gavel.cluster.consensus;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.ClusterMember;
+import io.gavel.cluster.storage.BootMark;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Who may be elected while logs are in doubt, which means that they may lack entries that their nodes acknowledged.
+ *
+ * <p>Raft is safe because a majority of voters includes one that has each committed entry. A log in doubt proves no
+ * such thing. So its node neither stands nor votes while a majority of sure nodes can elect a leader, and catches up
+ * afterwards. If there is no such majority, entries may be lost. A candidate then promises to begin an epoch, and only
+ * that promise gets the votes of nodes in doubt. It waits for all members first, so that the best log wins.
+ *
+ * <p>Whoever gives the promise or is asked to vote for it is in doubt too, until it has executed an entry of its
+ * leader's term. So the promise outlives a leader that dies too early. For the consensus module's thread.
+ */
+public final class DoubtedLogs
+{
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private final BootMark mark;
+    private final int memberId;
+    private final Timeouts timeouts;
+    private final LongSupplier clockNs;
+    private final Consumer<String> tell;
+    private final long[] heardNs;
+    private final boolean[] isMemberInDoubt;
+    private long waitingSinceNs = NEVER;
+    private boolean isPromising;
+
+    /**
+     * How long to wait.
+     *
+     * @param silenceNs after which a member that has not canvassed counts as absent.
+     * @param absentNs  for absent members, before a majority gives up what only those may have.
+     */
+    public record Timeouts(long silenceNs, long absentNs)
+    {
+    }
+
+    private enum Candidacy
+    {
+        PLAIN, WITH_EPOCH, NONE
+    }
+
+    /** The rules for one member. They tell people what they wait for. */
+    public DoubtedLogs(final BootMark mark, final int memberId, final int memberCount, final Timeouts timeouts,
+        final LongSupplier clockNs, final Consumer<String> tell)
+    {
+        this.mark = mark;
+        this.memberId = memberId;
+        this.timeouts = timeouts;
+        this.clockNs = clockNs;
+        this.tell = tell;
+        heardNs = new long[memberCount];
+        isMemberInDoubt = new boolean[memberCount];
+        Arrays.fill(heardNs, NEVER);
+    }
+
+    boolean isInDoubt()
+    {
+        return mark.isInDoubt();
+    }
+
+    /** Whether this member's current ballot promises an epoch. */
+    boolean isPromising()
+    {
+        return isPromising;
+    }
+
+    void onCanvass(final int otherId, final boolean isOtherInDoubt)
+    {
+        if (otherId >= 0 && otherId < heardNs.length)
+        {
+            heardNs[otherId] = clockNs.getAsLong();
+            isMemberInDoubt[otherId] = isOtherInDoubt;
+        }
+    }
+
+    boolean mayStand(final ClusterMember[] members)
+    {
+        return Candidacy.NONE != candidacy(members);
+    }
+
+    void onOwnBallot(final ClusterMember[] members)
+    {
+        isPromising = Candidacy.WITH_EPOCH == candidacy(members);
+        if (isPromising)
+        {
+            mark.setInDoubt(true);
+        }
+    }
+
+    boolean mayVote(final boolean isEpochPromised)
+    {
+        if (isEpochPromised)
+        {
+            mark.setInDoubt(true);
+        }
+        return isEpochPromised || !isInDoubt();
+    }
+
+    /** Whether this member's own vote counts. */
+    boolean mayLead()
+    {
+        return isPromising || !isInDoubt();
+    }
+
+    /** This member has executed an entry of the term that it is in, so it has all that the venue has committed. */
+    void onCaughtUp()
+    {
+        waitingSinceNs = NEVER;
+        isPromising = false;
+        if (isInDoubt())
+        {
+            mark.setInDoubt(false);
+            tell.accept("has all that the venue has committed: its log is not in doubt any more");
+        }
+    }
+
+    private Candidacy candidacy(final ClusterMember[] members)
+    {
+        final long nowNs = clockNs.getAsLong();
+        isMemberInDoubt[memberId] = isInDoubt();
+        heardNs[memberId] = nowNs;
+        int present = 0;
+        int inDoubt = 0;
+        int sure = 0;
+        for (final ClusterMember member : members)
+        {
+            if (NEVER != heardNs[member.id()] && nowNs - heardNs[member.id()] <= timeouts.silenceNs)
+            {
+                present++;
+                inDoubt += isMemberInDoubt[member.id()] ? 1 : 0;
+                // A blank member can't vouch for what a log in doubt has lost.
+                sure += isMemberInDoubt[member.id()] || Aeron.NULL_VALUE == member.leadershipTermId() ? 0 : 1;
+            }
+        }
+        final int quorum = ClusterMember.quorumThreshold(members.length);
+        if (0 == inDoubt || sure >= quorum || present < quorum)
+        {
+            waitingSinceNs = NEVER;
+            return isInDoubt() ? Candidacy.NONE : Candidacy.PLAIN;
+        }
+        if (present == members.length)
+        {
+            final ClusterMember self = ClusterMember.findMember(members, memberId);
+            return ClusterMember.isUnanimousCandidate(members, self, Aeron.NULL_VALUE) ?
+                Candidacy.WITH_EPOCH : Candidacy.NONE;
+        }
+        return hasWaitedForAbsent(nowNs) ? Candidacy.WITH_EPOCH : Candidacy.NONE;
+    }
+
+    private boolean hasWaitedForAbsent(final long nowNs)
+    {
+        if (NEVER == waitingSinceNs)
+        {
+            waitingSinceNs = nowNs;
+            tell.accept("waits for the absent nodes, which may have orders that a power cut took from the others; " +
+                "after gavel.power.cut.wait the venue begins an epoch without them");
+        }
+        return nowNs - waitingSinceNs >= timeouts.absentNs;
+    }
+}

@@ -1,0 +1,112 @@
+package io.gavel.cluster.storage;
+
+import io.gavel.format.SyncedFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Puts all that a node's archive and cluster have written on the disk, while they go on writing. For any thread. */
+public final class DirectorySync
+{
+    // A file's time is coarse. A write can share it with the one before, but not with one of so long ago.
+    private static final long SETTLED_MS = 2_000;
+
+    private final NodeFiles files;
+    private final Consumer<Throwable> errors;
+    // An archive can have thousands of finished segments, and each sync costs a flush of the disk's cache.
+    private Map<Path, FileTime> settled = Map.of();
+
+    /** A sync that tells the failures of {@link #inBackground()} to a handler. */
+    public DirectorySync(final Path dataDir, final Consumer<Throwable> errors)
+    {
+        files = NodeFiles.ofLocked(dataDir);
+        this.errors = errors;
+    }
+
+    /**
+     * Returns when the disk has everything that was written before the call.
+     *
+     * @throws StorageException if the disk fails.
+     */
+    public synchronized void now()
+    {
+        try
+        {
+            final Map<Path, FileTime> nowSettled = new HashMap<>();
+            for (final Path folder : List.of(files.archive(), files.cluster()))
+            {
+                if (Files.isDirectory(folder))
+                {
+                    for (final Path file : list(folder))
+                    {
+                        sync(file, nowSettled);
+                    }
+                    SyncedFiles.sync(folder);
+                }
+            }
+            SyncedFiles.sync(files.dir());
+            settled = nowSettled;
+        }
+        catch (final IOException e)
+        {
+            throw new StorageException(files.dir() + " cannot be synced to its disk: " + e.getMessage(), e);
+        }
+    }
+
+    /** The same on a thread of its own. The result is false if it failed. */
+    public CompletableFuture<Boolean> inBackground()
+    {
+        return CompletableFuture.runAsync(this::now, DirectorySync::startThread).handle((nothing, failure) ->
+        {
+            if (null != failure)
+            {
+                errors.accept(failure.getCause());
+            }
+            return null == failure;
+        });
+    }
+
+    private static void startThread(final Runnable task)
+    {
+        final Thread thread = new Thread(task, "directory-sync");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    static List<Path> list(final Path folder) throws IOException
+    {
+        try (Stream<Path> all = Files.list(folder))
+        {
+            return all.toList();
+        }
+    }
+
+    private void sync(final Path file, final Map<Path, FileTime> nowSettled) throws IOException
+    {
+        try
+        {
+            final FileTime modified = Files.getLastModifiedTime(file);
+            if (file.toString().endsWith(".rec") && System.currentTimeMillis() - modified.toMillis() > SETTLED_MS)
+            {
+                nowSettled.put(file, modified);
+            }
+            if (!modified.equals(settled.get(file)))
+            {
+                SyncedFiles.sync(file);
+            }
+        }
+        catch (final NoSuchFileException e)
+        {
+            // Retention has deleted it meanwhile.
+            nowSettled.remove(file);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.gavel.format;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
+
+/** Writes that survive a power cut. */
+public final class SyncedFiles
+{
+    private SyncedFiles()
+    {
+    }
+
+    /** Replaces a small file in one step. After a power cut it has the old content or the new one. */
+    public static void replace(final Path file, final byte[] content) throws IOException
+    {
+        final Path draft = file.resolveSibling(UUID.randomUUID() + ".tmp");
+        try
+        {
+            Files.write(draft, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+        finally
+        {
+            Files.deleteIfExists(draft);
+        }
+        sync(file.toAbsolutePath().getParent());
+    }
+
+    /** Waits until the disk has a file's content, or the names in a directory. */
+    public static void sync(final Path fileOrDirectory) throws IOException
+    {
+        try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ))
+        {
+            channel.force(true);
+        }
+    }
+}
