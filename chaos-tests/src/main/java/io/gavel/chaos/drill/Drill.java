@@ -1,6 +1,7 @@
 package io.gavel.chaos.drill;
 
 import io.gavel.chaos.fault.FaultMakers;
+import io.gavel.chaos.fault.PoweredDisk;
 import io.gavel.chaos.load.Clients;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.LocalVenue;
@@ -30,6 +31,7 @@ public final class Drill
     private boolean needsFaultMakers;
     private boolean isBehindFirewall;
     private boolean needsDatabase;
+    private boolean needsPoweredDisks;
 
     /** One round: makes the fault and ends it. The load trades from before until after it. */
     @FunctionalInterface
@@ -115,12 +117,23 @@ public final class Drill
         return unavailable(() -> PostgresServer.isInstalled() ? Optional.empty() : Optional.of(PostgresServer.MISSING));
     }
 
+    /** Gives the nodes of its own venue disks that can lose power. It is skipped on a machine that has none. */
+    public Drill withPoweredDisks()
+    {
+        needsPoweredDisks = true;
+        return unavailable(PoweredDisk::unavailable);
+    }
+
     /** Places a venue that is not started among the makers of faults that it needs; null for none. */
     FaultMakers equip(final VenueContext context, final long seed) throws IOException
     {
         if (needsDatabase)
         {
             return FaultMakers.withDatabase(context);
+        }
+        if (needsPoweredDisks)
+        {
+            return FaultMakers.withPoweredDisks(context, DrillVenue.NODES);
         }
         if (isBehindFirewall)
         {

@@ -23,6 +23,7 @@ public final class FaultMakers implements AutoCloseable
     private final PacketFaults packets;
     private final List<WallClock> clocks = new ArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
+    private final List<PoweredDisk> poweredDisks = new ArrayList<>();
     private Perimeter perimeter;
     private PostgresServer database;
 
@@ -78,6 +79,26 @@ public final class FaultMakers implements AutoCloseable
         context.withClientGateway("--records=" + makers.database.urlWithoutPassword()).clientGateway()
             .environment("PGPASSFILE", makers.database.passwordFile().toString());
         return makers;
+    }
+
+    /** Gives each node of a venue that is not started a disk that can lose power, and makes nothing else. */
+    public static FaultMakers withPoweredDisks(final VenueContext context, final int nodes) throws IOException
+    {
+        final FaultMakers makers = new FaultMakers(null, 0);
+        try
+        {
+            for (int nodeId = 0; nodeId < nodes; nodeId++)
+            {
+                makers.poweredDisks.add(PoweredDisk.make("node" + nodeId));
+                context.node(nodeId).dataDir(makers.poweredDisk(nodeId).dataDir());
+            }
+            return makers;
+        }
+        catch (final FaultException | IOException e)
+        {
+            makers.close();
+            throw e;
+        }
     }
 
     private void place(final VenueContext context, final int nodes, final long seed)
@@ -136,6 +157,12 @@ public final class FaultMakers implements AutoCloseable
         return of(disks, nodeId, () -> SmallDisk.unavailable().orElse("there is no disk"));
     }
 
+    /** A node's disk, in a venue {@linkplain #withPoweredDisks whose disks can lose power}. */
+    public PoweredDisk poweredDisk(final int nodeId)
+    {
+        return of(poweredDisks, nodeId, () -> "the venue's disks can't lose power");
+    }
+
     private static <T> T of(final List<T> makers, final int nodeId, final Supplier<String> unavailable)
     {
         if (makers.isEmpty())
@@ -164,9 +191,12 @@ public final class FaultMakers implements AutoCloseable
      */
     public void keepData(final Path directory)
     {
-        for (int nodeId = 0; nodeId < disks.size(); nodeId++)
+        final List<Path> dataDirs = new ArrayList<>();
+        disks.forEach(disk -> dataDirs.add(disk.directory().resolve("data")));
+        poweredDisks.forEach(disk -> dataDirs.add(disk.dataDir()));
+        for (int nodeId = 0; nodeId < dataDirs.size(); nodeId++)
         {
-            SystemCommand.run("cp", "-a", "--sparse=always", disks.get(nodeId).directory().resolve("data").toString(),
+            SystemCommand.run("cp", "-a", "--sparse=always", dataDirs.get(nodeId).toString(),
                 directory.resolve("node" + nodeId).toString());
         }
     }
@@ -177,6 +207,7 @@ public final class FaultMakers implements AutoCloseable
     {
         final List<AutoCloseable> all = new ArrayList<>(clocks);
         all.addAll(disks);
+        all.addAll(poweredDisks);
         all.add(packets);
         all.add(network);
         all.add(database);

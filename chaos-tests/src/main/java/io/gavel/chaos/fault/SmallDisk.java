@@ -153,7 +153,7 @@ public final class SmallDisk implements AutoCloseable
         }
     }
 
-    private static void remove(final Path mountPoint)
+    static void remove(final Path mountPoint)
     {
         try
         {

@@ -229,6 +229,12 @@ public final class RestoredClients implements AutoCloseable
             .await(condition, () -> new IllegalStateException("waited in vain for " + what));
     }
 
+    /** Of how many restores each has been told. */
+    public List<Integer> restores()
+    {
+        return List.of(seller.blotter.restores(), restBuyer.blotter.restores(), fixBuyer.blotter.restores());
+    }
+
     /** How many reports each has taken back. */
     public List<Integer> voided()
     {

@@ -137,6 +137,7 @@ public final class DrillCatalog
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
             .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
         RestoreWithGateways.drill(),
+        PowerCut.drill(),
         KafkaExport.drill(),
         Unattended.drill(),
         new Drill("purge-under-load",
