@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -114,16 +115,18 @@ class DatabaseTest
     }
 
     @Test
-    void shouldReadTheFrozenFileOfEachFormat() throws IOException
+    void shouldReadTheFrozenFileOfEachReleaseAndFormat() throws IOException
     {
         if (Boolean.getBoolean("freeze"))
         {
             freeze();
         }
         final List<String> newest = tables();
-        for (int format = 1; format <= Database.FORMAT; format++)
+        final List<String> files = new ArrayList<>(List.of("96832047/broker.db"));
+        IntStream.rangeClosed(1, Database.FORMAT).forEach(format -> files.add("broker-" + format + ".db"));
+        for (final String file : files)
         {
-            Files.write(directory.resolve("broker.db"), Files.readAllBytes(FROZEN.resolve("broker-" + format + ".db")));
+            Files.write(directory.resolve("broker.db"), Files.readAllBytes(FROZEN.resolve(file)));
             assertEquals(newest, tables(), "the tables have changed: that needs a new format, and a migration");
             try (Firm firm = new Firm(Firm.sqlite(directory)))
             {

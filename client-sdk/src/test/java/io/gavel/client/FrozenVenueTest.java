@@ -33,9 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,39 +68,27 @@ class FrozenVenueTest
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException
-    {
-        frozen = new FrozenNode(directory);
-    }
-
     @AfterEach
     void close()
     {
         cluster.close();
     }
 
-    @Test
-    void shouldStartOnTheReleasedNodeAndTrade() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "54a03c10", "a01094dd", "96832047"})
+    void shouldStartOnTheReleasedNodeAndTrade(final String release) throws IOException
     {
+        frozen = new FrozenNode(directory, release);
         startReleasedNode();
 
         assertTradesOn(frozen.accounts());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"54a03c10", "a01094dd"})
-    void shouldStartOnTheNodeOfALaterReleaseAndTrade(final String release) throws IOException
-    {
-        frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);
-        shouldStartOnTheReleasedNodeAndTrade();
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"c9960e7b", "1ead895e"})
     void shouldEndTheFrozenDayOfAReleaseWhoseDaysRollAndTrade(final String release) throws IOException
     {
-        frozen = new FrozenNode(Files.createDirectory(directory.resolve(release)), release);
+        frozen = new FrozenNode(directory, release);
         final List<String> expected = withoutDayOrders(frozen.accounts());
         assertNotEquals(frozen.accounts(), expected);
         startReleasedNode();
@@ -110,11 +96,13 @@ class FrozenVenueTest
         assertTradesOn(expected);
     }
 
-    @Test
-    void shouldRestoreTheReleasedBackupAndTrade() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldRestoreTheReleasedBackupAndTrade(final String release) throws IOException
     {
+        frozen = new FrozenNode(directory, release);
         final RestoreResult restored = Restore.run(
-            frozen.backupDir(), List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
+            frozen.unpackBackup(), List.of(cluster.dataDir(0)), Long.MAX_VALUE, Long.MAX_VALUE, ReadingProgress.NONE);
         assertEquals(frozen.number("snapshotPosition"), restored.snapshotPosition());
         assertEquals(frozen.number("eventSeq"), restored.eventSeq());
         assertEquals(frozen.hash("stateHash"), Long.parseUnsignedLong(restored.stateHash(), 16));
@@ -124,21 +112,24 @@ class FrozenVenueTest
         assertTradesOn(frozen.accounts());
     }
 
-    @Test
-    void shouldOpenTheReleasedJournalAsItIs() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldOpenTheReleasedJournalAsItIs(final String release) throws IOException
     {
         final var owner = new SessionJournal.Owner(Members.parse(RELEASED_MEMBERS), "carol", CAROL_CONNECTION);
-        try (SessionJournal journal = SessionJournal.open(unpackJournal(), owner, 16, false))
+        try (SessionJournal journal = SessionJournal.open(unpackJournal(release), owner, 16, false))
         {
             assertEquals(12, journal.takeUnanswered().size());
         }
     }
 
-    @Test
-    void shouldExecuteTheReleasedJournalsUnansweredCommandsExactlyOnce() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldExecuteTheReleasedJournalsUnansweredCommandsExactlyOnce(final String release) throws IOException
     {
+        frozen = new FrozenNode(directory, release);
         startReleasedNode();
-        final Path journal = unpackJournal();
+        final Path journal = unpackJournal(release);
         readdress(journal);
         final List<String> expected = new ArrayList<>();
         for (final String stage : STAGES)
@@ -193,9 +184,9 @@ class FrozenVenueTest
         assertEquals(List.of(), LogAudit.runOn(List.of(cluster.dataDir(0)), ReadingProgress.NONE).faults());
     }
 
-    private Path unpackJournal() throws IOException
+    private Path unpackJournal(final String release) throws IOException
     {
-        FrozenArchive.unpack("113992e2/journal.tar.gz", directory);
+        FrozenArchive.unpack(release + "/journal.tar.gz", directory);
         return directory.resolve("carol.journal");
     }
 

@@ -12,19 +12,14 @@ import java.util.Properties;
 public final class FrozenNode
 {
     private final Path parent;
+    private final String release;
     private final Properties answers = new Properties();
-
-    /** Unpacks the node of release 113992e2, its backup and the answers into a directory. */
-    public FrozenNode(final Path parent) throws IOException
-    {
-        this(parent, "113992e2");
-        FrozenArchive.unpack("113992e2/backup.tar.gz", parent);
-    }
 
     /** Unpacks a release's node and its answers into a directory. */
     public FrozenNode(final Path parent, final String release) throws IOException
     {
         this.parent = parent;
+        this.release = release;
         FrozenArchive.unpack(release + "/node.tar.gz", parent);
         try (Reader reader = Files.newBufferedReader(parent.resolve("answers.properties")))
         {
@@ -37,8 +32,10 @@ public final class FrozenNode
         return parent.resolve("node0");
     }
 
-    public Path backupDir()
+    /** Unpacks the node's backup, which only a numbered release has. */
+    public Path unpackBackup() throws IOException
     {
+        FrozenArchive.unpack(release + "/backup.tar.gz", parent);
         return parent.resolve("backup");
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gavel.format.UnknownFormatException;
+import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.gateway.projection.Schema;
@@ -26,9 +27,18 @@ public final class FrozenStores
 {
     private static final Path FROZEN = Path.of("src/test/resources/frozen");
     private static final int COMPARED_BYTES = 1 << 20;
+    private static final Map<String, Checkpoint> REACHED = Map.of(
+        "113992e2", new Checkpoint(107, 6_400, 1798208944063110626L),
+        "96832047", new Checkpoint(187, 11_200, 1798440903768959728L, 1798440646947L, 0));
 
     private FrozenStores()
     {
+    }
+
+    /** The last event of the venue that all of a release's servers followed. */
+    public static Checkpoint reached(final String release)
+    {
+        return REACHED.get(release);
     }
 
     /** Loads a dump into a new schema, and gives its URL. */

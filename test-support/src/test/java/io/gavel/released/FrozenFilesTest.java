@@ -27,18 +27,25 @@ class FrozenFilesTest
     // Named here, because a folder that is removed takes its sums with it.
     private static final List<String> LISTS = List.of(
         "broker/" + FROZEN,
+        "broker/" + FROZEN + "/96832047",
         "client-gateway/" + FROZEN + "/113992e2",
+        "client-gateway/" + FROZEN + "/96832047",
         "client-sdk/" + FROZEN + "/113992e2",
+        "client-sdk/" + FROZEN + "/96832047",
         "client-sdk/" + FROZEN + "/b0dbf227",
         "cluster-node/" + FROZEN + "/113992e2",
         "cluster-node/" + FROZEN + "/1ead895e",
         "cluster-node/" + FROZEN + "/54a03c10",
+        "cluster-node/" + FROZEN + "/96832047",
         "cluster-node/" + FROZEN + "/a01094dd",
         "cluster-node/" + FROZEN + "/c9960e7b",
         "market-data-gateway/" + FROZEN + "/113992e2",
         "market-data-gateway/" + FROZEN + "/853b9c3b",
+        "market-data-gateway/" + FROZEN + "/96832047",
         "ops/" + FROZEN + "/113992e2",
+        "ops/" + FROZEN + "/96832047",
         "ops/" + FROZEN + "/b0dbf227",
+        "reporter/" + FROZEN + "/96832047",
         "schema/" + FROZEN);
 
     @Test

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
 class FrozenSessionsTest
@@ -30,18 +32,11 @@ class FrozenSessionsTest
     private SessionRegistry registry;
     private SessionDefinition bob;
 
-    @BeforeEach
-    void unpack() throws IOException
+    @ParameterizedTest
+    @CsvSource({"113992e2, 1", "96832047, 2"})
+    void shouldReadAReleasedDefinitionAndWriteNoOtherField(final String release, final int sessions) throws IOException
     {
-        FrozenArchive.unpack("113992e2/client-gateway.tar.gz", directory);
-        fix = directory.resolve("fix");
-        registry = new SessionRegistry(fix);
-        bob = registry.find("BOB").orElseThrow();
-    }
-
-    @Test
-    void shouldReadAReleasedDefinitionAndWriteNoOtherField() throws IOException
-    {
+        unpack(release);
         assertEquals(3, bob.participantId);
         assertTrue(bob.hasPassword(Files.readString(directory.resolve("fix.password")).strip()));
         final Path file = fix.resolve("sessions/BOB.json");
@@ -51,12 +46,14 @@ class FrozenSessionsTest
         registry.put(bob);
         assertEquals(released, Files.readString(file), "the release fails on a field that it does not know");
         assertEquals("1\n", Files.readString(fix.resolve("sessions/sessions.version")));
-        assertEquals(1, registry.all().size());
+        assertEquals(sessions, registry.all().size());
     }
 
-    @Test
-    void shouldOpenAReleasedStoreAndKeepItLocked() throws IOException, SQLException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldOpenAReleasedStoreAndKeepItLocked(final String release) throws IOException, SQLException
     {
+        unpack(release);
         try (SessionStore store = new SessionStore(fix, bob))
         {
             assertEquals(4, store.getNextSenderMsgSeqNum());
@@ -76,6 +73,7 @@ class FrozenSessionsTest
     @Test
     void shouldOpenAStoreThatTheReleaseNeverClosed() throws IOException, SQLException
     {
+        unpack("113992e2");
         final SessionDefinition killed = new SessionDefinition();
         killed.compId = "KILLED";
         killed.participantId = 2;
@@ -88,8 +86,25 @@ class FrozenSessionsTest
     }
 
     @Test
+    void shouldTakeWhatIsOnlyInAReleasedJournal() throws IOException, SQLException
+    {
+        unpack("96832047");
+        try (SessionStore store = new SessionStore(fix, registry.find("CAROL").orElseThrow()))
+        {
+            assertEquals(5, store.getNextSenderMsgSeqNum());
+            assertEquals(5, store.getNextTargetMsgSeqNum());
+            assertTrue(store.hasOrder(4294967317L));
+            final List<String> sent = new ArrayList<>();
+            store.get(1, 4, sent);
+            assertEquals(List.of("journal-1", "journal-2", "journal-3"),
+                sent.stream().map(message -> message.replaceAll(".*\00111=(.*?)\001.*", "$1")).toList());
+        }
+    }
+
+    @Test
     void shouldRefuseANewerStore() throws IOException, SQLException
     {
+        unpack("113992e2");
         final Path file = fix.resolve("stores/BOB/orders-3.db");
         FrozenStores.markNewer(file, "FIX store");
         FrozenStores.assertRefused(directory, "FIX store", file, 1, this::launch);
@@ -99,12 +114,21 @@ class FrozenSessionsTest
     @Test
     void shouldRefuseNewerDefinitions() throws IOException
     {
+        unpack("113992e2");
         final Path file = Files.writeString(fix.resolve("sessions/sessions.version"), "2\n");
         for (final Executable use : List.<Executable>of(this::launch, registry::all, () -> registry.find("BOB"),
             () -> registry.put(bob), () -> registry.remove("BOB")))
         {
             FrozenStores.assertRefused(directory, "FIX session definitions", file, 1, use);
         }
+    }
+
+    private void unpack(final String release) throws IOException
+    {
+        FrozenArchive.unpack(release + "/client-gateway.tar.gz", directory);
+        fix = directory.resolve("fix");
+        registry = new SessionRegistry(fix);
+        bob = registry.find("BOB").orElseThrow();
     }
 
     private void launch() throws IOException

@@ -21,14 +21,17 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
 class FrozenSecretTest
 {
-    @Test
-    void shouldOpenASecretThatTheReleaseSealed(@TempDir final Path directory) throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldOpenASecretThatTheReleaseSealed(final String release, @TempDir final Path directory) throws IOException
     {
-        FrozenArchive.unpack("113992e2/client-gateway.tar.gz", directory);
+        FrozenArchive.unpack(release + "/client-gateway.tar.gz", directory);
         final List<String> lines = Files.readAllLines(directory.resolve("sealed-secret.txt"));
         assertEquals(lines.get(2),
             new MasterKey(lines.get(0)).open(key(KeyKind.HMAC_SHA256, HexFormat.of().parseHex(lines.get(1))))

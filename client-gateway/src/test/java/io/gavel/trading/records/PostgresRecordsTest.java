@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same records in PostgreSQL. */
 class PostgresRecordsTest extends RecordsTest
@@ -45,11 +47,13 @@ class PostgresRecordsTest extends RecordsTest
         return new PostgresDatabase(url);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
     @Tag("frozen")
-    void shouldOpenAReleasedDatabase() throws IOException, SQLException
+    void shouldOpenAReleasedDatabase(final String release) throws IOException, SQLException
     {
-        FrozenRecordsTest.assertOpensWhole(new PostgresDatabase(FrozenStores.load("113992e2/records.sql", server)));
+        FrozenRecordsTest.assertOpensWhole(
+            release, new PostgresDatabase(FrozenStores.load(release + "/records.sql", server)));
     }
 
     @Test

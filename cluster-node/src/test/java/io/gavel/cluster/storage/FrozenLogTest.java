@@ -26,7 +26,7 @@ class FrozenLogTest
 
     static Stream<String> releases()
     {
-        return Stream.of("113992e2", "54a03c10", "a01094dd", "c9960e7b", "1ead895e");
+        return Stream.of("113992e2", "54a03c10", "a01094dd", "c9960e7b", "1ead895e", "96832047");
     }
 
     @ParameterizedTest

@@ -9,16 +9,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("frozen")
 class FrozenAlertsTest
 {
-    @Test
-    void shouldOpenAndMarkReleasedAlerts(@TempDir final Path directory) throws IOException
+    @ParameterizedTest
+    @CsvSource({"113992e2, 1798208932792278477", "96832047, 1798440833437936878"})
+    void shouldOpenAndMarkReleasedAlerts(final String release, final long triggeredNs, @TempDir final Path directory)
+        throws IOException
     {
-        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
+        FrozenArchive.unpack(release + "/gateway.tar.gz", directory);
         try (AlertStore store = new AlertStore(directory, 1_000))
         {
             store.open();
@@ -27,7 +30,7 @@ class FrozenAlertsTest
             assertEquals(new Condition(1, "AAPL", Condition.Kind.AT_OR_ABOVE, 0, "101.00", 10_100),
                 store.alert(2).condition());
             final Trigger trigger = store.trigger(1);
-            assertEquals(new Trigger(1, 1, "ann", 1798208932792278477L, Trigger.State.NO_WEBHOOK, 0, "",
+            assertEquals(new Trigger(1, 1, "ann", triggeredNs, Trigger.State.NO_WEBHOOK, 0, "",
                 trigger.json()), trigger);
             assertTrue(trigger.json().contains("\"tradePrice\":\"100.00\""), trigger.json());
             assertEquals(10_000, store.lastTicks(1));

@@ -2,7 +2,7 @@ package io.gavel.gateway.book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.FrozenStores;
 import io.gavel.released.FrozenArchive;
 import io.gavel.schema.Side;
 import io.gavel.venue.Asset;
@@ -13,18 +13,20 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
 class FrozenCheckpointTest
 {
     private final Markets markets = new MarketsRecorder().markets;
 
-    @Test
-    void shouldRestoreAReleasedCheckpoint(@TempDir final Path directory) throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldRestoreAReleasedCheckpoint(final String release, @TempDir final Path directory) throws IOException
     {
-        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
-        assertEquals(
-            new Checkpoint(107, 6_400, 1798208944063110626L), new CheckpointFile(directory, markets).restore());
+        FrozenArchive.unpack(release + "/gateway.tar.gz", directory);
+        assertEquals(FrozenStores.reached(release), new CheckpointFile(directory, markets).restore());
         assertEquals(List.of(new BookOrder(600_000, 250, 4294967304L), new BookOrder(600_000, 500, 4294967313L)),
             markets.market("BTC/USD").book().orders(Side.SELL));
         final Market share = markets.market("AAPL");
@@ -35,5 +37,14 @@ class FrozenCheckpointTest
         assertEquals(11, share.book().orderCount());
         assertEquals(3, share.lastTrade().matchId());
         assertEquals("CONTINUOUS", share.state().phase().name());
+    }
+
+    @Test
+    void shouldRestoreARenamedInstrument(@TempDir final Path directory) throws IOException
+    {
+        FrozenArchive.unpack("96832047/gateway.tar.gz", directory);
+        new CheckpointFile(directory, markets).restore();
+        assertEquals(List.of(new BookOrder(1_000, 1, 8589934611L), new BookOrder(1_000, 2, 17179869204L),
+            new BookOrder(1_000, 3, 4294967317L)), markets.market("APEX").book().orders(Side.BUY));
     }
 }

@@ -3,11 +3,11 @@ package io.gavel.gateway.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.gateway.FrozenStores;
 import io.gavel.gateway.book.Markets;
 import io.gavel.gateway.book.OutsideListings;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Trade;
-import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.released.FrozenArchive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,19 +16,30 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
 class FrozenHistoryTest
 {
-    @Test
-    void shouldOpenAReleasedFile(@TempDir final Path directory) throws IOException, SQLException
+    private static final Map<String, List<String>> TRADES = Map.of(
+        "113992e2", List.of("3: 30 at 10000, 1798208937807499053", "1: 30 at 10000, 1798208932792278477",
+            "4: 125 at 600000, 1798208939971755671", "2: 125 at 600000, 1798208934864895931"),
+        "96832047", List.of("3: 30 at 10000, 1798440849589595770", "1: 30 at 10000, 1798440833437936878",
+            "4: 125 at 600000, 1798440854261026150", "2: 125 at 600000, 1798440841436632121"));
+
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldOpenAReleasedFile(final String release, @TempDir final Path directory) throws IOException, SQLException
     {
-        FrozenArchive.unpack("113992e2/gateway.tar.gz", directory);
-        assertOpensWhole(new SqliteStore(directory.resolve(History.FILE_NAME)));
+        FrozenArchive.unpack(release + "/gateway.tar.gz", directory);
+        assertOpensWhole(release, new SqliteStore(directory.resolve(History.FILE_NAME)));
     }
 
     @Test
@@ -53,24 +64,41 @@ class FrozenHistoryTest
         }
     }
 
-    static void assertOpensWhole(final HistoryStore store) throws SQLException
+    static void assertOpensWhole(final String release, final HistoryStore store) throws SQLException
     {
         try (Connection connection = store.connect())
         {
             assertTrue(store.claim(connection));
-            assertEquals(new Checkpoint(107, 6_400, 1798208944063110626L), HistoryStore.REACHED.read(connection));
+            assertEquals(FrozenStores.reached(release), HistoryStore.REACHED.read(connection));
             final HistoryReader reader = new HistoryReader(connection);
-            assertEquals(List.of("3: 30 at 10000, 1798208937807499053", "1: 30 at 10000, 1798208932792278477",
-                "4: 125 at 600000, 1798208939971755671", "2: 125 at 600000, 1798208934864895931"),
+            assertEquals(TRADES.get(release),
                 Stream.of(1, 2).flatMap(id -> reader.trades(id, 0, Long.MAX_VALUE, Long.MAX_VALUE, 10).stream())
                     .map(each -> each.matchId() + ": " + each.lots() + " at " + each.priceTicks() + ", " +
                         each.timeNs()).toList());
+            final long endSeconds = FrozenStores.reached(release).timeNs() / 1_000_000_000;
             for (final CandleInterval interval : List.of(CandleInterval.MINUTE, CandleInterval.DAY))
             {
-                final Candle candle = reader.candles(1, interval, 0, 1798208940, 10).rows().get(0);
-                assertEquals(List.of(10_000L, 60L, 600_000L, 2L),
-                    List.of(candle.closeTicks(), candle.volumeLots(), candle.notionalLow(), candle.trades()));
+                final List<Candle> candles = reader.candles(1, interval, 0, endSeconds, 10).rows();
+                assertEquals(10_000, candles.get(0).closeTicks());
+                assertEquals(List.of(60L, 600_000L, 2L),
+                    Stream.<ToLongFunction<Candle>>of(Candle::volumeLots, Candle::notionalLow, Candle::trades)
+                        .map(field -> candles.stream().mapToLong(field).sum()).toList());
+            }
+            if (!"113992e2".equals(release))
+            {
+                assertChangedTradesAndCorporateActions(reader, endSeconds);
             }
         }
+    }
+
+    private static void assertChangedTradesAndCorporateActions(final HistoryReader reader, final long endSeconds)
+    {
+        assertEquals(List.of("CASH_DIVIDEND 1:1 0.25", "SPLIT 3:2 13"), reader.corporateActions().stream()
+            .map(each -> each.type() + " " + each.newShares() + ":" + each.oldShares() + " " + each.cash()).toList());
+        // Of three trades one was busted, and one corrected to 7 at 19.50.
+        final Candle day = reader.candles(3, CandleInterval.DAY, 0, endSeconds, 1).rows().get(0);
+        assertEquals(List.of(11L, 7 * 1_950 + 4 * 2_000L), List.of(day.volumeLots(), day.notionalLow()));
+        assertEquals(1_333,
+            reader.adjusted(3).candles(3, CandleInterval.DAY, 0, endSeconds, 1).rows().get(0).closeTicks());
     }
 }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same history in PostgreSQL. */
 class PostgresHistoryTest extends HistoryTest
@@ -111,11 +113,13 @@ class PostgresHistoryTest extends HistoryTest
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
     @Tag("frozen")
-    void shouldOpenAReleasedDatabase() throws IOException, SQLException
+    void shouldOpenAReleasedDatabase(final String release) throws IOException, SQLException
     {
-        FrozenHistoryTest.assertOpensWhole(new PostgresStore(FrozenStores.load("113992e2/history.sql", server)));
+        FrozenHistoryTest.assertOpensWhole(
+            release, new PostgresStore(FrozenStores.load(release + "/history.sql", server)));
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("frozen")
 class FrozenContextsTest
@@ -24,17 +26,20 @@ class FrozenContextsTest
     @TempDir
     private Path directory;
 
-    @Test
-    void shouldFindTheContextThatAReleaseChose() throws IOException
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "113992e2; 127.0.0.1:24300,127.0.0.1:24310,127.0.0.1:24320; http://127.0.0.1:24331/; alice bob door operator",
+        "96832047; 127.0.0.1:28700; http://127.0.0.1:28731/; alice bob carol dave door operator"})
+    void shouldFindTheContextThatAReleaseChose(
+        final String release, final String members, final URI clientGateway, final String names) throws IOException
     {
-        FrozenArchive.unpack("113992e2/console-and-contexts.tar.gz", directory);
+        FrozenArchive.unpack(release + "/console-and-contexts.tar.gz", directory);
         final Contexts contexts =
             new Contexts(new Caller(Map.of("XDG_CONFIG_HOME", directory.toString()), false, null, null));
         final VenueFile venue = VenueFile.read(contexts.file(contexts.current().orElseThrow()));
-        assertEquals("127.0.0.1:24300,127.0.0.1:24310,127.0.0.1:24320", venue.members());
-        assertEquals(URI.create("http://127.0.0.1:24331/"), venue.clientGateway());
-        assertEquals(
-            List.of("alice", "bob", "door", "operator"), venue.passwords().keySet().stream().sorted().toList());
+        assertEquals(members, venue.members());
+        assertEquals(clientGateway, venue.clientGateway());
+        assertEquals(List.of(names.split(" ")), venue.passwords().keySet().stream().sorted().toList());
     }
 
     @Test

@@ -17,10 +17,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("frozen")
 class FrozenConsoleTest
@@ -30,38 +32,36 @@ class FrozenConsoleTest
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "113992e2; 20; 1798208921629821631; account=1, deltaMinor=10000000000, balanceMinor=10000000000, asset=USD",
+        "96832047; 34; 1798440808475309385; account=1 (alice), delta=1000000.0000, balance=1000000.0000, asset=USD"})
+    void shouldOpenAReleasedAuditTrail(final String release, final int rows, final long depositNs, final String deposit)
+        throws IOException
     {
-        FrozenArchive.unpack("113992e2/console-and-contexts.tar.gz", directory);
-        settings.directory = directory.resolve("console");
-        settings.venue = new VenueFile(TestCluster.freeMembers(1).toString(), null, null, Map.of(), null);
-    }
-
-    @Test
-    void shouldOpenAReleasedAuditTrail() throws IOException
-    {
+        unpack(release);
         try (AuditTrail trail = new AuditTrail(settings.directory.resolve("audit.db")))
         {
-            assertEquals(20, trail.find("", 0, 100).size());
-            assertEquals(List.of(new AuditTrail.Entry(1798208921629821631L, "operator", "connection 15",
-                "Adjust balance", "account=1, deltaMinor=10000000000, balanceMinor=10000000000, asset=USD", "wire 1",
-                AuditTrail.Outcome.DONE, "Event 25", 25)), trail.find("wire 1", 0, 100));
+            assertEquals(rows, trail.find("", 0, 100).size());
+            assertEquals(List.of(new AuditTrail.Entry(depositNs, "operator", "connection 15", "Adjust balance",
+                deposit, "wire 1", AuditTrail.Outcome.DONE, "Event 25", 25)), trail.find("wire 1", 0, 100));
             assertEquals(Optional.of("bob"), trail.name("participant 3"));
-            assertEquals(107, trail.reached().eventSeq());
-            assertEquals(21, trail.begin("operator", "127.0.0.1", "Log on", "", ""));
+            assertEquals(FrozenStores.reached(release), trail.reached());
+            assertEquals(rows + 1, trail.begin("operator", "127.0.0.1", "Log on", "", ""));
         }
     }
 
-    @Test
-    void shouldKnowThePeopleOfARelease() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = {"113992e2", "96832047"})
+    void shouldKnowThePeopleOfARelease(final String release) throws IOException
     {
+        unpack(release);
         final String password =
             VenueFile.read(directory.resolve("gavel/contexts/frozen.properties")).passwords().get("operator");
         final Path file = settings.directory.resolve("people.json");
         final String released = Files.readString(file);
-        final KnownPeople known =
-            new KnownPeople(file, settings.venue, InstantSource.fixed(Instant.parse("2026-12-26T00:00:00Z")));
+        final Instant lastEvent = Instant.EPOCH.plusNanos(FrozenStores.reached(release).timeNs());
+        final KnownPeople known = new KnownPeople(file, settings.venue, InstantSource.fixed(lastEvent));
         assertEquals(Role.OPERATOR, known.roleOf("operator", password));
         assertTrue(known.cameLastFrom("operator", "127.0.0.1"));
         known.forget("nobody");
@@ -72,6 +72,7 @@ class FrozenConsoleTest
     @Test
     void shouldRefuseANewerAuditTrail() throws IOException, SQLException
     {
+        unpack("113992e2");
         final Path file = settings.directory.resolve("audit.db");
         FrozenStores.markNewer(file, "audit trail");
         FrozenStores.assertRefused(directory, "audit trail", file, 1, () -> new Console(settings).close());
@@ -80,7 +81,15 @@ class FrozenConsoleTest
     @Test
     void shouldRefuseNewerPeople() throws IOException
     {
+        unpack("113992e2");
         final Path file = Files.writeString(settings.directory.resolve("people.version"), "2\n");
         FrozenStores.assertRefused(directory, "known people", file, 1, () -> new Console(settings).close());
+    }
+
+    private void unpack(final String release) throws IOException
+    {
+        FrozenArchive.unpack(release + "/console-and-contexts.tar.gz", directory);
+        settings.directory = directory.resolve("console");
+        settings.venue = new VenueFile(TestCluster.freeMembers(1).toString(), null, null, Map.of(), null);
     }
 }

@@ -1,0 +1,28 @@
+package io.gavel.ops.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gavel.released.FrozenArchive;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("frozen")
+class FrozenMarketFileTest
+{
+    @Test
+    void shouldReadEachEntryThatAReleaseWrote(@TempDir final Path directory) throws IOException
+    {
+        FrozenArchive.unpack("96832047/init.tar.gz", directory);
+
+        final MarketFile market = MarketFile.read(directory.resolve("venue/market.yaml"));
+
+        assertEquals(List.of("assets 2", "instruments 2", "participants 4", "accounts 3", "openingBalances 3", "fees 1",
+            "fixSessions 1"), Stream.of(Section.values()).filter(section -> !market.entries(section).isEmpty())
+                .map(section -> section.key + " " + market.entries(section).size()).toList());
+    }
+}

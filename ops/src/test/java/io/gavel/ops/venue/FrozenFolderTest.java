@@ -1,0 +1,59 @@
+package io.gavel.ops.venue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.Run;
+import io.gavel.released.FrozenArchive;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** This build understands the folder that a release's {@code init} wrote. */
+@Tag("frozen")
+class FrozenFolderTest
+{
+    private static final String MEMBERS = "127.0.0.1:9000,127.0.0.1:9010,127.0.0.1:9020";
+
+    private Path folder;
+
+    @BeforeEach
+    void unpack(@TempDir final Path directory) throws IOException
+    {
+        FrozenArchive.unpack("96832047/init.tar.gz", directory);
+        folder = directory.resolve("venue");
+    }
+
+    @Test
+    void shouldTakeTheCommandOfEachProcess() throws IOException
+    {
+        final List<FolderProcess> processes = FolderProcess.read(folder.resolve(VenueFolder.PROCESSES));
+
+        assertEquals(List.of("node0", "node1", "node2", "gateway", "client-gateway", "console", "reporter"),
+            processes.stream().map(FolderProcess::name).toList());
+        processes.forEach(process -> Run.parse(process.command().toArray(String[]::new)));
+    }
+
+    @Test
+    void shouldReadEachConfiguration() throws IOException
+    {
+        for (int id = 0; id < 3; id++)
+        {
+            final NodeContext node = NodeContext.load(folder.resolve("node" + id + ".properties")).concludeSettings();
+            assertEquals(id + " of " + MEMBERS, node.node().nodeId() + " of " + node.members());
+        }
+        // Its data directory starts at the folder, where this test does not run.
+        final GatewayContext gateway = GatewayContext.load(folder.resolve("gateway.properties"))
+            .set(GatewayContext.DATA_DIR, folder.resolve("data").toString()).conclude();
+        assertEquals(MEMBERS, gateway.members().toString());
+        final VenueFile venue = VenueFile.read(new VenueFolder(folder).venueFile());
+        assertEquals(MEMBERS, venue.members());
+        assertEquals(Set.of("operator", "alice", "bob"), venue.passwords().keySet());
+    }
+}

@@ -1,0 +1,79 @@
+package io.gavel.reporter;
+
+import io.gavel.gateway.FrozenStores;
+import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.PostgresDatabase;
+import io.gavel.gateway.projection.PostgresServer;
+import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.released.FrozenArchive;
+import io.gavel.reporter.ledger.Ledger;
+import io.gavel.reporter.report.Format;
+import io.gavel.reporter.report.Query;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** This build makes the same reports from a release's ledger as that release did. */
+@Tag("frozen")
+class FrozenLedgerTest
+{
+    private static final String RELEASE = "96832047";
+    private static final Query DAY = Query.of("from", "2026-12-28", "to", "2026-12-28");
+    private static final List<Kind> KINDS = List.of(Kind.STATEMENT, Kind.TRADES, Kind.HOLDERS, Kind.FEES,
+        Kind.SETTLEMENT, Kind.TAX, Kind.ORDERS, Kind.SURVEILLANCE, Kind.JOURNAL);
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void unpack() throws IOException
+    {
+        FrozenArchive.unpack(RELEASE + "/reporter.tar.gz", directory);
+    }
+
+    @Test
+    void shouldOpenAReleasedFile() throws IOException
+    {
+        assertReportsAsTheRelease(new SqliteDatabase(directory.resolve("reporter").resolve(Ledger.FILE_NAME)));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldOpenAReleasedDatabase() throws Exception
+    {
+        try (PostgresServer server = new PostgresServer())
+        {
+            assertReportsAsTheRelease(new PostgresDatabase(FrozenStores.load(RELEASE + "/ledger.sql", server)));
+        }
+    }
+
+    private void assertReportsAsTheRelease(final Database database) throws IOException
+    {
+        Ledger.prepare(database);
+        for (final Kind kind : KINDS)
+        {
+            final StringWriter text = new StringWriter();
+            new Reports(database, null).write(kind, DAY, Kind.JOURNAL == kind ? Format.TABLE : Format.CSV, text);
+
+            final List<String> released = Files.readAllLines(directory.resolve("reports/" + kind.label() + ".txt"));
+            final List<String> lines = text.toString().lines().toList();
+            assertEquals(released.size(), lines.size(), kind::label);
+            for (int i = 0; i < lines.size(); i++)
+            {
+                // A later build may add columns at the end.
+                assertTrue((lines.get(i) + ",").startsWith(released.get(i) + ","),
+                    kind.label() + ": expected " + released.get(i) + ", actual " + lines.get(i));
+            }
+        }
+    }
+}
