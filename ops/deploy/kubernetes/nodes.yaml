@@ -152,7 +152,7 @@ spec:
             matchLabels: {app: gavel-node}
       containers:
         - name: node
-          image: registry.example.com/gavel:0.1.0
+          image: registry.example.com/gavel:0.2.0
           command:
             - bash
             - -ec
