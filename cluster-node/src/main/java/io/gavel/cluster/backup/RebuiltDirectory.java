@@ -2,6 +2,7 @@ package io.gavel.cluster.backup;
 
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.storage.BootMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,8 @@ public final class RebuiltDirectory implements AutoCloseable
     /** Puts what was made into place: where what was there is kept; nothing where it was blank. */
     public Optional<Path> publish() throws IOException
     {
+        // A copy may be older than what the node had acknowledged, and so may a peer that was behind.
+        BootMark.doubt(rebuilt());
         Path kept = null;
         if (Files.isDirectory(dir))
         {

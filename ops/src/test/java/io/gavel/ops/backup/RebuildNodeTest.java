@@ -5,6 +5,7 @@ import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.StoppedVenue;
 import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.Run;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.Role;
@@ -51,6 +52,26 @@ class RebuildNodeTest
                 assertEquals(1, refused.status(), refused::toString);
                 assertTrue(refused.err().contains("./gavel restore --from"), refused::toString);
             }
+        }
+    }
+
+    @Test
+    void shouldBeginAnEpochWhenAMajorityIsRebuiltFromAnOldCopy() throws Exception
+    {
+        try (TestCluster cluster = TestCluster.launch(3))
+        {
+            final Path copy = openAndCopy(cluster);
+            final long orderId = place(cluster);
+            cluster.stopAll();
+
+            for (int nodeId = 0; nodeId < 2; nodeId++)
+            {
+                final Run rebuilt = rebuild(cluster, nodeId, "--from " + copy);
+                assertEquals(0, rebuilt.status(), rebuilt::toString);
+                cluster.start(cluster.context(nodeId).set(NodeSetting.POWER_CUT_WAIT, "1s").conclude());
+            }
+
+            assertNotEquals(orderId, place(cluster), "an order id was given out twice");
         }
     }
 

@@ -6,6 +6,7 @@ import io.gavel.cluster.TestCluster;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.storage.BootMark;
 import io.gavel.ops.Run;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,7 @@ class MembershipTest
         awaitLeader(replaced);
         final Path newHost = config("new", 2, replaced, "");
         assertEquals(0, run("rebuild-node --config " + newHost).status());
+        assertTrue(BootMark.read(cluster.dir().resolve("new")).isInDoubt(), "a peer may have been behind");
         start(newHost);
         assertEquals(businessHash, hash(replaced));
 
