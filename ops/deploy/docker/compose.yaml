@@ -101,6 +101,7 @@ configs:
       gavel.durability=sync
       gavel.mtu=1408
       gavel.operator.verifier=${OPERATOR_VERIFIER:?see docs/operating/containers.md}
+      gavel.follower.key=${GAVEL_FOLLOWER_KEY:-}
   # Only the client gateway reaches it, and that limits each client.
   gateway:
     content: |

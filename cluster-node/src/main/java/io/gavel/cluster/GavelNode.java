@@ -23,7 +23,6 @@ import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StartCheck;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.warmup.WarmUp;
-import io.gavel.engine.Behaviour;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.venue.DriverDirectory;
 import org.agrona.CloseHelper;
@@ -132,7 +131,7 @@ public final class GavelNode implements AutoCloseable
     {
         ConsensusModulePatch.install();
         final NodeFormat format = new NodeFormat(context.dataDir().toPath(), build.behaviourVersionMax());
-        final Strictness strictness = new Strictness(format.check() >= Behaviour.SECOND, System::currentTimeMillis);
+        final int behaviourVersion = format.check();
         directory = DataDirectory.lock(context.dataDir());
         NodePorts.check(context.node());
         // Only its mark file tells a backup, which is removed next.
@@ -146,7 +145,8 @@ public final class GavelNode implements AutoCloseable
         recovery.removeTraces();
         powerCuts = new PowerCutRecovery(context, errors);
         powerCuts.repair();
-        final CredentialDirectory credentials = new CredentialDirectory(context.operatorVerifier());
+        final CredentialDirectory credentials =
+            new CredentialDirectory(context.operatorVerifier(), context.followerKeys());
         final Supplier<VenueState> emptyStates =
             () -> new VenueState(credentials, figures, build.behaviourVersionMax());
         final VenueState state = emptyStates.get();
@@ -154,6 +154,7 @@ public final class GavelNode implements AutoCloseable
             context.dataSpaceMinBytes(), errors::warn);
         state.checkCapacityBy(room::require);
         final StartCheck.Result files = checkFiles(state, out);
+        final Strictness strictness = CatchUp.strictnessAtStart(format, behaviourVersion, files);
         figures.startTimes().end(StartTimes.Phase.FILES);
         final WarmUp warmUp = WarmUp.begin(isWarmUpWorthIt(files) ? context.timeouts().warmUpNs() : 0);
         final long sessionTimeoutMs = TimeUnit.NANOSECONDS.toMillis(context.timeouts().sessionNs());

@@ -55,6 +55,7 @@ final class MatchingService implements NodeService
     private final PowerCutRecovery powerCuts;
     private final CommandTimes commandTimes;
     private final SlowCommands slowCommands = new SlowCommands();
+    private final CatchUp catchUp = new CatchUp();
     // Null once the service has begun.
     private VenueState loaded;
     private Cluster cluster;
@@ -302,13 +303,26 @@ final class MatchingService implements NodeService
         format.mark(version);
         figures.behaviourVersion(version);
         // A state that is replayed may be older than the command that made the venue strict.
-        if (exchange.venue().behaviour().isStrict() || cluster.logPosition() >= logEndAtStart)
+        if (exchange.venue().behaviour().isStrict() || catchUp.isDone())
         {
             strictness.set(exchange.venue().behaviour().isStrict());
         }
-        if (cluster.logPosition() >= logEndAtStart)
+    }
+
+    private void checkCatchUp()
+    {
+        try
         {
-            output.onReplayed();
+            if (null != events && catchUp.poll(cluster))
+            {
+                noteBehaviour();
+                output.onCaughtUp();
+                format.markCaughtUp();
+            }
+        }
+        catch (final RuntimeException e)
+        {
+            throw stop(e);
         }
     }
 
@@ -358,6 +372,7 @@ final class MatchingService implements NodeService
     public int doBackgroundWork(final long nowNs)
     {
         figures.snapshotTimes().onDuty();
+        checkCatchUp();
         if (null == events || nowNs - lastCheckNs < CHECK_INTERVAL_NS)
         {
             return 0;

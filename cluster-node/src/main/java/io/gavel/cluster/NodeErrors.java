@@ -7,8 +7,11 @@ import io.aeron.exceptions.AeronException;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +32,9 @@ public final class NodeErrors implements ErrorHandler
     private static final long FULL_BYTES = 64 << 10;
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     // The archive says so, and has moved the recording's end there all the same: the node could never follow again.
-    private static final String CUT_AMID_AN_ENTRY = "position not aligned to a data header";
+    private static final Pattern CUT_AMID_AN_ENTRY =
+        Pattern.compile("ERROR - response for correlationId=\\d+, error: \\d+ position not aligned to a data header");
+    private static final String NO_SPACE = "No space left on device";
     private static final String OTHERS = "other errors and warnings";
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
@@ -86,7 +91,7 @@ public final class NodeErrors implements ErrorHandler
         {
             fail(error);
         }
-        else if (String.valueOf(error.getMessage()).contains(CUT_AMID_AN_ENTRY))
+        else if (isCutAmidAnEntry(error))
         {
             fail(new NodeException("its log was to be cut amid an entry, so it is not the leader's log there: " +
                 "rebuild it from another node by ./gavel rebuild-node --config FILE", error));
@@ -159,6 +164,13 @@ public final class NodeErrors implements ErrorHandler
         return failure;
     }
 
+    // Aeron has no code for it. Errors quote callers, so it must come from the cut, and have no word but Aeron's.
+    private static boolean isCutAmidAnEntry(final Throwable error)
+    {
+        return error instanceof ArchiveException && CUT_AMID_AN_ENTRY.matcher(error.getMessage()).matches() &&
+            Arrays.stream(error.getStackTrace()).anyMatch((call) -> "truncateLogEntry".equals(call.getMethodName()));
+    }
+
     private static boolean isWarning(final Throwable error)
     {
         // A member in a container has no name while it is down.
@@ -224,6 +236,7 @@ public final class NodeErrors implements ErrorHandler
     private static boolean isDiskFull(final Throwable error)
     {
         return error instanceof ArchiveException archive && ArchiveException.STORAGE_SPACE == archive.errorCode() ||
-            null != error.getMessage() && error.getMessage().contains("No space left on device");
+            error instanceof FileSystemException file && NO_SPACE.equals(file.getReason()) ||
+            error instanceof IOException && NO_SPACE.equals(error.getMessage());
     }
 }

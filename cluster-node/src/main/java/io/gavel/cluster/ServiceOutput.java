@@ -122,8 +122,8 @@ final class ServiceOutput implements EngineOutput
         }
     }
 
-    /** The log that the node had at its start is executed. */
-    void onReplayed()
+    /** All that the venue had committed is executed. */
+    void onCaughtUp()
     {
         directory.complete();
     }

@@ -1,21 +1,34 @@
 package io.gavel.cluster;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Publication;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.driver.exceptions.InvalidChannelException;
+import io.gavel.cluster.backup.StagedNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NodeErrorsTest
 {
+    private static final String CUT_AMID_AN_ENTRY =
+        "response for correlationId=7, error: 184000 position not aligned to a data header";
+
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final NodeErrors errors = new NodeErrors(
         "node 0", new PrintStream(out, true, StandardCharsets.UTF_8), () ->
@@ -58,10 +71,43 @@ class NodeErrorsTest
     }
 
     @Test
-    void shouldEndANodeWhoseLogCannotBeCutToTheLeaders()
+    @Tag("slow")
+    void shouldEndANodeWhoseLogCannotBeCutToTheLeaders(@TempDir final Path dir)
     {
-        errors.onError(new ArchiveException("184000 position not aligned to a data header"));
+        try (StagedNode node = new StagedNode(dir, 1 << 16))
+        {
+            final AeronArchive archive = node.archive();
+            try (Publication log = archive.addRecordedPublication("aeron:ipc?term-length=64k", 1))
+            {
+                await().until(() -> log.offer(new UnsafeBuffer(new byte[100])) > 0);
+                await().ignoreException(ArchiveException.class).until(() -> archive.getRecordingPosition(0) > 0);
+            }
+            await().until(() -> archive.getStopPosition(0) > 0);
+
+            errors.onError(whileCuttingTheLog(
+                assertThrows(ArchiveException.class, () -> archive.truncateRecording(0, 64))));
+        }
         assertTrue(errors.failure().getMessage().contains("./gavel rebuild-node"), errors.failure()::getMessage);
+    }
+
+    @Test
+    void shouldEndNoNodeForWordsThatACallerChose()
+    {
+        errors.onError(new InvalidChannelException("endpoint=" + CUT_AMID_AN_ENTRY));
+        errors.onError(new ArchiveException(CUT_AMID_AN_ENTRY));
+        errors.onError(whileCuttingTheLog(
+            new ArchiveException("response for correlationId=7, error: no channel " + CUT_AMID_AN_ENTRY)));
+        assertNull(errors.failure());
+
+        errors.onError(new InvalidChannelException("endpoint=No space left on device"));
+        assertEquals("ERROR - endpoint=No space left on device", lastPart());
+    }
+
+    private static ArchiveException whileCuttingTheLog(final ArchiveException error)
+    {
+        error.setStackTrace(new StackTraceElement[]{
+            new StackTraceElement("io.aeron.cluster.ConsensusModuleAgent", "truncateLogEntry", null, 0)});
+        return error;
     }
 
     @Test

@@ -2,21 +2,25 @@ package io.gavel.cluster;
 
 import io.aeron.Aeron;
 import io.aeron.Publication;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.security.CredentialsSupplier;
+import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
+import java.time.Duration;
 import java.util.UUID;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A media driver of the test's own, which reaches a test venue's ingress without the SDK. */
+/** A media driver of the test's own, which reaches a test venue's ports without the SDK. */
 final class Stranger implements AutoCloseable
 {
     private final DriverDirectory directory = DriverDirectory.create();
@@ -33,6 +37,16 @@ final class Stranger implements AutoCloseable
         return aeron.addExclusivePublication(
             "aeron:udp?endpoint=" + node.ingressEndpoint() + "|term-length=" + termLength,
             AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
+    }
+
+    Publication publication(final String endpoint, final int streamId)
+    {
+        return aeron.addExclusivePublication("aeron:udp?term-length=64k|endpoint=" + endpoint, streamId);
+    }
+
+    AeronArchive callArchive(final Members.Node node, final ArchiveCredentials credentials, final Duration timeout)
+    {
+        return AeronArchive.connect(ConsumerCalls.context(aeron, node, node.host(), credentials, timeout.toNanos()));
     }
 
     AeronCluster logOn(final Members members, final CredentialsSupplier logon, final String egressParameters)

@@ -69,6 +69,7 @@ class DeploymentFilesTest
             .set(NodeSetting.NODE_ID, "0")
             .set(NodeSetting.DATA_DIR, dir.resolve("data").toString())
             .set(NodeSetting.DATA_SPACE_MIN, "0")
+            .set(NodeSetting.FOLLOWER_KEY, "5a".repeat(32))
             .set(NodeSetting.OPERATOR_VERIFIER,
                 ScramSha256.verifier("secret".toCharArray(), new byte[ScramSha256.SALT_LENGTH], 4096).format())
             .conclude();

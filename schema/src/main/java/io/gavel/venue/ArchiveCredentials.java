@@ -10,8 +10,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Proves a caller to a node's archive. A participant does so by SCRAM, as at logon. A node, and a follower that is no
- * participant, answer the archive's challenge with its HMAC-SHA-256 under a key. Both keys are derived from the
- * verifier in the nodes' configuration. An archive that asks nothing ignores the credentials.
+ * participant, answer the archive's challenge with its HMAC-SHA-256 under a key. The nodes' key is derived from the
+ * verifier in their configuration, and so is the followers' unless that names a random one. An archive that asks
+ * nothing ignores the credentials.
  *
  * <p>It keeps nothing of a logon, because Aeron shares one supplier among the replications of an archive.
  */
@@ -82,7 +83,13 @@ public final class ArchiveCredentials implements CredentialsSupplier
             HexFormat.of().parseHex(key.strip()));
     }
 
-    /** The key by which a process may follow the events of the nodes that have this verifier. */
+    /** A random follower key, for {@code gavel.follower.key} in the nodes' configuration. */
+    public static String newFollowerKey()
+    {
+        return nonce() + nonce();
+    }
+
+    /** The follower key of nodes that have this verifier, and no {@code gavel.follower.key}. */
     public static String followerKey(final ScramSha256.Verifier verifier)
     {
         return HexFormat.of().formatHex(key(verifier, FOLLOWER));

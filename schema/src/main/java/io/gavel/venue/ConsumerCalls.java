@@ -124,6 +124,10 @@ public final class ConsumerCalls
             throw new ArchiveException(response.errorMessage(), (int)response.relevantId());
         }
         final List<String> lines = response.errorMessage().lines().toList();
+        if (lines.isEmpty())
+        {
+            throw new ArchiveException("the answer to the call is empty");
+        }
         return new Answer(NEW_VENUE.equals(lines.get(0)), lines.subList(1, lines.size()));
     }
 }

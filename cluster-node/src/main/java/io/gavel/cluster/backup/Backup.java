@@ -13,6 +13,7 @@ import io.aeron.driver.ThreadingMode;
 import io.gavel.cluster.CrashRecovery;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeException;
+import io.gavel.cluster.config.BoundedEndpoint;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.events.EventCopy;
 import io.gavel.cluster.storage.NodeFormat;
@@ -20,6 +21,7 @@ import io.gavel.engine.Behaviour;
 import io.gavel.venue.DriverDirectory;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -50,6 +52,7 @@ public final class Backup implements AutoCloseable
 
     private final BackupContext context;
     private final BackupProgress progress = new BackupProgress();
+    private final AtomicLong refusedFrames = new AtomicLong();
     private DataDirectory directory;
     private DriverDirectory driverDirectory;
     private ClusterBackupMediaDriver driver;
@@ -136,6 +139,7 @@ public final class Backup implements AutoCloseable
             .sharedIdleStrategy(idle())
             .termBufferSparseFile(true)
             .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS)
+            .receiveChannelEndpointSupplier(BoundedEndpoint.ofBackup(refusedFrames::incrementAndGet))
             .errorHandler(this::onError);
     }
 
@@ -239,6 +243,12 @@ public final class Backup implements AutoCloseable
     public synchronized BackupStatus status()
     {
         return copied();
+    }
+
+    /** How many malformed datagrams it has dropped. */
+    public long refusedFrames()
+    {
+        return refusedFrames.get();
     }
 
     /** Whether it deletes by itself. */

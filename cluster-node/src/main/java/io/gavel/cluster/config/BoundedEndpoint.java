@@ -1,34 +1,47 @@
 package io.gavel.cluster.config;
 
+import io.aeron.ChannelUri;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.gavel.cluster.logon.Datagrams;
 import io.gavel.cluster.logon.Strictness;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetSocketAddress;
+import java.util.function.IntSupplier;
 
-/** A port that takes no stream with longer terms than the node allows. Aeron makes three of the sender's length. */
-final class BoundedEndpoint extends ReceiveChannelEndpoint
+/**
+ * A port that drops malformed datagrams, and takes no stream with longer terms than it allows. Aeron makes three of
+ * the sender's length.
+ */
+public final class BoundedEndpoint extends ReceiveChannelEndpoint
 {
     static final int SDK_TERM_LENGTH = 1 << 20;
     // An SDK of release 113992e2 on a driver that it shares has Aeron's default.
     private static final int OLD_TERM_LENGTH = 16 << 20;
+    // Another node may have longer terms than this one.
+    private static final int PEER_TERM_LENGTH = 64 << 20;
 
-    private final int termLengthMax;
-    private final Strictness strictness;
+    private final Datagrams datagrams;
+    private final IntSupplier termLengthMax;
+    private final Runnable onRefused;
 
     private BoundedEndpoint(
         final UdpChannel channel, final DataPacketDispatcher dispatcher, final AtomicCounter status,
-        final MediaDriver.Context driver, final int termLengthMax, final Strictness strictness)
+        final MediaDriver.Context driver, final Datagrams datagrams, final IntSupplier termLengthMax,
+        final Runnable onRefused)
     {
         super(channel, dispatcher, status, driver);
+        this.datagrams = datagrams;
         this.termLengthMax = termLengthMax;
-        this.strictness = strictness;
+        this.onRefused = onRefused;
     }
 
     static int termLengthMax(final NodeContext context)
@@ -36,14 +49,32 @@ final class BoundedEndpoint extends ReceiveChannelEndpoint
         return Math.max(SDK_TERM_LENGTH, context.sizes().ingressTermLength());
     }
 
-    /** Bounds the ports that others than nodes call: the ingress and the archive. */
+    /** The ports of a node. */
     static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final Strictness strictness)
     {
-        final int termLengthMax = termLengthMax(context);
-        return (channel, dispatcher, status, driver) -> "ingress".equals(channel.channelUri().get("alias")) ||
-            context.node().archiveEndpoint().equals(channel.channelUri().get("endpoint")) ?
-            new BoundedEndpoint(channel, dispatcher, status, driver, termLengthMax, strictness) :
-            new ReceiveChannelEndpoint(channel, dispatcher, status, driver);
+        return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver,
+            Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context, strictness), strictness::onRefusedFrame);
+    }
+
+    /** The ports of a backup. */
+    public static ReceiveChannelEndpointSupplier ofBackup(final Runnable onRefused)
+    {
+        return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver,
+            Datagrams.OF_BACKUP, () -> LogBufferDescriptor.TERM_MAX_LENGTH, onRefused);
+    }
+
+    private static IntSupplier termLengthMax(
+        final ChannelUri port, final NodeContext context, final Strictness strictness)
+    {
+        final String endpoint = port.get("endpoint");
+        if ("ingress".equals(port.get("alias")) || context.node().archiveEndpoint().equals(endpoint))
+        {
+            return () -> Math.max(termLengthMax(context), strictness.isStrict() ? 0 : OLD_TERM_LENGTH);
+        }
+        // A recording keeps the terms that it was begun with.
+        return context.node().consensusEndpoint().equals(endpoint) ?
+            () -> Math.max(PEER_TERM_LENGTH, context.sizes().egressTermLength()) :
+            () -> LogBufferDescriptor.TERM_MAX_LENGTH;
     }
 
     @Override
@@ -51,11 +82,24 @@ final class BoundedEndpoint extends ReceiveChannelEndpoint
         final SetupFlyweight setup, final UnsafeBuffer buffer, final int length, final InetSocketAddress source,
         final int transportIndex)
     {
-        if (setup.termLength() > Math.max(termLengthMax, strictness.isStrict() ? 0 : OLD_TERM_LENGTH))
+        if (!Datagrams.isSetup(setup, length, termLengthMax.getAsInt()))
         {
-            strictness.onRefusedFrame();
+            onRefused.run();
             return;
         }
         super.onSetupMessage(setup, buffer, length, source, transportIndex);
+    }
+
+    @Override
+    public int onDataPacket(
+        final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length, final InetSocketAddress source,
+        final int transportIndex)
+    {
+        if (!datagrams.isData(buffer, length))
+        {
+            onRefused.run();
+            return 0;
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
     }
 }

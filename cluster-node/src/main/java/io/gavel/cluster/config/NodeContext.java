@@ -2,8 +2,10 @@ package io.gavel.cluster.config;
 
 import io.aeron.CncFileDescriptor;
 import io.gavel.cluster.logon.ArchiveGuard;
+import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 
 /**
  * Configuration of a node: one properties file, and system properties of the same names, which win. The settings are
@@ -21,6 +24,8 @@ import java.util.Properties;
 public final class NodeContext
 {
     private static final int KEY_EDITS_OF_A_SLIP = 2;
+    private static final Set<NodeSetting> SECRETS =
+        Set.of(NodeSetting.OPERATOR_VERIFIER, NodeSetting.FOLLOWER_KEY, NodeSetting.PREVIOUS_FOLLOWER_KEY);
 
     private final Map<NodeSetting, String> given = new EnumMap<>(NodeSetting.class);
     private NodeProfile profile;
@@ -32,6 +37,7 @@ public final class NodeContext
     private String aeronDir;
     private boolean allowsIpc;
     private ScramSha256.Verifier operatorVerifier;
+    private FollowerKeys followerKeys;
     private NodeTimeouts timeouts;
     private NodeThreads threads;
     private CpuPinning pinning;
@@ -148,6 +154,8 @@ public final class NodeContext
         {
             throw new ConfigurationException(NodeSetting.OPERATOR_VERIFIER.key() + ": " + e.getMessage(), e);
         }
+        followerKeys = new FollowerKeys(
+            operatorVerifier, followerKey(NodeSetting.FOLLOWER_KEY), followerKey(NodeSetting.PREVIOUS_FOLLOWER_KEY));
         timeouts = NodeTimeouts.conclude(this);
         threads = NodeThreads.conclude(this);
         pinning = CpuPinning.conclude(this);
@@ -158,6 +166,20 @@ public final class NodeContext
         concludeDirectories();
         concludeIpc();
         return this;
+    }
+
+    private String followerKey(final NodeSetting setting)
+    {
+        try
+        {
+            ArchiveCredentials.ofFollower(text(setting).text());
+            return text(setting).text();
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new ConfigurationException(setting.key() + ": expected " + setting.form() +
+                " in lower case, as './gavel credential follower --new' prints them", e);
+        }
     }
 
     private void concludeMembers()
@@ -295,6 +317,11 @@ public final class NodeContext
         return operatorVerifier;
     }
 
+    public FollowerKeys followerKeys()
+    {
+        return followerKeys;
+    }
+
     public NodeTimeouts timeouts()
     {
         return timeouts;
@@ -344,7 +371,7 @@ public final class NodeContext
         final StringBuilder text = new StringBuilder();
         for (final NodeSetting setting : NodeSetting.values())
         {
-            if (NodeSetting.OPERATOR_VERIFIER != setting)
+            if (!SECRETS.contains(setting))
             {
                 final String value = given.get(setting);
                 text.append(setting.key()).append('=')

@@ -24,6 +24,7 @@ import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.logon.ArchiveGuard;
+import io.gavel.cluster.logon.ConsensusGuard;
 import io.gavel.cluster.logon.CredentialDirectory;
 import io.gavel.cluster.logon.IngressGuard;
 import io.gavel.cluster.logon.IpcLimits;
@@ -149,6 +150,7 @@ public final class NodeContexts
         archive.recorderIdleStrategySupplier(recorderIdle).replayerIdleStrategySupplier(archiveIdle)
             .idleStrategySupplier(AfterWork.always(
                 ArchiveThreadingMode.SHARED == archive.threadingMode() ? recorderIdle : archiveIdle, guard));
+        ConsensusGuard.install(consensus, strictness);
         consensus.authorisationServiceSupplier(() -> withProofs(backupsOnly(credentials)));
         consensus.idleStrategySupplier(AfterWork.of(consensusIdle, hops::onConsensusCycle));
         final LongSupplier ledTermId = () -> Cluster.Role.LEADER.code() == consensus.clusterNodeRoleCounter().get() ?

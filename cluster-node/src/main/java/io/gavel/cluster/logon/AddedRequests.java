@@ -59,7 +59,6 @@ final class AddedRequests
         {
             return false;
         }
-        request.boundsCheck(search.limit() + Integer.BYTES, search.channelLength());
         long code = ArchiveException.UNAUTHORISED_ACTION;
         String answer = "a named consumer must log on: set " + ArchiveCredentials.FOLLOWER_KEY_VARIABLE;
         try

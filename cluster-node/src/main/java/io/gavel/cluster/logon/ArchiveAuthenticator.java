@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -40,8 +41,7 @@ final class ArchiveAuthenticator implements Authenticator
 
     private final Map<Long, ArchiveCaller> callers = new HashMap<>();
     private final FailedLogons failures = new FailedLogons();
-    private final Map<String, ArchiveCredentials> keys;
-    private final ScramSha256.Verifier verifier;
+    private final Map<String, List<ArchiveCredentials>> keys;
     private final CredentialDirectory directory;
     private final Strictness strictness;
     private Image connecting;
@@ -49,11 +49,10 @@ final class ArchiveAuthenticator implements Authenticator
     ArchiveAuthenticator(
         final ScramSha256.Verifier verifier, final CredentialDirectory directory, final Strictness strictness)
     {
-        this.verifier = verifier;
         this.directory = directory;
         this.strictness = strictness;
-        keys = Map.of(ArchiveCredentials.NODE, ArchiveCredentials.ofNode(verifier),
-            ArchiveCredentials.FOLLOWER, ArchiveCredentials.ofFollower(ArchiveCredentials.followerKey(verifier)));
+        keys = Map.of(ArchiveCredentials.NODE, List.of(ArchiveCredentials.ofNode(verifier)),
+            ArchiveCredentials.FOLLOWER, directory.followerKeys().accepted());
     }
 
     /** Whoever can write to the media driver's memory is a part of this node. */
@@ -147,10 +146,25 @@ final class ArchiveAuthenticator implements Authenticator
         {
             answer(session, caller, Kind.NODE);
         }
-        else if (keys.containsKey(caller.first) || caller.first.matches("n=[^,]+,r=[^,]+"))
+        else
         {
-            caller.challenge = keys.containsKey(caller.first) ? ArchiveCredentials.nonce() : scramChallenge(caller);
-            session.challenge(caller.challenge.getBytes(StandardCharsets.UTF_8));
+            onRemoteSession(session, caller);
+        }
+    }
+
+    void onRemoteSession(final SessionProxy session, final ArchiveCaller caller)
+    {
+        if (keys.containsKey(caller.first))
+        {
+            challenge(session, caller, ArchiveCredentials.nonce());
+        }
+        else if (caller.first.matches("n=[^,]+,r=[^,]+"))
+        {
+            // Until then an old password would pass, and a new one fail. The caller waits, or tries another node.
+            if (directory.isComplete())
+            {
+                challenge(session, caller, scramChallenge(caller));
+            }
         }
         else
         {
@@ -158,14 +172,18 @@ final class ArchiveAuthenticator implements Authenticator
         }
     }
 
+    private static void challenge(final SessionProxy session, final ArchiveCaller caller, final String challenge)
+    {
+        caller.challenge = challenge;
+        session.challenge(challenge.getBytes(StandardCharsets.UTF_8));
+    }
+
     private String scramChallenge(final ArchiveCaller caller)
     {
         final String name = ScramSha256.attribute(caller.first, 'n');
         final ParticipantCredential known = directory.find(name);
         caller.credential = known;
-        // A name that nobody has gets the same salt as at logon, so that comparing the two tells nothing.
-        final byte[] salt = null != known ? known.salt() :
-            Arrays.copyOf(ScramSha256.hmac(verifier.serverKey(), "salt of nobody:" + name), ScramSha256.SALT_LENGTH);
+        final byte[] salt = null != known ? known.salt() : directory.followerKeys().saltOfNobody(name);
         return ScramSha256.serverFirst(ScramSha256.attribute(caller.first, 'r'), ArchiveCredentials.nonce(), salt,
             null != known ? known.iterations() : ScramSha256.ITERATIONS);
     }
@@ -182,11 +200,6 @@ final class ArchiveAuthenticator implements Authenticator
             if (Kind.STRANGER == caller.proved || Kind.OLD == caller.proved)
             {
                 failures.onWrongProof(slot, nowMs);
-                // A refusal would blame a password that may be right. The caller times out, and tries again.
-                if (!directory.isComplete() && !keys.containsKey(caller.first))
-                {
-                    caller.answerMs = Long.MAX_VALUE;
-                }
             }
         }
     }
@@ -198,15 +211,15 @@ final class ArchiveAuthenticator implements Authenticator
 
     private Kind check(final ArchiveCaller caller, final byte[] response)
     {
-        final ArchiveCredentials key = keys.get(caller.first);
-        if (null == key)
+        if (!keys.containsKey(caller.first))
         {
             final boolean isRight = null != caller.credential && ScramSha256.verify(caller.credential.storedKey(),
                 caller.first, caller.challenge, new String(response, StandardCharsets.UTF_8));
             return isRight && Access.NONE != access(caller.credential) ? Kind.PARTICIPANT : Kind.STRANGER;
         }
-        final boolean isRight =
-            MessageDigest.isEqual(key.onChallenge(caller.challenge.getBytes(StandardCharsets.UTF_8)), response);
+        final byte[] challenge = caller.challenge.getBytes(StandardCharsets.UTF_8);
+        final boolean isRight = keys.get(caller.first).stream()
+            .anyMatch((key) -> MessageDigest.isEqual(key.onChallenge(challenge), response));
         if (ArchiveCredentials.NODE.equals(caller.first))
         {
             // Before behaviour 2, each node could have a verifier of its own for the same password.

@@ -19,9 +19,12 @@ import io.aeron.archive.codecs.MaxRecordedPositionRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
 import io.aeron.archive.codecs.RecordingPositionRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
+import io.aeron.archive.codecs.ReplicateRequest2Decoder;
+import io.aeron.archive.codecs.ReplicateRequestDecoder;
 import io.aeron.archive.codecs.StartPositionRequestDecoder;
 import io.aeron.archive.codecs.StopPositionRequestDecoder;
 import io.aeron.archive.codecs.StopReplayRequestDecoder;
+import io.aeron.archive.codecs.TaggedReplicateRequestDecoder;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.logbuffer.Header;
@@ -71,12 +74,16 @@ public final class ArchiveGuard
         StartPositionRequestDecoder.TEMPLATE_ID, StopPositionRequestDecoder.TEMPLATE_ID);
     private static final Set<Integer> FOLLOWED_STREAMS =
         Set.of(EventStream.STREAM_ID, ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
-    private static final Set<String> KEPT_PARAMETERS =
-        Set.of(CommonContext.ENDPOINT_PARAM_NAME, CommonContext.SESSION_ID_PARAM_NAME, CommonContext.EOS_PARAM_NAME);
+    // The node would prove its key to the address that these name.
+    private static final Set<Integer> REPLICATIONS = Set.of(ReplicateRequestDecoder.TEMPLATE_ID,
+        ReplicateRequest2Decoder.TEMPLATE_ID, TaggedReplicateRequestDecoder.TEMPLATE_ID);
+    // It goes into the label of a counter. Where that is too long, Aeron leaves a publication open for ever.
+    private static final int CLIENT_INFO_MAX = 200;
 
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();
     private final UnsafeBuffer request = new UnsafeBuffer(0, 0);
     private final ArchiveAuthenticator authenticator;
+    private final Strictness strictness;
     private final EpochClock clock;
     private final ErrorHandler errors;
     private final int feedsMax;
@@ -87,8 +94,10 @@ public final class ArchiveGuard
     private boolean isAuthorised;
     private long tendMs;
 
-    private ArchiveGuard(final ArchiveAuthenticator authenticator, final Archive.Context context, final int feedsMax)
+    private ArchiveGuard(final ArchiveAuthenticator authenticator, final Strictness strictness,
+        final Archive.Context context, final int feedsMax)
     {
+        this.strictness = strictness;
         this.authenticator = authenticator;
         this.feedsMax = feedsMax;
         driverDirectory = new File(context.aeronDirectoryName());
@@ -127,7 +136,7 @@ public final class ArchiveGuard
         final ArchiveAdditions additions)
     {
         final ArchiveGuard guard =
-            new ArchiveGuard(new ArchiveAuthenticator(verifier, directory, strictness), context, feedsMax);
+            new ArchiveGuard(new ArchiveAuthenticator(verifier, directory, strictness), strictness, context, feedsMax);
         context.authenticatorSupplier(() -> guard.authenticator)
             .maxConcurrentReplays(context.maxConcurrentReplays() + feedsMax)
             .authorisationServiceSupplier(() -> (protocolId, actionId, type, principal) -> guard.isAuthorised)
@@ -137,7 +146,8 @@ public final class ArchiveGuard
             // Only here is the conductor at hand before it reads its first request.
             .threadFactory((runner) ->
             {
-                guard.archive = new ArchiveInternals(((AgentRunner)runner).agent(), guard::onRequest);
+                guard.archive = new ArchiveInternals(((AgentRunner)runner).agent(),
+                    new WholeMessages(AeronMessages.ARCHIVE_REQUESTS, guard::onRequest, strictness::onRefusedFrame));
                 guard.added = null == additions ? null : new AddedRequests(additions, guard.archive);
                 return new Thread(runner);
             });
@@ -176,16 +186,18 @@ public final class ArchiveGuard
                 return;
             }
         }
-        catch (final IllegalArgumentException | IndexOutOfBoundsException e)
+        catch (final Refusal e)
         {
-            errors.onError(new AeronEvent("dropped a request to the archive from " + image.sourceIdentity() + ": " +
-                (e instanceof Refusal ? e.getMessage() : "it is malformed")));
+            strictness.onRefusedFrame();
+            errors.onError(new AeronEvent(
+                "dropped a request to the archive from " + image.sourceIdentity() + ": " + e.getMessage()));
             return;
         }
         archive.adapter().onFragment(request, 0, request.capacity(), header);
     }
 
-    private static final class Refusal extends IllegalArgumentException
+    /** Says why a request is dropped, in words that are not the caller's. */
+    static final class Refusal extends IllegalArgumentException
     {
         private static final long serialVersionUID = 1L;
 
@@ -198,11 +210,7 @@ public final class ArchiveGuard
     /** Returns false where the request is answered already. */
     private boolean admit(final Image image)
     {
-        if (MessageHeaderDecoder.SCHEMA_ID != message.wrap(request, 0).schemaId())
-        {
-            throw new Refusal("it is of another protocol");
-        }
-        final int templateId = message.templateId();
+        final int templateId = message.wrap(request, 0).templateId();
         isAuthorised = false;
         if (!CONNECTS.contains(templateId))
         {
@@ -212,10 +220,17 @@ public final class ArchiveGuard
         {
             throw new Refusal("the archive has too many callers");
         }
-        final boolean isFeed = isAuthorised && ReplayRequestDecoder.TEMPLATE_ID == templateId && isFeed();
+        if (!isAuthorised && REPLAYS.contains(templateId))
+        {
+            // Aeron would parse the channel before it asks whether the request is allowed.
+            archive.refuse(field(0), field(ReplayRequestDecoder.correlationIdEncodingOffset()),
+                ArchiveException.UNAUTHORISED_ACTION, "unauthorised action");
+            return false;
+        }
+        final boolean isFeed = ReplayRequestDecoder.TEMPLATE_ID == templateId && isFeed();
         if (!ArchiveAuthenticator.isLocal(image) && (CONNECTS.contains(templateId) || REPLAYS.contains(templateId)))
         {
-            stripChannel(isFeed);
+            request.wrap(harmless(request, isFeed));
         }
         return (!isFeed || admitFeed()) && !isAdded(image);
     }
@@ -271,7 +286,9 @@ public final class ArchiveGuard
         }
         caller.isClosed |= CloseSessionRequestDecoder.TEMPLATE_ID == templateId;
         final Access access = authenticator.access(caller);
-        isAuthorised = Access.ALL == access || Access.FOLLOW == access && isFollowing(templateId, sessionId);
+        final boolean isForbidden = ArchiveCaller.Kind.OLD == caller.kind && REPLICATIONS.contains(templateId);
+        isAuthorised = Access.ALL == access && !isForbidden ||
+            Access.FOLLOW == access && isFollowing(templateId, sessionId);
     }
 
     private boolean isFollowing(final int templateId, final long sessionId)
@@ -291,46 +308,37 @@ public final class ArchiveGuard
         return request.getLong(BODY + offset, LITTLE_ENDIAN);
     }
 
-    /** Rewrites the channel to answer or replay on, which is the first field behind the request's block. */
-    private void stripChannel(final boolean isFeed)
+    /** A copy of a whole connect or replay request, with only what is harmless in its channel. */
+    static DirectBuffer harmless(final DirectBuffer request, final boolean isFeed)
     {
-        final int start = BODY + message.blockLength();
-        final int length = request.getInt(start, LITTLE_ENDIAN);
-        request.boundsCheck(start + Integer.BYTES, length);
-        final String channel = stripped(request.getStringWithoutLengthAscii(start + Integer.BYTES, length), isFeed);
-        final int end = start + Integer.BYTES + length;
-        final int restLength = request.capacity() - end;
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[start + Integer.BYTES + channel.length() + restLength]);
-        copy.putBytes(0, request, 0, start);
-        copy.putBytes(start + copy.putStringAscii(start, channel, LITTLE_ENDIAN), request, end, restLength);
-        request.wrap(copy);
-    }
-
-    private static String stripped(final String channel, final boolean isFeed)
-    {
-        final ChannelUri given = ChannelUri.parse(channel);
-        // Over IPC the archive would write into this node's own streams.
-        if (!given.isUdp() || !given.containsKey(CommonContext.ENDPOINT_PARAM_NAME))
+        final ChannelUri channel = CallerChannels.ofArchive(CallerChannels.parse(CallerChannels.firstField(request)));
+        if (null == channel)
         {
             throw new Refusal("its channel has no UDP endpoint");
         }
-        final ChannelUri kept = ChannelUri.parse(CommonContext.UDP_CHANNEL);
-        for (final String name : KEPT_PARAMETERS)
+        if (clientInfoLength(request) > CLIENT_INFO_MAX)
         {
-            if (given.containsKey(name))
-            {
-                kept.put(name, given.get(name));
-            }
-        }
-        if ("0".equals(given.get(CommonContext.LINGER_PARAM_NAME)))
-        {
-            kept.put(CommonContext.LINGER_PARAM_NAME, "0");
+            throw new Refusal("its caller's name is too long");
         }
         if (isFeed)
         {
             // Else the driver writes each feed's terms once over, and the streams of an election wait behind that.
-            kept.put(CommonContext.SPARSE_PARAM_NAME, "true");
+            channel.put(CommonContext.SPARSE_PARAM_NAME, "true");
         }
-        return kept.toString();
+        return CallerChannels.withChannel(request, channel);
+    }
+
+    private static int clientInfoLength(final DirectBuffer request)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(request, 0);
+        if (AuthConnectRequestDecoder.TEMPLATE_ID != header.templateId())
+        {
+            return 0;
+        }
+        final AuthConnectRequestDecoder connect =
+            new AuthConnectRequestDecoder().wrapAndApplyHeader(request, 0, header);
+        connect.skipResponseChannel();
+        connect.skipEncodedCredentials();
+        return connect.clientInfoLength();
     }
 }

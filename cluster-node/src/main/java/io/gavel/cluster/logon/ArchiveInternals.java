@@ -48,7 +48,7 @@ final class ArchiveInternals
     }
 
     /** Takes a conductor whose thread has not started. From then on, only that thread may call. */
-    ArchiveInternals(final Agent conductor, final FragmentHandler requests)
+    ArchiveInternals(final Agent conductor, final FragmentAssembler requests)
     {
         adapter = (FragmentHandler)reflect(() -> field(CONDUCTOR, "controlSessionAdapter").get(conductor));
         catalog = reflect(() -> field(CONDUCTOR, "catalog").get(conductor));
@@ -58,7 +58,7 @@ final class ArchiveInternals
         tasks = (List<?>)reflect(() -> field("SessionWorker", "sessions").get(conductor));
         reflect(() ->
         {
-            assembler.set(adapter, new FragmentAssembler(requests));
+            assembler.set(adapter, requests);
             return null;
         });
     }

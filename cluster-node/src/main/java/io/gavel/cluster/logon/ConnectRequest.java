@@ -1,7 +1,6 @@
 package io.gavel.cluster.logon;
 
 import io.aeron.ChannelUri;
-import io.aeron.CommonContext;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
@@ -11,16 +10,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 
 /** Reduces a stranger's request for a session to what is harmless. Aeron would open its response channel as given. */
 final class ConnectRequest
 {
-    // A host and a port; no multicast group.
-    private static final Pattern ENDPOINT =
-        Pattern.compile("(?!(22[4-9]|23\\d)\\.|\\[[fF]{2})([\\w.-]{1,253}|\\[[\\w:.%]{2,64}]):\\d{1,5}");
-
     private ConnectRequest()
     {
     }
@@ -28,11 +23,8 @@ final class ConnectRequest
     /** The request with nothing in its response channel but the endpoint; null where it is malformed. */
     static DirectBuffer cleaned(final DirectBuffer buffer, final int offset, final int length)
     {
-        return cleaned(buffer, offset, length, (channel, streamId) ->
-        {
-            final String endpoint = channel.get(CommonContext.ENDPOINT_PARAM_NAME);
-            return null != endpoint && ENDPOINT.matcher(endpoint).matches() ? "aeron:udp?endpoint=" + endpoint : null;
-        });
+        return cleaned(buffer, offset, length,
+            (channel, streamId) -> Objects.toString(CallerChannels.endpointOnly(channel), null));
     }
 
     /**

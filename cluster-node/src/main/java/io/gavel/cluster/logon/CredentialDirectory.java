@@ -17,6 +17,7 @@ public final class CredentialDirectory
     private final Map<String, ParticipantCredential> byName = new ConcurrentHashMap<>();
     private final Map<Integer, Entry> byId = new ConcurrentHashMap<>();
     private final ParticipantCredential operator;
+    private final FollowerKeys followerKeys;
     private volatile boolean isComplete;
 
     private record Entry(ParticipantCredential credential, Role role)
@@ -30,6 +31,13 @@ public final class CredentialDirectory
      */
     public CredentialDirectory(final ScramSha256.Verifier verifier)
     {
+        this(verifier, new FollowerKeys(verifier, "", ""));
+    }
+
+    /** The same, with the follower keys of the configuration. */
+    public CredentialDirectory(final ScramSha256.Verifier verifier, final FollowerKeys followerKeys)
+    {
+        this.followerKeys = followerKeys;
         operator = new ParticipantCredential(Limits.FIRST_OPERATOR_ID, Limits.FIRST_OPERATOR_NAME,
             verifier.iterations(), verifier.salt(), verifier.storedKey(), verifier.serverKey());
         put(operator, Role.OPERATOR);
@@ -65,7 +73,7 @@ public final class CredentialDirectory
         return Role.OPERATOR == role || Role.RISK_OFFICER == role;
     }
 
-    /** The service has replayed the log that the node had at its start. */
+    /** The service has caught up with the venue. */
     public void complete()
     {
         if (!isComplete)
@@ -100,9 +108,8 @@ public final class CredentialDirectory
         return null == entry ? null : entry.role;
     }
 
-    /** The verifier of the configuration, also after the first operator has changed its password or was disabled. */
-    ParticipantCredential operator()
+    FollowerKeys followerKeys()
     {
-        return operator;
+        return followerKeys;
     }
 }

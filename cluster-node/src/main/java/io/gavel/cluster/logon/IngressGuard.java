@@ -113,23 +113,30 @@ public final class IngressGuard implements ControlledFragmentHandler
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame)
     {
-        if (length < SESSION_FRAME_MIN || MessageHeaderDecoder.SCHEMA_ID != header.wrap(buffer, offset).schemaId())
+        // A sender can write over a frame that is being read, so what is checked and handed on is a copy.
+        copy.putBytes(0, buffer, offset, length);
+        return onMessage(length, frame);
+    }
+
+    private Action onMessage(final int length, final Header frame)
+    {
+        if (length < SESSION_FRAME_MIN || MessageHeaderDecoder.SCHEMA_ID != header.wrap(copy, 0).schemaId())
         {
             return refuse();
         }
         final int templateId = header.templateId();
         if (SessionConnectRequestDecoder.TEMPLATE_ID == templateId)
         {
-            return onConnect(buffer, offset, length, frame);
+            return onConnect(length, frame);
         }
-        sessionId = buffer.getLong(offset + Envelope.SESSION_OFFSET, LITTLE_ENDIAN);
+        sessionId = copy.getLong(Envelope.SESSION_OFFSET, LITTLE_ENDIAN);
         if (ChallengeResponseDecoder.TEMPLATE_ID == templateId)
         {
-            final boolean isWhole = endsWithData(buffer, offset, length, ANSWER_OFFSET);
+            final boolean isWhole = endsWithData(length, ANSWER_OFFSET);
             return isWhole && logons.isLogonFrom(sessionId, imageId(frame)) ?
-                module.onFragment(buffer, offset, length, frame) : refuse();
+                module.onFragment(copy, 0, length, frame) : refuse();
         }
-        termId = buffer.getLong(offset + Envelope.TERM_OFFSET, LITTLE_ENDIAN);
+        termId = copy.getLong(Envelope.TERM_OFFSET, LITTLE_ENDIAN);
         if (termId < 0 || termId != ledTermId.getAsLong())
         {
             // What honest clients send across an election.
@@ -137,22 +144,22 @@ public final class IngressGuard implements ControlledFragmentHandler
         }
         return switch (templateId)
         {
-            case Envelope.MESSAGES, Envelope.CLOSE -> onEnvelope(templateId, buffer, offset, length, frame);
-            case AdminRequestDecoder.TEMPLATE_ID -> onProof(buffer, offset, length, frame);
+            case Envelope.MESSAGES, Envelope.CLOSE -> onEnvelope(templateId, length, frame);
+            case AdminRequestDecoder.TEMPLATE_ID -> onProof(length, frame);
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> length < AeronCluster.SESSION_HEADER_LENGTH ?
-                refuse() : onPlain(templateId, buffer, offset, length, frame);
+                refuse() : onPlain(templateId, length, frame);
             case SessionKeepAliveDecoder.TEMPLATE_ID, SessionCloseRequestDecoder.TEMPLATE_ID ->
-                onPlain(templateId, buffer, offset, length, frame);
+                onPlain(templateId, length, frame);
             default -> refuse();
         };
     }
 
-    private Action onConnect(final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    private Action onConnect(final int length, final Header frame)
     {
         final Image image = (Image)frame.context();
         final DirectBuffer request = CommonContext.IPC_CHANNEL.equals(image.sourceIdentity()) ?
-            ConnectRequest.cleanedOfIpc(buffer, offset, length, image.termBufferLength(), ipcLimits) :
-            ConnectRequest.cleaned(buffer, offset, length);
+            ConnectRequest.cleanedOfIpc(copy, 0, length, image.termBufferLength(), ipcLimits) :
+            ConnectRequest.cleaned(copy, 0, length);
         if (null == request)
         {
             return refuse();
@@ -168,15 +175,13 @@ public final class IngressGuard implements ControlledFragmentHandler
         }
     }
 
-    private Action onEnvelope(
-        final int templateId, final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    private Action onEnvelope(final int templateId, final int length, final Header frame)
     {
         final Sender sender = logons.senders().get(sessionId, termId);
         if (null == sender || null == sender.envelope)
         {
             return refuse();
         }
-        copy.putBytes(0, buffer, offset, length);
         if (!sender.envelope.isSealed(copy.byteArray(), length))
         {
             return refuse();
@@ -284,17 +289,17 @@ public final class IngressGuard implements ControlledFragmentHandler
     }
 
     // A session that an earlier leader opened proves itself. Aeron's answer to the request tells the client so.
-    private Action onProof(final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    private Action onProof(final int length, final Header frame)
     {
         final ParticipantCredential credential = logons.credentialOf(sessionId);
         if (null == credential || PROOF_OFFSET + PROOF_LENGTH != length ||
-            !endsWithData(buffer, offset, length, PROOF_OFFSET) || AdminRequestType.NULL_VAL.value() !=
-            buffer.getInt(offset + HEADER + AdminRequestDecoder.requestTypeEncodingOffset(), LITTLE_ENDIAN))
+            !endsWithData(length, PROOF_OFFSET) || AdminRequestType.NULL_VAL.value() !=
+            copy.getInt(HEADER + AdminRequestDecoder.requestTypeEncodingOffset(), LITTLE_ENDIAN))
         {
             return refuse();
         }
         final byte[] proof = new byte[PROOF_LENGTH];
-        buffer.getBytes(offset + PROOF_OFFSET, proof);
+        copy.getBytes(PROOF_OFFSET, proof);
         final String authMessage = SessionKeys.authMessage(sessionId, termId);
         final byte[] clientKey = ScramSha256.provedKey(credential.storedKey(), authMessage, proof);
         if (null == clientKey)
@@ -308,12 +313,11 @@ public final class IngressGuard implements ControlledFragmentHandler
             logons.senders().put(sessionId, new Sender(credential.participantId(), termId,
                 ScramSha256.sessionKey(clientKey, authMessage), imageId(frame), false));
         }
-        return module.onFragment(buffer, offset, length, frame);
+        return module.onFragment(copy, 0, length, frame);
     }
 
     // A client of release 113992e2 proves nothing. Its frames must at least come by one image in each term.
-    private Action onPlain(
-        final int templateId, final DirectBuffer buffer, final int offset, final int length, final Header frame)
+    private Action onPlain(final int templateId, final int length, final Header frame)
     {
         if (logons.strictness().isStrict())
         {
@@ -327,7 +331,7 @@ public final class IngressGuard implements ControlledFragmentHandler
                 sessionId, new Sender(credential.participantId(), termId, null, imageId(frame), false));
         }
         if (null == sender || null != sender.envelope || sender.imageId != imageId(frame) || isLeadersOwn(
-            buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH))
+            copy, AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH))
         {
             return refuse();
         }
@@ -336,14 +340,14 @@ public final class IngressGuard implements ControlledFragmentHandler
         {
             logons.onOldSession(sender.participantId);
         }
-        return module.onFragment(buffer, offset, length, frame);
+        return module.onFragment(copy, 0, length, frame);
     }
 
     // Whether the frame has Aeron's own block length, and then one variable field that fills it.
-    private boolean endsWithData(final DirectBuffer buffer, final int offset, final int length, final int dataOffset)
+    private boolean endsWithData(final int length, final int dataOffset)
     {
         return length >= dataOffset && dataOffset - Integer.BYTES - HEADER == header.blockLength() &&
-            length - dataOffset == buffer.getInt(offset + dataOffset - Integer.BYTES, LITTLE_ENDIAN);
+            length - dataOffset == copy.getInt(dataOffset - Integer.BYTES, LITTLE_ENDIAN);
     }
 
     private static long imageId(final Header frame)

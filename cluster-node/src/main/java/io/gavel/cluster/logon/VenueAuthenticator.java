@@ -10,7 +10,6 @@ import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -18,8 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Logon: SCRAM-SHA-256 (RFC 5802) over the cluster's challenge and response. A name that nobody has gets a challenge
@@ -34,6 +31,7 @@ public final class VenueAuthenticator implements Authenticator
 {
     private static final int LOGON_BYTES_MAX = 1_024;
     private static final int NONCE_BYTES = 18;
+    private static final int KEY_BYTES = 32;
     private static final Pattern RELAY_KEY = Pattern.compile(SessionKeys.RELAY_MARK + "([A-Za-z0-9+/]{43}=)$");
 
     /** Logons under way at one time: beyond it, the oldest one that did not answer its challenge is refused. */
@@ -212,25 +210,10 @@ public final class VenueAuthenticator implements Authenticator
 
     private ParticipantCredential nobody(final String name)
     {
-        final byte[] digest = keyed(directory.operator().serverKey(), "salt of nobody:" + name);
-        final byte[] unguessable = new byte[digest.length];
+        final byte[] unguessable = new byte[KEY_BYTES];
         random.nextBytes(unguessable);
-        return new ParticipantCredential(-1, name, ScramSha256.ITERATIONS,
-            Arrays.copyOf(digest, ScramSha256.SALT_LENGTH), unguessable, unguessable);
-    }
-
-    private static byte[] keyed(final byte[] key, final String text)
-    {
-        try
-        {
-            final Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK has no HmacSHA256", e);
-        }
+        return new ParticipantCredential(
+            -1, name, ScramSha256.ITERATIONS, directory.followerKeys().saltOfNobody(name), unguessable, unguessable);
     }
 
     @Override

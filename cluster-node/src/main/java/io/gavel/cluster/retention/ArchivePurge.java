@@ -42,7 +42,9 @@ public final class ArchivePurge
     private static final int RESPONSE_STREAM_ID = 398;
     private static final long DAMAGED = -1;
     private static final Pattern SEGMENT = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})\\.rec");
-    private static final Pattern READER = Pattern.compile("replay in progress.* upperBound=([0-9]+)");
+    // Read from its start only, as the message goes on with the channel that the reader has named.
+    private static final Pattern READER = Pattern.compile("ERROR - response for correlationId=\\d+, error: " +
+        "invalid detach: replay in progress - +state=\\w+ newStartPosition=\\d+ upperBound=(\\d+)");
     private static final Set<Integer> SNAPSHOT_STREAMS = Set.of(
         ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT,
         ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT);
@@ -283,7 +285,7 @@ public final class ArchivePurge
         catch (final ArchiveException e)
         {
             final Matcher reader = READER.matcher(e.getMessage());
-            if (!reader.find())
+            if (!reader.lookingAt())
             {
                 throw e;
             }

@@ -1,12 +1,17 @@
 package io.gavel.cluster.logon;
 
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.AdminRequestEncoder;
+import io.aeron.cluster.codecs.AdminRequestType;
+import io.aeron.cluster.codecs.ChallengeResponseEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
+import io.aeron.cluster.codecs.SessionKeepAliveEncoder;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.session.CommandBatch;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.IngressPublisher;
 import io.gavel.proof.SessionKeys;
@@ -143,6 +148,35 @@ class IngressGuardTest
         assertEquals(List.of(), logged);
         deliver(frames.get(0));
         assertEquals(List.of("deposit"), logged);
+    }
+
+    @Test
+    void shouldHandOnNothingButTheTrueMessageOfMutatedFramesOfASession()
+    {
+        offer("deposit");
+        publisher.flush();
+        final UnsafeBuffer proof = new UnsafeBuffer(new byte[72]);
+        new AdminRequestEncoder().wrapAndApplyHeader(proof, 0, new MessageHeaderEncoder()).leadershipTermId(TERM)
+            .clusterSessionId(SESSION).requestType(AdminRequestType.NULL_VAL).putPayload(new byte[32], 0, 32);
+        final UnsafeBuffer keepAlive = new UnsafeBuffer(new byte[24]);
+        new SessionKeepAliveEncoder().wrapAndApplyHeader(keepAlive, 0, new MessageHeaderEncoder())
+            .leadershipTermId(TERM).clusterSessionId(SESSION);
+
+        new MutationCheck(4_000).bytes(
+            List.of(frames.get(0).byteArray(), proof.byteArray(), keepAlive.byteArray()), this::deliverOfSession);
+
+        assertEquals(List.of("deposit"), logged);
+    }
+
+    // A logon needs a stream of a running driver.
+    void deliverOfSession(final byte[] frame)
+    {
+        final int templateId = frame.length < 4 ? 0 : new UnsafeBuffer(frame).getShort(2);
+        if (SessionConnectRequestEncoder.TEMPLATE_ID != templateId &&
+            ChallengeResponseEncoder.TEMPLATE_ID != templateId)
+        {
+            deliver(new UnsafeBuffer(frame));
+        }
     }
 
     @Test

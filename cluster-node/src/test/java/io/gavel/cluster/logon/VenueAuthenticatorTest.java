@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
 import java.nio.charset.StandardCharsets;
@@ -135,6 +136,41 @@ class VenueAuthenticatorTest
         assertTrue(attempt.rejected);
         assertNull(attempt.principal);
         assertEquals(1, failed.count());
+    }
+
+    @Test
+    void shouldGiveOutNoSaltThatARightGuessOfThePasswordWouldGiveToo()
+    {
+        final CredentialDirectory guessed = new CredentialDirectory(verifier("operator-secret", 1));
+
+        assertNotEquals(saltOfNobody(directory), saltOfNobody(guessed));
+    }
+
+    @Test
+    void shouldLetNobodyInByAMutatedLogon()
+    {
+        new MutationCheck(1_000).text(List.of("n=operator,r=a1", "n=ann,r=a1,p=AAAA"), this::logOnBy);
+    }
+
+    void logOnBy(final String text)
+    {
+        final Attempt attempt = new Attempt(nextSessionId++);
+        authenticator.onConnectRequest(attempt.sessionId, text.getBytes(StandardCharsets.UTF_8), nowMs);
+        authenticator.onConnectedSession(attempt, nowMs);
+        final String start = attempt.rejected ? "" : "c=biws," + text(attempt).split(",")[0] + ",p=";
+        authenticator.onChallengeResponse(attempt.sessionId, (start + text).getBytes(StandardCharsets.UTF_8), nowMs);
+        authenticator.onChallengedSession(attempt, nowMs + FailedLogons.DELAY_MAX_MS);
+        assertTrue(attempt.rejected);
+    }
+
+    private String saltOfNobody(final CredentialDirectory ofNode)
+    {
+        final VenueAuthenticator node =
+            new VenueAuthenticator(ofNode, failed, sessions, new Strictness(true, () -> 0), 10_000);
+        final Attempt attempt = new Attempt(1);
+        node.onConnectRequest(1, "n=nobody,r=a".getBytes(StandardCharsets.UTF_8), nowMs);
+        node.onConnectedSession(attempt, nowMs);
+        return ScramSha256.attribute(text(attempt), 's');
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gavel.cluster.retention;
 
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.venue.ConsumerPlace;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,18 @@ class ConsumerTableTest
 {
     @TempDir
     private Path dir;
+
+    @Test
+    void shouldStayWithinItsBoundByMutatedRowsOfAPeer()
+    {
+        final ConsumerTable table = table("a");
+
+        new MutationCheck(2_000).refusingWith(IllegalArgumentException.class).text(
+            List.of("backup 5 96 32\ngateway-1 6 64 -1", "old 7 forgotten"),
+            (text) -> table.merge(text.lines().toList()));
+
+        assertTrue(table.lines().size() <= ConsumerTable.CONSUMERS_MAX);
+    }
 
     @Test
     void shouldLetNoFollowerSpeakForABackupOrTakeItsRoom()

@@ -104,7 +104,8 @@ public final class BackupCommand extends VenueCommand
             Runtime.getRuntime().addShutdownHook(hook);
             report = new BackupReport(backup.status(), -1, -1, Instant.now());
             metrics.addStatus(() -> report.document().toString());
-            metrics.serveDuring("backup", new BackupMonitor(dir, () -> report), output, () -> follow(backup, members));
+            metrics.serveDuring("backup", new BackupMonitor(dir, () -> report, backup::refusedFrames), output,
+                () -> follow(backup, members));
             Runtime.getRuntime().removeShutdownHook(hook);
             return 0;
         }

@@ -4,10 +4,11 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** A backup's health and metrics, as of its newest report. It is ready while it follows a node. */
-record BackupMonitor(Path dir, Supplier<BackupReport> newest) implements Monitored
+record BackupMonitor(Path dir, Supplier<BackupReport> newest, LongSupplier refusedFrames) implements Monitored
 {
     @Override
     public boolean isReady()
@@ -23,6 +24,8 @@ record BackupMonitor(Path dir, Supplier<BackupReport> newest) implements Monitor
         meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().eventLagBytes()), "stream", "events");
         meters.gauge("gavel_backup_snapshots", "Snapshots held.",
             () -> newest.get().backup().snapshotPositions().size());
+        meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
+            refusedFrames::getAsLong);
         meters.disk(dir.toFile());
     }
 

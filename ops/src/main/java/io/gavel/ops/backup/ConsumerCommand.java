@@ -66,23 +66,32 @@ public final class ConsumerCommand extends CommandGroup
             }
             final ObjectNode document = Output.object().put("forgotten", name);
             final ArrayNode told = document.putArray("nodes");
+            BackupException failure = null;
             try (NodeArchives archives = new NodeArchives(members, venue.operatorCredentials(output)))
             {
                 for (final Members.Node node : members.nodes())
                 {
-                    if (status.nodes().get(node.nodeId()).isPresent())
+                    try
                     {
-                        archives.forgetConsumer(node, name);
-                        told.add(node.nodeId());
+                        if (status.nodes().get(node.nodeId()).isPresent())
+                        {
+                            archives.forgetConsumer(node, name);
+                            told.add(node.nodeId());
+                        }
+                    }
+                    catch (final BackupException e)
+                    {
+                        // A node that has not caught up takes no password. It learns from its peers.
+                        failure = e;
                     }
                 }
             }
-            catch (final BackupException e)
+            if (told.isEmpty() && failure != null)
             {
-                throw new CommandFailure(e.getMessage(), e);
+                throw new CommandFailure(failure.getMessage(), failure);
             }
             output.print(document, "consumer " + name + " is forgotten by " + told.size() + " of " +
-                members.nodes().size() + " nodes");
+                members.nodes().size() + " nodes" + (failure == null ? "" : "; " + failure.getMessage()));
             return 0;
         }
     }

@@ -1,6 +1,7 @@
 package io.gavel.ops.cli;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
@@ -29,9 +30,17 @@ public final class CredentialCommand extends GavelCommand
         description = "With the NAME follower: print the follower key of the venue that has this node's configuration.")
     private Path config;
 
+    @Option(names = "--new",
+        description = "With the NAME follower: print a new random follower key for the nodes' configuration.")
+    private boolean isNew;
+
     @Override
     public Integer call() throws IOException
     {
+        if (isNew)
+        {
+            return printNewFollowerKey();
+        }
         if (config != null)
         {
             return printFollowerKey();
@@ -44,6 +53,17 @@ public final class CredentialCommand extends GavelCommand
         return 0;
     }
 
+    private int printNewFollowerKey()
+    {
+        if (!"follower".equals(name) || newPasswordFile != null || config != null)
+        {
+            throw output.wrongArgument("--new goes with one NAME and nothing else: ./gavel credential follower --new");
+        }
+        final String key = ArchiveCredentials.newFollowerKey();
+        output.print(Output.object().put("followerKey", key), NodeSetting.FOLLOWER_KEY.key() + "=" + key);
+        return 0;
+    }
+
     private int printFollowerKey()
     {
         if (!"follower".equals(name) || newPasswordFile != null)
@@ -53,15 +73,16 @@ public final class CredentialCommand extends GavelCommand
         try
         {
             final Properties properties = VenueFile.load(config);
-            final String key = ArchiveCredentials.followerKey(
-                ScramSha256.Verifier.parse(properties.getProperty(NodeSetting.OPERATOR_VERIFIER.key(), "")));
+            final String key = new FollowerKeys(
+                ScramSha256.Verifier.parse(properties.getProperty(NodeSetting.OPERATOR_VERIFIER.key(), "")),
+                properties.getProperty(NodeSetting.FOLLOWER_KEY.key(), ""), "").current();
             output.print(Output.object().put("followerKey", key), ArchiveCredentials.FOLLOWER_KEY_VARIABLE + "=" + key);
             return 0;
         }
         catch (final IOException | IllegalArgumentException e)
         {
             throw output.wrongArgument("--config " + config + " gives no " + NodeSetting.OPERATOR_VERIFIER.key() +
-                ": " + Errors.describe(e));
+                ", or a wrong " + NodeSetting.FOLLOWER_KEY.key() + ": " + Errors.describe(e));
         }
     }
 }

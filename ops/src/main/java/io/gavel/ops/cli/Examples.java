@@ -161,6 +161,7 @@ public final class Examples
         kill participant bob --participant risk --why "runaway algorithm"
         release participant bob --participant risk --why "bob fixed it, by phone"
         credential operator
+        credential follower --new
         match --input flow.csv --output reports.csv
         match --random --seeds 100
         replay-itch 01302020.NASDAQ_ITCH50.gz --symbol AAPL

@@ -51,6 +51,10 @@ record NodeChecks(MachineChecks machine, Path file)
             machine.socketBuffers("send buffers", "wmem_max", bufferBytes), cpus(node), pinning(node.pinning())));
         findings.add(membership(node));
         findings.addAll(VenueChecks.nodes(node.members()));
+        final boolean isRandom = node.followerKeys().isRandom();
+        findings.add(Finding.ok("follower key", isRandom ? "is random" : "is derived from the operator's password")
+            .warnIf(!isRandom, "whoever has it can try passwords offline",
+                "change it as docs/operating/access.md says"));
         if (node.profile() == NodeProfile.PRODUCTION)
         {
             findings.addAll(List.of(members(node.members()), machine.governor(), machine.swap()));

@@ -1,14 +1,12 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
-import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
-import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -61,11 +59,11 @@ final class FolderVenue implements AutoCloseable
         for (final FolderProcess node : processes.stream().filter(each -> each.is(FolderProcess.NODE)).toList())
         {
             final Path config = folder.path().resolve(node.option("--config"));
-            final Members.Node address = NodeContext.load(config).concludeSettings().node();
+            final NodeContext settings = NodeContext.load(config).concludeSettings();
+            final Members.Node address = settings.node();
             checkPort(node, address);
             nodeId = address.nodeId();
-            followerKey = ArchiveCredentials.followerKey(ScramSha256.Verifier.parse(
-                VenueFile.load(config).getProperty(NodeSetting.OPERATOR_VERIFIER.key()).strip()));
+            followerKey = settings.followerKeys().current();
             children.addNode(child(node, VenueChild.NODE, config, null));
         }
         for (final FolderProcess service : processes.stream().filter(each -> !each.is(FolderProcess.NODE)).toList())

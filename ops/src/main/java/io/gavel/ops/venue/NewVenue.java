@@ -4,6 +4,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class NewVenue
     private final Map<String, String> passwords =
         Map.of(VenueFile.OPERATOR, Secrets.random(), TRADER, Secrets.random(), "bob", Secrets.random());
     private final String verifier = Secrets.verifier(passwords.get(VenueFile.OPERATOR).toCharArray()).format();
+    private final String followerKey = ArchiveCredentials.newFollowerKey();
     private final String gatewayPassword = Secrets.random();
     private final String masterKey = Secrets.random() + Secrets.random();
 
@@ -162,6 +164,7 @@ public final class NewVenue
         keys.put(NodeSetting.MEMBERS.key(), members.toString());
         keys.put(NodeSetting.DATA_DIR.key(), "data/node" + node.nodeId());
         keys.put(NodeSetting.OPERATOR_VERIFIER.key(), verifier);
+        keys.put(NodeSetting.FOLLOWER_KEY.key(), followerKey);
         if (hosts.size() > 1)
         {
             // Fits an Ethernet frame.

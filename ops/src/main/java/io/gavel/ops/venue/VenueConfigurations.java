@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
@@ -22,6 +23,8 @@ final class VenueConfigurations
     private final LocalClientGateway clientGateway;
     private final Map<String, String> passwords = new TreeMap<>();
     private final String operatorVerifier;
+    // Empty where the nodes derive it.
+    private final String randomFollowerKey;
     private String defaultParticipant;
 
     /**
@@ -46,6 +49,10 @@ final class VenueConfigurations
         final String password = Secrets.random();
         passwords.put(VenueFile.OPERATOR, password);
         operatorVerifier = Secrets.verifier(password.toCharArray()).format();
+        // A node of an older build refuses a file with that key.
+        final boolean isOfThisBuild =
+            members.nodes().stream().allMatch(node -> context.node(node.nodeId()).build.isEmpty());
+        randomFollowerKey = isOfThisBuild ? ArchiveCredentials.newFollowerKey() : "";
     }
 
     /** The operator's secret: a copy. */
@@ -56,7 +63,7 @@ final class VenueConfigurations
 
     String followerKey()
     {
-        return ArchiveCredentials.followerKey(ScramSha256.Verifier.parse(operatorVerifier));
+        return new FollowerKeys(ScramSha256.Verifier.parse(operatorVerifier), randomFollowerKey, "").current();
     }
 
     /** Writes a node's configuration: its process, not started. */
@@ -71,6 +78,10 @@ final class VenueConfigurations
         properties.setProperty("gavel.data.dir",
             placement.dataDirOr(directory.path().resolve(name)).toString());
         properties.setProperty("gavel.operator.verifier", operatorVerifier);
+        if (!randomFollowerKey.isEmpty())
+        {
+            properties.setProperty("gavel.follower.key", randomFollowerKey);
+        }
         if (Boolean.getBoolean(ChildProcess.QUICK_START))
         {
             // It is for the optimizing compiler, and a third of a node's start.

@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
@@ -72,6 +73,27 @@ class InitCommandTest
         assertEquals(2, run.status());
         assertTrue(run.err().contains(cause), run.err());
         assertFalse(Files.exists(folder.resolve("venue")));
+    }
+
+    @Test
+    void shouldGiveAllNodesOneRandomFollowerKeyThatCanBeChanged() throws IOException
+    {
+        assertEquals(0, Run.of("init", folder.toString(), "--hosts", "127.0.0.1,127.0.0.2,127.0.0.3").status());
+        final Path first = folder.resolve("127.0.0.1/node0.properties");
+        final FollowerKeys keys = NodeContext.load(first).concludeSettings().followerKeys();
+        assertTrue(keys.isRandom());
+        assertEquals(keys.current(), printedKey(folder.resolve("127.0.0.2/node1.properties")));
+
+        final String line = Run.of("credential", "follower", "--new").out();
+        Files.writeString(first, Files.readString(first).replace("follower.key=", "follower.key.previous=") + line);
+
+        assertEquals(line.strip(), "gavel.follower.key=" + printedKey(first));
+        assertFalse(NodeContext.load(first).concludeSettings().toString().contains("follower.key"));
+    }
+
+    private static String printedKey(final Path config)
+    {
+        return Run.of("credential", "follower", "--config", config.toString()).out().strip().split("=")[1];
     }
 
     @Test

@@ -1,0 +1,67 @@
+package io.gavel.cluster;
+
+import io.aeron.AeronCounters;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusterCounters;
+import io.gavel.cluster.logon.Strictness;
+import io.gavel.cluster.storage.NodeFormat;
+import io.gavel.cluster.storage.StartCheck;
+import io.gavel.engine.Behaviour;
+import org.agrona.concurrent.status.CountersReader;
+
+/**
+ * Finds out when a service has first executed all that the venue had committed. Until then its state may lack the
+ * command that made the venue strict, changed a password or disabled a participant. Only the service's thread uses it.
+ */
+final class CatchUp
+{
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private long committed = UNKNOWN;
+    private boolean isDone;
+
+    /**
+     * A node starts closed. Only one whose own log has the rules of release 0.1.0 starts open, as nodes of that
+     * release may have to copy its log before any node can catch up.
+     */
+    static Strictness strictnessAtStart(
+        final NodeFormat format, final int behaviourVersion, final StartCheck.Result files)
+    {
+        if (files.logTo() <= 0 && files.snapshotPosition() < 0)
+        {
+            format.markCatchingUp();
+        }
+        return new Strictness(behaviourVersion >= Behaviour.SECOND || format.isCatchingUp(), System::currentTimeMillis);
+    }
+
+    boolean isDone()
+    {
+        return isDone;
+    }
+
+    /** True once: when the service has caught up. */
+    boolean poll(final Cluster cluster)
+    {
+        // An empty log says nothing yet.
+        if (isDone || cluster.logPosition() <= 0)
+        {
+            return false;
+        }
+        if (UNKNOWN == committed &&
+            ElectionState.CLOSED.code() == counter(cluster, AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID))
+        {
+            committed = counter(cluster, AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID);
+        }
+        // A service becomes the leader's after it has executed its whole log, and before the first logon.
+        isDone = Cluster.Role.LEADER == cluster.role() || cluster.logPosition() >= committed;
+        return isDone;
+    }
+
+    private static long counter(final Cluster cluster, final int typeId)
+    {
+        final CountersReader counters = cluster.aeron().countersReader();
+        final int counterId = ClusterCounters.find(counters, typeId, cluster.context().clusterId());
+        return CountersReader.NULL_COUNTER_ID == counterId ? UNKNOWN : counters.getCounterValue(counterId);
+    }
+}
