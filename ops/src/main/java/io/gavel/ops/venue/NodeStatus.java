@@ -166,4 +166,10 @@ public record NodeStatus(JsonNode document)
     {
         return document.path(field).asLong(-1);
     }
+
+    /** Whether a power cut or a rebuild may have taken entries from its log, and it has not caught up since. */
+    public boolean isLogInDoubt()
+    {
+        return document.path("logInDoubt").asBoolean();
+    }
 }

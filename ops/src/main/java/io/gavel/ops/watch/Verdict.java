@@ -91,11 +91,24 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         {
             return Stream.of(critical("The venue has lost its quorum and does not trade.", count,
                 "Start " + dead(sample) + ", or mend the network. Delete and restore nothing: " +
-                "every answered command is safe."));
+                "the venue then goes on by itself."));
+        }
+        if (sample.leader().isEmpty() && reachable(sample).anyMatch(node -> node.status().isLogInDoubt()))
+        {
+            return Stream.of(powerCut(sample, count));
         }
         return sample.leader().isPresent() ? Stream.empty() :
             Stream.of(critical("No node leads, so the venue does not trade.", count,
                 "Give the election a few seconds. If it goes on, check the network between the nodes and their load."));
+    }
+
+    private static Verdict powerCut(final Sample sample, final String count)
+    {
+        final boolean areAllThere = reachable(sample).count() == sample.nodes().size();
+        return critical("No node leads after a power cut or a rebuild, which may have lost the newest commands.", count,
+            areAllThere ? "Give the election a few seconds. If it goes on, check the network between the nodes." :
+            "Start " + dead(sample) + " now. After gavel.power.cut.wait the others begin a new epoch, " +
+            "without what only the absent have.");
     }
 
     private static Stream<Verdict> deadNodes(final Sample sample)

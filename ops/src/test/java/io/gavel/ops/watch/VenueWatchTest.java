@@ -91,6 +91,17 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldSayWhomTheNodesWaitForAfterAPowerCut()
+    {
+        nodes[0].put("role", "CANDIDATE").put("logInDoubt", true);
+        nodes[1].put("role", "CANDIDATE");
+        nodes[2] = null;
+        assertTrue(assertVerdict(0, Level.CRITICAL,
+            "No node leads after a power cut or a rebuild, which may have lost the newest commands.")
+            .nextStep().startsWith("Start node 2 now."));
+    }
+
+    @Test
     void shouldTellAnElectionFromALeaderThatWasLeftBehind()
     {
         nodes[0].put("role", "CANDIDATE");
