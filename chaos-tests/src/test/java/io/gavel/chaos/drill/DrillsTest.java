@@ -58,6 +58,12 @@ class DrillsTest
     }
 
     @TestFactory
+    Stream<DynamicTest> shouldComeBackFromPowerCuts()
+    {
+        return tests(Set.of("power-cut"));
+    }
+
+    @TestFactory
     @Tag("long")
     Stream<DynamicTest> shouldSnapshotAndBackUpUnderLoad()
     {
