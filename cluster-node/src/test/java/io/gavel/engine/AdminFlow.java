@@ -96,7 +96,7 @@ final class AdminFlow
         if (dice < 960)
         {
             final long match = 0 == dice(20) ? flow.random.nextLong() :
-                Math.max(1, flow.exchange.venue().matchId() - dice(40));
+                flow.exchange.venue().lineage().trades().id(Math.max(1, flow.exchange.venue().matchId() - dice(40)));
             return 0 == dice(2) ? admin.bustTrade(seq, match) :
                 admin.correctTrade(seq, match, 1 + dice(6), 0 == dice(20) ? flow.random.nextLong() : 95 + dice(10));
         }
@@ -152,7 +152,7 @@ final class AdminFlow
     private int limit(final long seq, final Scope scope, final long owner)
     {
         final LimitType type = LimitType.values()[dice(LimitType.values().length)];
-        final int instrument = 0 == dice(2) ? 0 : dice(RandomFlow.INSTRUMENTS + 2);
+        final int instrument = 0 == dice(2) ? 0 : flow.instrumentId(dice(RandomFlow.INSTRUMENTS + 2));
         final long value = 0 == dice(30) ? flow.random.nextLong() : switch (type)
         {
             case MAX_ORDER_LOTS -> 15 + dice(30);
@@ -175,7 +175,7 @@ final class AdminFlow
 
     private int market(final long seq)
     {
-        final int instrument = dice(RandomFlow.INSTRUMENTS + 1 + (0 == dice(20) ? 3 : 0));
+        final int instrument = flow.instrumentId(dice(RandomFlow.INSTRUMENTS + 1 + (0 == dice(20) ? 3 : 0)));
         return switch (dice(12))
         {
             case 0, 1 -> admin.setPhase(seq, dice(4) - 1, TradingPhase.get((short)(1 + dice(8))));
@@ -249,7 +249,7 @@ final class AdminFlow
     private void heal()
     {
         final var venue = flow.exchange.venue();
-        final int instrument = 1 + dice(RandomFlow.INSTRUMENTS);
+        final int instrument = flow.instrumentId(1 + dice(RandomFlow.INSTRUMENTS));
         final int account = 1 + dice(9);
         final int trader = 1 + dice(4);
         final int group = dice(2);

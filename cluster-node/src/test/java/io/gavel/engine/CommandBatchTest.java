@@ -183,9 +183,9 @@ class CommandBatchTest
         }
 
         @Override
-        public void onNewTerm(final long nowNs, final int behaviourVersionMax)
+        public void onNewTerm(final long nowNs, final int behaviourVersionMax, final int restores)
         {
-            both((exchange) -> exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax));
+            both((exchange) -> exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax, restores));
         }
     }
 }

@@ -37,8 +37,8 @@ class DirectInput implements RandomFlow.Input
     }
 
     @Override
-    public void onNewTerm(final long nowNs, final int behaviourVersionMax)
+    public void onNewTerm(final long nowNs, final int behaviourVersionMax, final int restores)
     {
-        exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax);
+        exchange.onNewLeadershipTerm(nowNs, behaviourVersionMax, restores);
     }
 }

@@ -80,7 +80,8 @@ final class GoldenListings
         return command;
     }
 
-    private static <E extends MessageEncoderFlyweight> E begin(final CommandEncoder to, final E message)
+    /** Begins a message whose fields are all zero. */
+    static <E extends MessageEncoderFlyweight> E begin(final CommandEncoder to, final E message)
     {
         to.buffer.setMemory(0, ZEROED_BYTES, (byte)0);
         new MessageHeaderEncoder().wrap(to.buffer, 0).blockLength(message.sbeBlockLength())

@@ -149,8 +149,9 @@ final class OpenOrderChecks
         final TradingState trading = instrument.trading();
         assertEquals(market.book(instrument.instrumentId()).phase, trading.phase(), "the phase is public");
         final TradingPhase group = venue.markets().group(trading.groupId).phase();
-        assertEquals(TradingPhase.POST_CLOSE == group || TradingPhase.CLOSED == group, trading.isDayOver,
-            "the day of an instrument is over where its group has closed");
+        assertEquals(trading.isDelisted || TradingPhase.POST_CLOSE == group || TradingPhase.CLOSED == group,
+            trading.isDayOver, "the day of an instrument is over where it is delisted, or its group has closed");
+        assertTrue(!trading.isDelisted || TradingPhase.CLOSED == trading.phase(), "what is delisted stays closed");
         if (TradingPhase.CONTINUOUS == trading.phase())
         {
             assertTrue(!instrument.book().isCrossed(), "a book is not crossed in continuous trading");
@@ -299,6 +300,7 @@ final class OpenOrderChecks
             throw new AssertionError("order " + venue.pool().orderId(slot) + " of account " + account +
                 " is open, which may not trade");
         }
+        assertTrue(!instrument.trading().isDelisted, "what is delisted has no orders");
         final TimeInForce tif = orders.timeInForce(slot);
         assertTrue(TimeInForce.IOC != tif || Orders.PLACE_STOPS == orders.place(slot));
         assertTrue(TimeInForce.FOK != tif || Orders.PLACE_STOPS == orders.place(slot));

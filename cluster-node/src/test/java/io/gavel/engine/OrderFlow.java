@@ -69,7 +69,7 @@ final class OrderFlow
     /** A plain order with a client sequence of the caller's. */
     int limit(final int trader, final long seq)
     {
-        return encoder.newOrder(seq, account(trader), ++nextClOrdId[trader], 1 + dice(RandomFlow.INSTRUMENTS),
+        return encoder.newOrder(seq, account(trader), ++nextClOrdId[trader], instrument(),
             side(), 1 + dice(20), price(), TimeInForce.DAY);
     }
 
@@ -78,7 +78,7 @@ final class OrderFlow
         final OrderSpec order = new OrderSpec();
         order.clOrdId = NumberedIds.of(0 == dice(40) ? someClOrdId(trader) : ++nextClOrdId[trader]);
         order.account = 0 == dice(60) ? dice(12) : account(trader);
-        order.instrument = 0 == dice(100) ? dice(8) - 1 : 1 + dice(RandomFlow.INSTRUMENTS);
+        order.instrument = 0 == dice(100) ? dice(8) - 1 : instrument();
         order.side = side();
         order.lots = lots();
         final TradingPhase phase = phase(order.instrument);
@@ -263,6 +263,11 @@ final class OrderFlow
     private long account(final int trader)
     {
         return RandomFlow.OPERATOR == trader ? RandomFlow.FEE_ACCOUNT : trader * 2L - dice(2);
+    }
+
+    private int instrument()
+    {
+        return flow.instrumentId(1 + dice(RandomFlow.INSTRUMENTS));
     }
 
     private Side side()

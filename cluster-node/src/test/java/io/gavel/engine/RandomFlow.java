@@ -28,7 +28,7 @@ final class RandomFlow
 
         void onTimer(long timerId, long nowNs);
 
-        void onNewTerm(long nowNs, int behaviourVersionMax);
+        void onNewTerm(long nowNs, int behaviourVersionMax, int restores);
     }
 
     static final int OPERATOR = 0;
@@ -46,9 +46,9 @@ final class RandomFlow
     final SplittableRandom random;
     final Exchange exchange;
     final CommandEncoder encoder = new CommandEncoder();
-    private final Input input;
+    final Input input;
+    final OrderFlow orders = new OrderFlow(this);
     private final RecordedOutput output;
-    private final OrderFlow orders = new OrderFlow(this);
     private final AdminFlow admin = new AdminFlow(this);
     private final long[][] sessions = new long[PARTICIPANTS][CONNECTIONS];
     private long nextSession = 1;
@@ -99,7 +99,7 @@ final class RandomFlow
     /** From here on, commands have deadlines and the other conditions of behaviour 3. */
     void activateConditions()
     {
-        input.onNewTerm(nowNs, Conditions.BEHAVIOUR);
+        input.onNewTerm(nowNs, Conditions.BEHAVIOUR, 0);
         for (int version = Behaviour.SECOND; version <= Conditions.BEHAVIOUR; version++)
         {
             send(OPERATOR, new AdminEncoder(encoder).activateBehaviour(seq(OPERATOR), version, version));
@@ -110,7 +110,7 @@ final class RandomFlow
     /** Activates the rules up to a version. */
     void activate(final int newest)
     {
-        input.onNewTerm(nowNs, newest);
+        input.onNewTerm(nowNs, newest, 0);
         for (int version = exchange.venue().behaviour().version() + 1; version <= newest; version++)
         {
             send(OPERATOR, new AdminEncoder(encoder).activateBehaviour(seq(OPERATOR), version, version));
@@ -281,7 +281,7 @@ final class RandomFlow
         else if (dice < 983)
         {
             nowNs -= random.nextInt(2_000_000);
-            input.onNewTerm(nowNs, random.nextInt(BehaviourTest.NEXT + 1));
+            input.onNewTerm(nowNs, random.nextInt(BehaviourTest.NEXT + 1), 0);
         }
         else if (dice < 985)
         {
@@ -367,6 +367,13 @@ final class RandomFlow
         return null == session || session.connectionId() < 0 ? 1 :
             exchange.venue().participants().get(participant).connection(session.connectionId()).outcomes()
                 .last() + 1;
+    }
+
+    /** The newest instrument under the symbol of another. Any other number stays as it is. */
+    int instrumentId(final int id)
+    {
+        final var instruments = exchange.venue().instruments();
+        return null == instruments.get(id) ? id : instruments.newestId(id);
     }
 
     long nowNs()

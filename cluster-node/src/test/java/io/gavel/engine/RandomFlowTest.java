@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.ConnectionTimedOutDecoder;
+import io.gavel.schema.DayRolledDecoder;
 import io.gavel.schema.EntitlementDecoder;
+import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
@@ -20,9 +23,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -32,12 +40,17 @@ class RandomFlowTest
 {
     private static final int SEEDS = Integer.getInteger("flow.seeds", 120);
     private static final int STEPS = Integer.getInteger("flow.steps", 5_000);
+    // A wide flow takes longer, and needs several seeds to meet its rarest command.
+    private static final int WIDE_SEEDS = Math.max(12, SEEDS / 10);
+    // Once is not enough, as a damaged message may by chance be a valid one of another kind.
+    private static final int ACCEPTED_MIN = 5;
+    private static final int STEPS_PER_RESTART = 500;
     private static final int THREADS = 2;
     private static final int FAILURES_MAX = 5;
     private static final int TRACED = Integer.getInteger("flow.traced", 50);
 
     /** One input of the log. */
-    private record Entry(int kind, long sessionId, byte[] bytes, long number, long nowNs)
+    private record Entry(int kind, long sessionId, byte[] bytes, long number, int restores, long nowNs)
     {
         void apply(final Exchange exchange)
         {
@@ -47,7 +60,7 @@ class RandomFlowTest
                 case 1 -> exchange.onSessionClosed(sessionId, nowNs);
                 case 2 -> exchange.onMessage(sessionId, new UnsafeBuffer(bytes), 0, bytes.length, nowNs);
                 case 3 -> exchange.onTimer(number, nowNs);
-                default -> exchange.onNewLeadershipTerm(nowNs, (int)number);
+                default -> exchange.onNewLeadershipTerm(nowNs, (int)number, restores);
             }
         }
     }
@@ -68,13 +81,13 @@ class RandomFlowTest
         @Override
         public void onOpen(final long sessionId, final int participantId, final long nowNs)
         {
-            add(new Entry(0, sessionId, null, participantId, nowNs));
+            add(new Entry(0, sessionId, null, participantId, 0, nowNs));
         }
 
         @Override
         public void onClose(final long sessionId, final long nowNs)
         {
-            add(new Entry(1, sessionId, null, 0, nowNs));
+            add(new Entry(1, sessionId, null, 0, 0, nowNs));
         }
 
         @Override
@@ -82,19 +95,19 @@ class RandomFlowTest
         {
             final byte[] bytes = new byte[length];
             buffer.getBytes(0, bytes);
-            add(new Entry(2, sessionId, bytes, 0, nowNs));
+            add(new Entry(2, sessionId, bytes, 0, 0, nowNs));
         }
 
         @Override
         public void onTimer(final long timerId, final long nowNs)
         {
-            add(new Entry(3, 0, null, timerId, nowNs));
+            add(new Entry(3, 0, null, timerId, 0, nowNs));
         }
 
         @Override
-        public void onNewTerm(final long nowNs, final int behaviourVersionMax)
+        public void onNewTerm(final long nowNs, final int behaviourVersionMax, final int restores)
         {
-            add(new Entry(4, 0, null, behaviourVersionMax, nowNs));
+            add(new Entry(4, 0, null, behaviourVersionMax, restores, nowNs));
         }
 
         private void add(final Entry entry)
@@ -120,6 +133,8 @@ class RandomFlowTest
         private final AtomicLong activated = new AtomicLong();
         private final AtomicLong lockedOut = new AtomicLong();
         private final AtomicLong entitled = new AtomicLong();
+        private final AtomicLong restored = new AtomicLong();
+        private final AtomicLong rolled = new AtomicLong();
 
         private void add(final VenueChecks checks)
         {
@@ -134,6 +149,8 @@ class RandomFlowTest
             transferred.addAndGet(checks.count(TransferredDecoder.TEMPLATE_ID));
             timedOut.addAndGet(checks.count(ConnectionTimedOutDecoder.TEMPLATE_ID));
             activated.addAndGet(checks.count(BehaviourActivatedDecoder.TEMPLATE_ID));
+            restored.addAndGet(checks.count(EpochBeganDecoder.TEMPLATE_ID));
+            rolled.addAndGet(checks.count(DayRolledDecoder.TEMPLATE_ID));
             entitled.addAndGet(
                 Math.min(checks.count(EntitlementDecoder.TEMPLATE_ID), checks.count(AssetRenamedDecoder.TEMPLATE_ID)));
             lockedOut.addAndGet(Math.min(
@@ -146,7 +163,8 @@ class RandomFlowTest
             return "accepted " + accepted + ", traded " + traded + ", uncrossed " + uncrossed + ", triggered " +
                 triggered + ", restated " + restated + ", expired " + expired + ", busted " + busted +
                 ", transferred " + transferred + ", timed out " + timedOut + ", activated " + activated +
-                ", locked out " + lockedOut + ", entitled and renamed " + entitled;
+                ", locked out " + lockedOut + ", entitled and renamed " + entitled + ", restored " + restored +
+                ", rolled " + rolled;
         }
     }
 
@@ -154,28 +172,8 @@ class RandomFlowTest
     void shouldKeepEveryInvariantAndReplayToTheSameStateAndEvents() throws Exception
     {
         final Long only = Long.getLong("flow.seed");
-        final long from = null == only ? Long.getLong("flow.from", 1) : only;
-        final long to = null == only ? from + SEEDS - 1 : only;
         final Activity activity = new Activity();
-        final AtomicLong next = new AtomicLong(from);
-        final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-        final List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < THREADS; i++)
-        {
-            threads.add(new Thread(() -> flows(next, to, activity, failures)));
-            threads.get(i).start();
-        }
-        for (final Thread thread : threads)
-        {
-            thread.join();
-        }
-        if (!failures.isEmpty())
-        {
-            final AssertionError first = new AssertionError("flows fail", failures.remove());
-            failures.forEach(first::addSuppressed);
-            throw first;
-        }
-        final long flows = to - from + 1;
+        final long flows = run(SEEDS, RandomFlowTest::flow, activity);
         assertTrue(activity.accepted.get() > flows * STEPS / 8, activity::toString);
         assertTrue(activity.traded.get() > flows * STEPS / 8, activity::toString);
         assertTrue(activity.uncrossed.get() > flows * STEPS / 1_000, activity::toString);
@@ -190,15 +188,61 @@ class RandomFlowTest
         assertTrue(null != only || activity.entitled.get() > flows / 10, activity::toString);
     }
 
-    private static void flows(
-        final AtomicLong next, final long to, final Activity activity, final Queue<Throwable> failures)
+    @Test
+    void shouldKeepEveryInvariantOverRestartsWhenEveryCommandOfTheSchemaIsMixed() throws Exception
+    {
+        final Map<String, Long> accepted = new ConcurrentSkipListMap<>();
+        final Activity activity = new Activity();
+        final long flows = run(WIDE_SEEDS, (seed) -> wideFlow(seed, accepted), activity);
+
+        assertTrue(activity.traded.get() > flows * STEPS / 12, activity::toString);
+        if (null == Long.getLong("flow.seed"))
+        {
+            final Map<String, Long> missing = new TreeMap<>(accepted);
+            missing.values().removeIf((count) -> count >= ACCEPTED_MIN);
+            assertEquals(Map.of(), missing, "messages that the mix has too seldom: add them to WideFlow");
+            assertTrue(activity.busted.get() > flows && activity.entitled.get() > flows / 2, activity::toString);
+            assertTrue(activity.restored.get() > flows && activity.rolled.get() > flows / 2, activity::toString);
+        }
+    }
+
+    // Gives the number of flows that ran.
+    private static long run(final int seeds, final LongFunction<VenueChecks> flow, final Activity activity)
+        throws InterruptedException
+    {
+        final Long only = Long.getLong("flow.seed");
+        final long from = null == only ? Long.getLong("flow.from", 1) : only;
+        final long to = null == only ? from + seeds - 1 : only;
+        final AtomicLong next = new AtomicLong(from);
+        final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        final List<Thread> threads = new ArrayList<>();
+        for (int i = 0; i < THREADS; i++)
+        {
+            threads.add(new Thread(() -> flows(flow, next, to, activity, failures)));
+            threads.get(i).start();
+        }
+        for (final Thread thread : threads)
+        {
+            thread.join();
+        }
+        if (!failures.isEmpty())
+        {
+            final AssertionError first = new AssertionError("flows fail", failures.remove());
+            failures.forEach(first::addSuppressed);
+            throw first;
+        }
+        return to - from + 1;
+    }
+
+    private static void flows(final LongFunction<VenueChecks> flow, final AtomicLong next, final long to,
+        final Activity activity, final Queue<Throwable> failures)
     {
         long seed = next.getAndIncrement();
         for (; seed <= to && failures.size() < FAILURES_MAX; seed = next.getAndIncrement())
         {
             try
             {
-                activity.add(flow(seed));
+                activity.add(flow.apply(seed));
             }
             catch (final RuntimeException | AssertionError e)
             {
@@ -212,13 +256,7 @@ class RandomFlowTest
         final RecordedOutput output = new RecordedOutput();
         final Exchange exchange = new Exchange(output, Behaviour.SIXTH);
         final VenueChecks checks = new VenueChecks(exchange);
-        final Deque<String> last = new ArrayDeque<>();
-        output.consumer = null == Long.getLong("flow.seed") ? checks::onEvent :
-            (templateId, buffer, offset, length, eventSeq) ->
-            {
-                trace(last, new MessageText().event(buffer, offset));
-                checks.onEvent(templateId, buffer, offset, length, eventSeq);
-            };
+        final Deque<String> last = watch(output, checks);
         final Log log = new Log(exchange, checks);
         final RandomFlow flow = new RandomFlow(seed, log, exchange, output);
         flow.setUp();
@@ -242,7 +280,7 @@ class RandomFlowTest
             {
                 flow.activateCapacity();
             }
-            step(flow, i, last);
+            step(flow::step, i, last);
             if (0 == i % 500)
             {
                 checks.checkBooks();
@@ -283,6 +321,78 @@ class RandomFlowTest
         return checks;
     }
 
+    // One engine never stops. Another starts again and again from its own snapshot, and must do the same.
+    private static VenueChecks wideFlow(final long seed, final Map<String, Long> accepted)
+    {
+        final RecordedOutput output = new RecordedOutput();
+        final Exchange exchange = new Exchange(output, NodeBuild.newestBehaviour());
+        final VenueChecks checks = new VenueChecks(exchange);
+        final Deque<String> last = watch(output, checks);
+        final Log log = new Log(exchange, checks);
+        final RandomFlow flow = new RandomFlow(seed, log, exchange, output);
+        final WideFlow wide = new WideFlow(flow);
+        wide.setUp();
+        final SplittableRandom restarts = new SplittableRandom(seed);
+        RecordedOutput restartedOutput = new RecordedOutput();
+        Exchange restarted = new Exchange(restartedOutput, NodeBuild.newestBehaviour());
+        int applied = 0;
+        for (int i = 1; i <= STEPS; i++)
+        {
+            step(wide::step, i, last);
+            if (STEPS == i || 0 == restarts.nextInt(STEPS_PER_RESTART))
+            {
+                checks.checkBooks();
+                while (applied < log.entries.size())
+                {
+                    log.entries.get(applied++).apply(restarted);
+                }
+                compare(exchange, output, restarted, restartedOutput, 0, 0);
+                output.events.reset();
+                output.sessionMessages.reset();
+                restartedOutput = new RecordedOutput();
+                restarted = RecordedOutput.restore(RecordedOutput.snapshot(restarted), restartedOutput);
+                restartedOutput.lastEventSeq = restarted.eventSeq();
+            }
+        }
+        countAccepted(log, exchange, accepted);
+        flow.end();
+        checks.checkEmpty();
+        return checks;
+    }
+
+    // A third engine executes the whole log.
+    private static void countAccepted(final Log log, final Exchange expected, final Map<String, Long> accepted)
+    {
+        final SchemaCoverage coverage = new SchemaCoverage();
+        final Exchange exchange = new Exchange(coverage, NodeBuild.newestBehaviour());
+        for (final Entry entry : log.entries)
+        {
+            if (null == entry.bytes)
+            {
+                entry.apply(exchange);
+            }
+            else
+            {
+                coverage.onMessage(exchange, entry.sessionId, new UnsafeBuffer(entry.bytes), entry.nowNs);
+            }
+        }
+        assertEquals(expected.stateHash(), exchange.stateHash());
+        coverage.accepted().forEach((name, count) -> accepted.merge(name, count, Long::sum));
+    }
+
+    // Hands each event to the checks, and gives the last ones as text.
+    private static Deque<String> watch(final RecordedOutput output, final VenueChecks checks)
+    {
+        final Deque<String> last = new ArrayDeque<>();
+        output.consumer = null == Long.getLong("flow.seed") ? checks::onEvent :
+            (templateId, buffer, offset, length, eventSeq) ->
+            {
+                trace(last, new MessageText().event(buffer, offset));
+                checks.onEvent(templateId, buffer, offset, length, eventSeq);
+            };
+        return last;
+    }
+
     // What happened last, where a seed is run alone.
     private static void trace(final Deque<String> last, final String event)
     {
@@ -293,11 +403,11 @@ class RandomFlowTest
         }
     }
 
-    private static void step(final RandomFlow flow, final int step, final Deque<String> last)
+    private static void step(final Runnable flow, final int step, final Deque<String> last)
     {
         try
         {
-            flow.step();
+            flow.run();
         }
         catch (final RuntimeException | AssertionError e)
         {

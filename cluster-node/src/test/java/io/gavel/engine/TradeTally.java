@@ -8,16 +8,25 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.risk.Exposures;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.LongUnaryOperator;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /** Trades as events tell them, and what they add up to today. */
 final class TradeTally
 {
     private final Venue venue;
     private final List<Trade> trades = new ArrayList<>();
+    private final Long2ObjectHashMap<Trade> byMatchId = new Long2ObjectHashMap<>();
+    // By instrument: the trades up to this number are of an earlier day for its limits.
+    private final Int2IntHashMap uncounted = new Int2IntHashMap(0);
     private int told;
     private int today = 1;
     private long[] accountLots = new long[256];
@@ -30,6 +39,7 @@ final class TradeTally
     /** One trade. */
     private static final class Trade
     {
+        private final int number;
         private final int instrumentId;
         private long priceTicks;
         private long lots;
@@ -39,8 +49,9 @@ final class TradeTally
         private int sellAccount;
         private boolean isBusted;
 
-        private Trade(final int instrumentId, final long priceTicks, final long lots)
+        private Trade(final int number, final int instrumentId, final long priceTicks, final long lots)
         {
+            this.number = number;
             this.instrumentId = instrumentId;
             this.priceTicks = priceTicks;
             this.lots = lots;
@@ -59,15 +70,17 @@ final class TradeTally
 
     void onTrade(final long matchId, final int instrumentId, final long priceTicks, final long lots)
     {
-        trades.add(new Trade(instrumentId, priceTicks, lots));
-        assertEquals(trades.size(), matchId, "trades are numbered without holes");
+        final Trade trade = new Trade(trades.size() + 1, instrumentId, priceTicks, lots);
+        trades.add(trade);
+        assertTrue(null == byMatchId.put(matchId, trade), "a match id is used once");
+        assertEquals(venue.lineage().trades().id(trade.number), matchId, "trades are numbered without holes");
     }
 
     /** An execution, after the public event of its trade. */
     void onExecution(final ExecutionReportDecoder report)
     {
-        assertEquals(trades.size(), report.matchId(), "the newest trade is told to its two sides");
         final Trade trade = trades.get(trades.size() - 1);
+        assertTrue(trade == byMatchId.get(report.matchId()), "the newest trade is told to its two sides");
         assertEquals(trade.lots, report.lastQtyLots(), "both sides trade the same quantity");
         assertEquals(trade.priceTicks, report.lastPxTicks(), "at the same price");
         assertEquals(trade.instrumentId, report.instrumentId());
@@ -85,7 +98,7 @@ final class TradeTally
         {
             complete(trade);
         }
-        final var kept = venue.trades().peek(report.matchId());
+        final var kept = venue.trades().peek(trade.number);
         assertEquals(kept.feeMinor(report.side()), report.feeMinor());
         assertEquals(FeeSchedule.feeMinor(minor(trade), kept.rate(report.side())), report.feeMinor());
         assertEquals(kept.orderId(report.side()), report.orderId());
@@ -93,12 +106,13 @@ final class TradeTally
 
     private void complete(final Trade trade)
     {
+        followDays();
         told++;
         final var kept = venue.trades().peek(trades.size());
         trade.day = kept.day();
         assertEquals(trade.buyAccount, kept.accountId(Side.BUY));
         assertEquals(trade.sellAccount, kept.accountId(Side.SELL));
-        if (trade.day == today)
+        if (isOfToday(trade))
         {
             count(trade, trade.lots, minor(trade));
         }
@@ -117,28 +131,51 @@ final class TradeTally
     /** What has traded today counts in the shares after a split, rounded up. */
     void onAdjusted(final InstrumentAdjustedDecoder event)
     {
-        adjust(venue.accountExposures(), accountLots, event);
-        adjust(venue.participantExposures(), participantLots, event);
+        carryOver(event.instrumentId(), event.instrumentId(), event.newShares(), event.oldShares());
     }
 
-    private static void adjust(final Exposures exposures, final long[] lots, final InstrumentAdjustedDecoder event)
+    /** What has traded today counts in the lots of a successor too, rounded up. */
+    void onDelisted(final InstrumentDelistedDecoder event)
+    {
+        if (0 != event.successorId())
+        {
+            final long oldLotSize = venue.instruments().get(event.instrumentId()).lotSize();
+            carryOver(event.instrumentId(), event.successorId(), oldLotSize, event.lotSize());
+        }
+    }
+
+    private void carryOver(final int fromId, final int toId, final long times, final long dividedBy)
+    {
+        followDays();
+        final LongUnaryOperator convert = (lots) -> BigDecimal.valueOf(lots).multiply(BigDecimal.valueOf(times))
+            .divide(BigDecimal.valueOf(dividedBy), 0, RoundingMode.UP).longValueExact();
+        carryOver(venue.accountExposures(), accountLots, accountMinor, fromId, toId, convert);
+        carryOver(venue.participantExposures(), participantLots, participantMinor, fromId, toId, convert);
+    }
+
+    private static void carryOver(final Exposures exposures, final long[] lots, final long[] minor, final int fromId,
+        final int toId, final LongUnaryOperator convert)
     {
         for (int row = 0; row < exposures.rowCount(); row++)
         {
-            if (exposures.item(row) == event.instrumentId())
+            if (exposures.item(row) == fromId && 0 != (lots[row] | minor[row]))
             {
-                lots[row] = (lots[row] * event.newShares() + event.oldShares() - 1) / event.oldShares();
+                final int toRow = exposures.find(exposures.owner(row), toId);
+                assertTrue(Exposures.NIL != toRow, "what has traded today still counts");
+                lots[toRow] = convert.applyAsLong(lots[row]);
+                minor[toRow] = minor[row];
             }
         }
     }
 
     void onBusted(final long matchId)
     {
-        final Trade trade = trades.get((int)matchId - 1);
+        followDays();
+        final Trade trade = byMatchId.get(matchId);
         assertTrue(!trade.isBusted, "a trade is busted once");
         trade.isBusted = true;
         busted++;
-        if (trade.day == today)
+        if (isOfToday(trade))
         {
             count(trade, -trade.lots, -minor(trade));
         }
@@ -146,14 +183,15 @@ final class TradeTally
 
     void onCorrected(final long matchId, final long priceTicks, final long lots)
     {
-        final Trade trade = trades.get((int)matchId - 1);
+        followDays();
+        final Trade trade = byMatchId.get(matchId);
         assertTrue(!trade.isBusted && lots <= trade.lots, "a trade that stands is corrected");
         corrected++;
         final long lotsBefore = trade.lots;
         final long minorBefore = minor(trade);
         trade.priceTicks = priceTicks;
         trade.lots = lots;
-        if (trade.day == today)
+        if (isOfToday(trade))
         {
             count(trade, lots - lotsBefore, minor(trade) - minorBefore);
         }
@@ -180,10 +218,7 @@ final class TradeTally
     {
         assertEquals(trades.size(), venue.matchId(), "each trade is public");
         assertEquals(trades.size(), told, "each trade has two executions");
-        if (today != venue.day())
-        {
-            beginDay(venue.day());
-        }
+        followDays();
         for (int row = 0; row < venue.accountExposures().rowCount(); row++)
         {
             if (accountLots[row] != venue.accountExposures().dayTradedLots(row) ||
@@ -207,18 +242,46 @@ final class TradeTally
         }
     }
 
-    private void beginDay(final int day)
+    private boolean isOfToday(final Trade trade)
     {
-        today = day;
-        Arrays.fill(accountLots, 0);
-        Arrays.fill(accountMinor, 0);
-        Arrays.fill(participantLots, 0);
-        Arrays.fill(participantMinor, 0);
-        for (int i = trades.size() - 1; i >= 0 && trades.get(i).day == day; i--)
+        return trade.day == today && trade.number > uncounted.get(trade.instrumentId);
+    }
+
+    // The state is ahead of the events, so a day begins here only when all trades before it have been told.
+    private void followDays()
+    {
+        if (today != venue.day() && (told == venue.matchId() || venue.trades().peek(told + 1L).day() == venue.day()))
         {
-            if (!trades.get(i).isBusted)
+            today = venue.day();
+            forget((instrumentId) -> true);
+        }
+        for (int id = 1; id <= venue.instruments().count(); id++)
+        {
+            final int due = id;
+            final int before = (int)venue.instruments().get(id).trading().uncountedTrades;
+            if (before != uncounted.get(id) && before <= told)
             {
-                count(trades.get(i), trades.get(i).lots, minor(trades.get(i)));
+                uncounted.put(id, before);
+                forget((instrumentId) -> instrumentId == due);
+            }
+        }
+    }
+
+    private void forget(final IntPredicate isDue)
+    {
+        forget(venue.accountExposures(), accountLots, accountMinor, isDue);
+        forget(venue.participantExposures(), participantLots, participantMinor, isDue);
+    }
+
+    private static void forget(
+        final Exposures exposures, final long[] lots, final long[] minor, final IntPredicate isDue)
+    {
+        for (int row = 0; row < exposures.rowCount(); row++)
+        {
+            if (isDue.test(exposures.item(row)))
+            {
+                lots[row] = 0;
+                minor[row] = 0;
             }
         }
     }

@@ -15,6 +15,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
 import io.gavel.schema.InstrumentAdjustedDecoder;
+import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.OrderExecutedDecoder;
@@ -178,6 +179,11 @@ public final class VenueChecks
             case InstrumentAdjustedDecoder.TEMPLATE_ID ->
             {
                 trades.onAdjusted(new InstrumentAdjustedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                isMoved = true;
+            }
+            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+            {
+                trades.onDelisted(new InstrumentDelistedDecoder().wrapAndApplyHeader(buffer, offset, header));
                 isMoved = true;
             }
             case TradeBustedDecoder.TEMPLATE_ID ->

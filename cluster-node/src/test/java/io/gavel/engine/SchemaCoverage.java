@@ -1,0 +1,140 @@
+package io.gavel.engine;
+
+import io.gavel.engine.capacity.NodeNotice;
+import io.gavel.engine.session.CommandBatch;
+import io.gavel.schema.BracketDecoder;
+import io.gavel.schema.CommandBatchDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.NewOrderSingleDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ResumeAckDecoder;
+import io.gavel.schema.ResumeDecoder;
+import io.gavel.venue.SchemaVersion;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.agrona.DirectBuffer;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
+/** Counts how often an exchange accepted each message that the schemas let into the log. */
+final class SchemaCoverage implements EngineOutput
+{
+    private static final int ORDER_ENTRY = NewOrderSingleDecoder.SCHEMA_ID;
+    private static final int ADMIN = CommandBatchDecoder.SCHEMA_ID;
+    // In the schema of order entry, the ids from here on are answers.
+    private static final int ANSWERS_FROM = 50;
+    private static final Map<Template, String> NAMES = readNames("order-entry.xml", "admin.xml");
+
+    private final Map<String, Long> accepted = new TreeMap<>();
+    private final MessageHeaderDecoder input = new MessageHeaderDecoder();
+    private final MessageHeaderDecoder answer = new MessageHeaderDecoder();
+    private int executed;
+
+    private record Template(int schemaId, int id)
+    {
+    }
+
+    SchemaCoverage()
+    {
+        NAMES.forEach((template, name) ->
+        {
+            if (ADMIN == template.schemaId || template.id < ANSWERS_FROM)
+            {
+                accepted.put(name, 0L);
+            }
+        });
+    }
+
+    /** By name, with 0 for what was never accepted. */
+    Map<String, Long> accepted()
+    {
+        return accepted;
+    }
+
+    /** Gives a message to an exchange whose output this is. */
+    void onMessage(final Exchange exchange, final long sessionId, final DirectBuffer message, final long nowNs)
+    {
+        input.wrap(message, 0);
+        executed = 0;
+        final long leaderMaxBytes = exchange.venue().capacity().leaderMaxBytes();
+        exchange.onMessage(sessionId, message, 0, message.capacity(), nowNs);
+        if (NodeNotice.isNotice(message, 0, message.capacity()))
+        {
+            countIf(leaderMaxBytes != exchange.venue().capacity().leaderMaxBytes(), ADMIN, input.templateId());
+        }
+        else if (CommandBatch.isBatch(message, 0, message.capacity()))
+        {
+            countIf(executed > 1, ADMIN, input.templateId());
+        }
+        else if (executed > 0 && ORDER_ENTRY == input.schemaId() &&
+            NewOrderSingleDecoder.TEMPLATE_ID == input.templateId())
+        {
+            countIf(input.blockLength() > SchemaVersion.of(input.version()).bracketOffset(),
+                ORDER_ENTRY, BracketDecoder.TEMPLATE_ID);
+        }
+    }
+
+    @Override
+    public void onCommandResult(final boolean isAdmin, final int templateId, final RejectReason reason)
+    {
+        executed += RejectReason.NONE == reason ? 1 : 0;
+        countIf(RejectReason.NONE == reason, isAdmin ? ADMIN : ORDER_ENTRY, templateId);
+    }
+
+    @Override
+    public void onSessionMessage(final long sessionId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        answer.wrap(buffer, offset);
+        final String name = NAMES.getOrDefault(new Template(answer.schemaId(), answer.templateId()), "");
+        if (name.endsWith("Reply"))
+        {
+            countIf(true, ORDER_ENTRY, input.templateId());
+        }
+        else if ("ResumeAck".equals(name))
+        {
+            final RejectReason reason = new ResumeAckDecoder().wrapAndApplyHeader(buffer, offset, answer).reason();
+            countIf(RejectReason.NONE == reason, ORDER_ENTRY, ResumeDecoder.TEMPLATE_ID);
+        }
+    }
+
+    private void countIf(final boolean isAccepted, final int schemaId, final int templateId)
+    {
+        if (isAccepted)
+        {
+            accepted.merge(NAMES.get(new Template(schemaId, templateId)), 1L, Long::sum);
+        }
+    }
+
+    private static Map<Template, String> readNames(final String... schemas)
+    {
+        final Map<Template, String> names = new HashMap<>();
+        for (final String file : schemas)
+        {
+            final Element schema = parse(file);
+            final int schemaId = Integer.parseInt(schema.getAttribute("id"));
+            final NodeList messages = schema.getElementsByTagName("sbe:message");
+            for (int i = 0; i < messages.getLength(); i++)
+            {
+                final Element message = (Element)messages.item(i);
+                names.put(
+                    new Template(schemaId, Integer.parseInt(message.getAttribute("id"))), message.getAttribute("name"));
+            }
+        }
+        return names;
+    }
+
+    private static Element parse(final String file)
+    {
+        try (InputStream in = NewOrderSingleDecoder.class.getResourceAsStream(file))
+        {
+            return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(in).getDocumentElement();
+        }
+        catch (final Exception e)
+        {
+            throw new IllegalStateException("cannot read the schema " + file, e);
+        }
+    }
+}
