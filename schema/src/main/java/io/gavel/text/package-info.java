@@ -1,2 +1,2 @@
-/** Reads the text files that people write, however their editor saved them. */
+/** Reads text: the files that people write, however their editor saved them, and the answers of servers. */
 package io.gavel.text;

@@ -13,6 +13,9 @@ import java.math.RoundingMode;
  */
 public record Asset(int assetId, String symbol, int decimals)
 {
+    // Calculating with a number such as 1e999999999, or printing it, would take minutes and fill the memory.
+    private static final int DIGITS_MAX = 1_000;
+
     /** An amount as people read it, with the asset's own decimals. */
     public BigDecimal toDecimal(final long minor)
     {
@@ -27,6 +30,7 @@ public record Asset(int assetId, String symbol, int decimals)
      */
     public long toMinor(final BigDecimal amount, final String what)
     {
+        checkDigits(amount, what);
         try
         {
             return amount.setScale(decimals, RoundingMode.UNNECESSARY).unscaledValue().longValueExact();
@@ -48,17 +52,35 @@ public record Asset(int assetId, String symbol, int decimals)
     /**
      * Reads a decimal number.
      *
-     * @throws IllegalArgumentException where it is none, naming what it is.
+     * @throws IllegalArgumentException where it is none or has over 1,000 digits, naming what it is.
      */
     public static BigDecimal decimal(final String text, final String what)
     {
+        if (text.length() > DIGITS_MAX)
+        {
+            throw tooManyDigits(what);
+        }
         try
         {
-            return new BigDecimal(text.strip());
+            return checkDigits(new BigDecimal(text.strip()), what);
         }
         catch (final NumberFormatException e)
         {
             throw new IllegalArgumentException(what + " '" + text + "' is not a decimal number", e);
         }
+    }
+
+    static BigDecimal checkDigits(final BigDecimal number, final String what)
+    {
+        if (Math.abs((long)number.scale()) > DIGITS_MAX)
+        {
+            throw tooManyDigits(what);
+        }
+        return number;
+    }
+
+    private static IllegalArgumentException tooManyDigits(final String what)
+    {
+        return new IllegalArgumentException(what + " has more than " + DIGITS_MAX + " digits when it is written out");
     }
 }

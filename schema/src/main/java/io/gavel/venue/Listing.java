@@ -32,7 +32,7 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
      */
     public static void checkSteps(final Asset quote, final BigDecimal tick, final BigDecimal lot)
     {
-        final BigDecimal worth = trimmed(tick.multiply(lot));
+        final BigDecimal worth = trimmed(Asset.checkDigits(tick, "tick").multiply(Asset.checkDigits(lot, "lot")));
         final BigDecimal minor = worth.movePointRight(quote.decimals());
         final String cause = "a tick of " + tick.toPlainString() + " on a lot of " + lot.toPlainString() +
             " is worth " + worth.toPlainString() + " " + quote.symbol();
@@ -160,7 +160,7 @@ public record Listing(int instrumentId, String symbol, Asset base, Asset quote, 
 
     private long steps(final BigDecimal value, final BigDecimal step, final String what, final String how)
     {
-        if (value.signum() <= 0)
+        if (Asset.checkDigits(value, what).signum() <= 0)
         {
             throw new IllegalArgumentException(what + " " + value.toPlainString() + " must be above zero");
         }

@@ -1,12 +1,18 @@
 package io.gavel.venue;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ListingTest
 {
@@ -117,6 +123,20 @@ class ListingTest
                 () -> Listing.checkSteps(USD, tick, lot)).getMessage().split("take a tick of |, or a lot of |, or ");
             Listing.checkSteps(USD, new BigDecimal(advice[1]), lot);
             Listing.checkSteps(USD, tick, new BigDecimal(advice[2]));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1e2000", "-1e2000", "1e-2000", "0e-2000", "1e999999999", "1e-999999999"})
+    void shouldRefuseAHugeExponentWithoutWritingTheNumberOut(final String text)
+    {
+        final BigDecimal huge = new BigDecimal(text);
+        for (final Executable use : List.<Executable>of(() -> Asset.decimal(text, "price"),
+            () -> SHARES.toTicks(huge), () -> SHARES.toLots(huge), () -> USD.toMinor(huge, "amount"),
+            () -> Listing.checkSteps(USD, huge, BigDecimal.ONE)))
+        {
+            final String message = assertThrows(IllegalArgumentException.class, use).getMessage();
+            assertTrue(message.endsWith("has more than 1000 digits when it is written out"), message);
         }
     }
 }

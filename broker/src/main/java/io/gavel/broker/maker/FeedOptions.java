@@ -3,6 +3,7 @@ package io.gavel.broker.maker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.itch.receiver.ItchReceiver;
+import io.gavel.text.HttpBodies;
 import io.gavel.text.TextFile;
 import picocli.CommandLine.Option;
 
@@ -81,7 +82,7 @@ final class FeedOptions
         connection.setReadTimeout((int)TIMEOUT.toMillis());
         try (InputStream in = connection.getInputStream())
         {
-            return new ObjectMapper().readTree(in);
+            return new ObjectMapper().readTree(HttpBodies.read(in));
         }
         catch (final IOException e)
         {

@@ -2,6 +2,7 @@ package io.gavel.broker.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.schema.Side;
+import io.gavel.venue.Asset;
 
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -12,6 +13,9 @@ import java.util.TreeMap;
 /** One symbol at one venue: its levels by the channel {@code book.l2}, and its state by {@code consolidated}. */
 final class FollowedBook
 {
+    // Five times what the feed subscribes to, on both sides together.
+    private static final int LEVELS_MAX = 1_000;
+
     /** When the router first needed it. */
     final long askedNs;
     long subscribedNs;
@@ -47,7 +51,7 @@ final class FollowedBook
             .map(level -> new Level(level.getKey(), level.getValue())).toList();
     }
 
-    /** Takes a message of either channel; false where one is missing before it. */
+    /** Takes a message of either channel; false if one is missing before it, or the book is far too deep. */
     boolean apply(final JsonNode message)
     {
         if ("consolidated".equals(message.path("channel").asText()))
@@ -69,7 +73,7 @@ final class FollowedBook
         seq = message.path("seq").asLong();
         update(bids, message.path("bids"));
         update(asks, message.path("asks"));
-        return true;
+        return bids.size() + asks.size() <= LEVELS_MAX;
     }
 
     void clear()
@@ -93,8 +97,8 @@ final class FollowedBook
     {
         for (final JsonNode row : rows)
         {
-            final BigDecimal quantity = new BigDecimal(row.path(1).asText());
-            side.compute(new BigDecimal(row.path(0).asText()),
+            final BigDecimal quantity = Asset.decimal(row.path(1).asText(), "quantity");
+            side.compute(Asset.decimal(row.path(0).asText(), "price"),
                 (price, old) -> quantity.signum() == 0 ? null : quantity);
         }
     }

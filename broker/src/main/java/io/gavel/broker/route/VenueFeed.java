@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.schema.Side;
+import io.gavel.text.MessageParts;
 
 import java.lang.System.Logger;
 import java.net.URI;
@@ -33,7 +34,6 @@ final class VenueFeed implements AutoCloseable
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int DEPTH = 100;
     private static final int INTERVAL_MS = 50;
-    private static final int MESSAGE_CHARS_MAX = 1 << 20;
     // A connection may have 10,000 subscriptions, and a symbol takes two.
     private static final int SYMBOLS_MAX = 5_000;
 
@@ -129,7 +129,7 @@ final class VenueFeed implements AutoCloseable
     /** One WebSocket. Whatever goes wrong ends it, and the next one begins with snapshots. */
     private final class Connection implements WebSocket.Listener
     {
-        private final StringBuilder text = new StringBuilder();
+        private final MessageParts parts = new MessageParts(MessageParts.LENGTH_MAX);
         private CompletableFuture<WebSocket> opened;
         // A WebSocket sends one message at a time.
         private CompletableFuture<WebSocket> sent;
@@ -161,22 +161,17 @@ final class VenueFeed implements AutoCloseable
         @Override
         public CompletionStage<?> onText(final WebSocket socket, final CharSequence part, final boolean isLast)
         {
-            if (text.append(part).length() > MESSAGE_CHARS_MAX)
-            {
-                lose("a message is longer than " + MESSAGE_CHARS_MAX + " characters");
-                return null;
-            }
-            if (isLast)
+            final String text = parts.add(part, isLast);
+            if (text != null)
             {
                 try
                 {
-                    onMessage(JSON.readTree(text.toString()));
+                    onMessage(JSON.readTree(text));
                 }
                 catch (final JsonProcessingException e)
                 {
                     loseBy(e);
                 }
-                text.setLength(0);
             }
             socket.request(1);
             return null;
@@ -200,7 +195,7 @@ final class VenueFeed implements AutoCloseable
                     {
                         if (book != null && !book.apply(message))
                         {
-                            lose("it has a gap in " + message.path("symbol"));
+                            lose("it has a gap or too many levels in " + message.path("symbol"));
                         }
                     }
                 }

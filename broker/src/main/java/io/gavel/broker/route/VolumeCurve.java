@@ -1,6 +1,7 @@
 package io.gavel.broker.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.venue.Asset;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -29,7 +30,8 @@ final class VolumeCurve
         for (final JsonNode candle : candles)
         {
             final int quarter = curve.quarter(candle.path("time").asLong() * 1_000);
-            curve.volumes[quarter] = curve.volumes[quarter].add(new BigDecimal(candle.path("volume").asText()));
+            final BigDecimal volume = Asset.decimal(candle.path("volume").asText(), "volume");
+            curve.volumes[quarter] = curve.volumes[quarter].add(volume);
         }
         return curve;
     }

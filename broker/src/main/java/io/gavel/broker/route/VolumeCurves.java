@@ -2,6 +2,7 @@ package io.gavel.broker.route;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gavel.text.HttpBodies;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -56,7 +57,7 @@ final class VolumeCurves
     private CompletableFuture<VolumeCurve> fetch(final URI uri)
     {
         return http.sendAsync(HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(TIMEOUT_S)).build(),
-            HttpResponse.BodyHandlers.ofString())
+            HttpBodies.handler())
             .thenApply(VolumeCurves::read).orTimeout(TIMEOUT_S, TimeUnit.SECONDS).exceptionally(failure ->
             {
                 LOG.log(System.Logger.Level.WARNING, "VWAP runs as TWAP for a minute, as {0} fails: {1}", uri, failure);

@@ -9,8 +9,12 @@ import io.gavel.broker.books.Custody;
 import io.gavel.broker.books.Execution;
 import io.gavel.broker.books.Omnibus;
 import io.gavel.schema.ExecType;
+import io.gavel.text.HttpBodies;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
@@ -30,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 import static java.lang.System.Logger.Level.WARNING;
 import static java.math.BigDecimal.ZERO;
@@ -178,7 +180,7 @@ public final class GatewayClient
 
     private static BigDecimal decimal(final JsonNode row, final String field)
     {
-        return new BigDecimal(row.get(field).asText());
+        return Asset.decimal(row.get(field).asText(), field);
     }
 
     private static JsonNode send(final HttpRequest.Builder builder)
@@ -186,7 +188,7 @@ public final class GatewayClient
         final HttpRequest request = builder.timeout(TIMEOUT).build();
         try
         {
-            final HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+            final HttpResponse<String> answer = HTTP.send(request, HttpBodies.handler());
             if (answer.statusCode() != 200)
             {
                 throw new IllegalStateException(request.uri() + " answers " + answer.statusCode() + ": " +

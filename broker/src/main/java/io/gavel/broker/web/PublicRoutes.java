@@ -1,23 +1,24 @@
 package io.gavel.broker.web;
 
-import static io.gavel.broker.web.Route.Caller.ANYBODY;
-import static io.javalin.http.HandlerType.GET;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.Broker;
+import io.gavel.text.HttpBodies;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+
+import static io.gavel.broker.web.Route.Caller.ANYBODY;
+import static io.javalin.http.HandlerType.GET;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** What anybody may ask: whether the broker serves, its instruments, and their prices. */
 final class PublicRoutes
@@ -82,7 +83,7 @@ final class PublicRoutes
     private CompletableFuture<Price> askVenue(final String symbol)
     {
         final URI uri = marketData.resolve("/v1/consolidated/" + URLEncoder.encode(symbol, UTF_8));
-        return http.sendAsync(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), BodyHandlers.ofByteArray())
+        return http.sendAsync(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpBodies.handler())
             .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .handle((response, failure) ->
             {
@@ -97,7 +98,7 @@ final class PublicRoutes
             });
     }
 
-    private static Price read(final String symbol, final byte[] body)
+    private static Price read(final String symbol, final String body)
     {
         try
         {

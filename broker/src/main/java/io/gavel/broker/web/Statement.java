@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.store.Database;
 import io.gavel.broker.venue.GatewayClient;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
+
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,8 +39,8 @@ record Statement(String day, OptionalLong eventSeq, Map<String, BigDecimal> clos
         final JsonNode report = new GatewayClient(venue.gateway(), Clock.systemUTC())
             .get("/v1/reports/holders", "format=json&day=today&account=" + venue.accountId());
         final Map<String, BigDecimal> closing = new HashMap<>();
-        report.required("rows").forEach(
-            row -> closing.put(row.required("asset").asText(), new BigDecimal(row.required("balance").asText())));
+        report.required("rows").forEach(row ->
+            closing.put(row.required("asset").asText(), Asset.decimal(row.required("balance").asText(), "balance")));
         final Matcher reached = REACHED.matcher(report.required("notes").toString());
         return new Statement(report.required("period").asText(),
             reached.find() ? OptionalLong.of(Long.parseLong(reached.group(1))) : OptionalLong.empty(), closing);

@@ -1,6 +1,7 @@
 package io.gavel.trading.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.text.HttpBodies;
 import io.gavel.trading.market.Upstream;
 import io.gavel.venue.Listing;
 
@@ -8,7 +9,6 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -185,7 +185,7 @@ final class MarketQueries
     private CompletableFuture<JsonNode> get(final String path)
     {
         final HttpRequest request = HttpRequest.newBuilder(Upstream.address(gateway, path)).timeout(TIMEOUT).build();
-        return Http.CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString()).handle((answer, failure) ->
+        return Http.CLIENT.sendAsync(request, HttpBodies.handler()).handle((answer, failure) ->
         {
             if (null != failure || 200 != answer.statusCode())
             {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.gavel.trading.TradingJson;
+import io.gavel.venue.Asset;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -46,7 +47,7 @@ final class Wire
     /** A price or quantity of the market data gateway. Binance writes 0 where there is none. */
     static BigDecimal decimal(final JsonNode object, final String name)
     {
-        return new BigDecimal(object.path(name).asText("0"));
+        return Asset.decimal(object.path(name).asText("0"), name);
     }
 
     /** With Binance's eight decimals at least. Clients count the digits behind the point of a step. */

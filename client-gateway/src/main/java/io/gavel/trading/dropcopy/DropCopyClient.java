@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.text.MessageParts;
 import io.gavel.venue.ScramSha256;
+
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,7 +21,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 
 /** Reads a drop copy, one message at a time: what it does not ask for stays at the server. For one thread. */
 public final class DropCopyClient implements AutoCloseable
@@ -198,7 +200,7 @@ public final class DropCopyClient implements AutoCloseable
     /** Called by the HTTP client's threads, for one message at a time. */
     private final class Inbox implements WebSocket.Listener
     {
-        private final StringBuilder text = new StringBuilder();
+        private final MessageParts parts = new MessageParts(MessageParts.LENGTH_MAX);
 
         @Override
         public void onOpen(final WebSocket webSocket)
@@ -209,11 +211,10 @@ public final class DropCopyClient implements AutoCloseable
         @Override
         public CompletionStage<?> onText(final WebSocket webSocket, final CharSequence data, final boolean last)
         {
-            text.append(data);
-            if (last)
+            final String text = parts.add(data, last);
+            if (null != text)
             {
-                messages.add(new Message(text.toString(), null));
-                text.setLength(0);
+                messages.add(new Message(text, null));
             }
             else
             {

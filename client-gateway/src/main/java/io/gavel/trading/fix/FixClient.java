@@ -45,6 +45,7 @@ public final class FixClient implements AutoCloseable
     private static final char SOH = '\001';
     private static final Pattern TRAILER = Pattern.compile("\00110=\\d{3}\001");
     private static final int TRAILER_LENGTH = 8;
+    private static final int MESSAGE_BYTES_MAX = 16 << 20;
     private static final int[] REQUEST_IDS = { ClOrdID.FIELD, MDReqID.FIELD, SecurityReqID.FIELD,
         MassStatusReqID.FIELD, TradSesReqID.FIELD, TestReqID.FIELD };
     private static final int POLL_MS = 100;
@@ -188,6 +189,10 @@ public final class FixClient implements AutoCloseable
             for (int next = in.read(); next >= 0; next = in.read())
             {
                 final int length = received.append((char)next).length();
+                if (length > MESSAGE_BYTES_MAX)
+                {
+                    throw new IOException("the gateway sent a message of more than " + MESSAGE_BYTES_MAX + " bytes");
+                }
                 if (SOH == next &&
                     TRAILER.matcher(received).region(Math.max(0, length - TRAILER_LENGTH), length).matches())
                 {

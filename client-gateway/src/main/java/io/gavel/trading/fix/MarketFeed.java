@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.trading.market.Upstream;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import quickfix.Group;
 import quickfix.Message;
@@ -260,7 +261,7 @@ final class MarketFeed implements Upstream.Listener
             final Set<BigDecimal> prices = new LinkedHashSet<>();
             if (0 == request.depth && null != bookMessage)
             {
-                book.message.get(name).forEach(level -> prices.add(new BigDecimal(level.get(0).asText())));
+                book.message.get(name).forEach(level -> prices.add(Asset.decimal(level.get(0).asText(), "price")));
             }
             else
             {

@@ -14,6 +14,7 @@ import io.gavel.trading.Convention;
 import io.gavel.trading.OrderId;
 import io.gavel.trading.OrderRequest;
 import io.gavel.trading.records.OrderRecord;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import quickfix.Message;
 import quickfix.field.CashOrderQty;
@@ -253,7 +254,7 @@ record OrderTerms(Request request, Function<String, Listing> instruments, Functi
         final String text = text(tag);
         // Dividing takes the square of the length.
         expect(text == null || text.length() <= DECIMAL_LENGTH_MAX, "expected numbers of at most 40 characters");
-        return text == null ? null : new BigDecimal(text);
+        return text == null ? null : Asset.decimal(text, "tag " + tag);
     }
 
     private Listing instrument()

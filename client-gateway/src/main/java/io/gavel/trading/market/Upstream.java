@@ -2,8 +2,10 @@ package io.gavel.trading.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.text.MessageParts;
 import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Errors;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -38,6 +40,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 public final class Upstream implements AutoCloseable
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    // Room for a book of two million levels.
+    private static final int MESSAGE_LENGTH_MAX = 64 << 20;
 
     private final URI gateway;
     private final ScheduledExecutorService thread;
@@ -77,7 +81,8 @@ public final class Upstream implements AutoCloseable
         private static void apply(final JsonNode levels, final Map<BigDecimal, JsonNode> side)
         {
             levels.forEach(level -> side.compute(
-                new BigDecimal(level.get(0).asText()), (price, old) -> 0 == level.get(2).asInt() ? null : level));
+                Asset.decimal(level.get(0).asText(), "price"),
+                (price, old) -> 0 == level.get(2).asInt() ? null : level));
         }
 
         private void fail(final String why)
@@ -213,7 +218,7 @@ public final class Upstream implements AutoCloseable
     /** One attempt to follow the gateway. Its callbacks hand over to the thread. */
     private final class Connection implements WebSocket.Listener
     {
-        private final StringBuilder parts = new StringBuilder();
+        private final MessageParts parts = new MessageParts(MESSAGE_LENGTH_MAX);
         private final CompletableFuture<WebSocket> socket = openStream(this);
         private CompletableFuture<WebSocket> lastSend = socket;
         private boolean isSilent;
@@ -240,14 +245,13 @@ public final class Upstream implements AutoCloseable
         @Override
         public CompletionStage<?> onText(final WebSocket open, final CharSequence part, final boolean isLast)
         {
-            parts.append(part);
-            if (!isLast)
+            final String text = parts.add(part, isLast);
+            if (null == text)
             {
                 open.request(1);
                 return null;
             }
-            final JsonNode message = TradingJson.read(parts.toString().getBytes(UTF_8), JsonNode.class);
-            parts.setLength(0);
+            final JsonNode message = TradingJson.read(text.getBytes(UTF_8), JsonNode.class);
             return CompletableFuture.runAsync(() ->
             {
                 if (this == connection)

@@ -1,6 +1,7 @@
 package io.gavel.gateway.outside;
 
-import java.io.ByteArrayOutputStream;
+import io.gavel.text.HttpBodies;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -70,11 +71,8 @@ final class BinanceSnapshots
     {
         final HttpRequest request = HttpRequest.newBuilder(URI.create(
             url + "?symbol=" + URLEncoder.encode(symbol, StandardCharsets.UTF_8) + "&limit=" + depth)).build();
-        final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        final CompletableFuture<Answer> answer = feed.http().join()
-            .sendAsync(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes ->
-                body.write(bytes, 0, Math.min(bytes.length, WebSocketLine.MESSAGE_LENGTH_MAX + 1 - body.size())))))
-            .handleAsync((response, error) -> null == error ? read(response, body) :
+        final CompletableFuture<Answer> answer = feed.http().join().sendAsync(request, HttpBodies.handler())
+            .handleAsync((response, error) -> null == error ? read(response) :
                 new Answer(null, "the request for its snapshot failed (" + kind(error) + ")", 0), WebSocketLine.POOL);
         answer.thenRun(feed::wake);
         return answer;
@@ -86,7 +84,7 @@ final class BinanceSnapshots
         return (null == error.getCause() ? error : error.getCause()).getClass().getSimpleName();
     }
 
-    private static Answer read(final HttpResponse<?> response, final ByteArrayOutputStream body)
+    private static Answer read(final HttpResponse<String> response)
     {
         final int status = response.statusCode();
         if (200 != status)
@@ -96,13 +94,9 @@ final class BinanceSnapshots
                     .map(Integer::parseInt).orElse(PAUSE_DEFAULT_SECONDS);
             return new Answer(null, "the venue refused its snapshot with status " + status, pauseSeconds);
         }
-        if (body.size() > WebSocketLine.MESSAGE_LENGTH_MAX)
-        {
-            return new Answer(null, "its snapshot has over " + WebSocketLine.MESSAGE_LENGTH_MAX + " bytes", 0);
-        }
         try
         {
-            final char[] text = body.toString(StandardCharsets.UTF_8).toCharArray();
+            final char[] text = response.body().toCharArray();
             final BinanceMessage book = WebSocketLine.parse(BinanceMessage::parse, text, text.length);
             return book.lastUpdateId < 0 ? new Answer(null, "its snapshot has no lastUpdateId", 0) :
                 new Answer(book, null, 0);

@@ -11,6 +11,7 @@ import io.gavel.client.TradingStates;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.schema.TradingPhase;
+import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
 
@@ -256,6 +257,6 @@ final class MarketsView implements View
 
     private static BigDecimal decimal(final JsonNode text)
     {
-        return text.isTextual() ? new BigDecimal(text.asText()) : null;
+        return text.isTextual() ? Asset.decimal(text.asText(), "a number of the gateway") : null;
     }
 }

@@ -1,11 +1,12 @@
 package io.gavel.ops.venue;
 
+import io.gavel.text.HttpBodies;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
@@ -35,7 +36,7 @@ public record HttpAnswer(int status, String body)
         final int status = http.getResponseCode();
         try (InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream())
         {
-            return new HttpAnswer(status, body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            return new HttpAnswer(status, body == null ? "" : HttpBodies.read(body));
         }
     }
 }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.text.MessageParts;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,7 +30,7 @@ public final class BookStream implements WebSocket.Listener, AutoCloseable
     private static final List<Integer> DEPTHS = List.of(10, 25, DEPTH_MAX);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    private final StringBuilder part = new StringBuilder();
+    private final MessageParts parts = new MessageParts(MessageParts.LENGTH_MAX);
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final BookView view;
     private final BiConsumer<BookStream, JsonNode> listener;
@@ -90,11 +92,9 @@ public final class BookStream implements WebSocket.Listener, AutoCloseable
     @Override
     public CompletionStage<?> onText(final WebSocket from, final CharSequence data, final boolean isLast)
     {
-        part.append(data);
-        if (isLast)
+        final String text = parts.add(data, isLast);
+        if (text != null)
         {
-            final String text = part.toString();
-            part.setLength(0);
             try
             {
                 onMessage(Output.JSON.readTree(text));

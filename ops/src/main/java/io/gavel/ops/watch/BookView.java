@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
+import io.gavel.venue.Asset;
+
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Iterator;
@@ -75,8 +77,8 @@ final class BookView
     {
         for (final JsonNode row : rows)
         {
-            final BigDecimal price = new BigDecimal(row.get(0).asText());
-            if (new BigDecimal(row.get(1).asText()).signum() == 0)
+            final BigDecimal price = Asset.decimal(row.get(0).asText(), "price");
+            if (Asset.decimal(row.get(1).asText(), "size").signum() == 0)
             {
                 levels.remove(price);
             }
