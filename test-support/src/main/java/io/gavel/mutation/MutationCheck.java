@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Gives a decoder the messages of a {@link Mutator}, on the calling thread. The check fails if one message makes that
@@ -24,11 +25,14 @@ public final class MutationCheck
     /** In bytes. It leaves room for the classes that are loaded when a message is the first to take a path. */
     public static final long ALLOCATION_MAX = 8 << 20;
 
+    // A server's threads also do other work, and set much up at their first request of a kind.
+    private static final long ALL_THREADS_ALLOCATION_MAX = 64 << 20;
     private static final int FACTOR = Integer.getInteger("gavel.fuzz.factor", 1);
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
     private final int rounds;
     private final List<Class<? extends Exception>> refusals = new ArrayList<>();
+    private boolean isOfAllThreads;
 
     /** Decodes one message, and may assert what became of it. */
     @FunctionalInterface
@@ -49,6 +53,13 @@ public final class MutationCheck
         return this;
     }
 
+    /** Counts what all threads allocate, up to 64 MiB. The decoder sends to a server, and waits for its answer. */
+    public MutationCheck inAllThreads()
+    {
+        isOfAllThreads = true;
+        return this;
+    }
+
     /** Decodes each sample, which must not be refused, and then the mutations. Returns how many threw a refusal. */
     public int bytes(final List<byte[]> samples, final Decoder<byte[]> decoder)
     {
@@ -64,7 +75,7 @@ public final class MutationCheck
     /** Decodes one given message under the cap, such as one that a fuzzer found. Returns whether it threw a refusal. */
     public <T> boolean isRefused(final T message, final Decoder<T> decoder)
     {
-        return isRefused("a given message", message, decoder, ALLOCATION_MAX);
+        return isRefused("a given message", message, decoder, cap());
     }
 
     private <T> int run(final List<T> samples, final Function<Mutator, T> mutation, final Decoder<T> decoder)
@@ -81,7 +92,7 @@ public final class MutationCheck
         int refused = 0;
         for (int round = 0; round < rounds; round++)
         {
-            if (isRefused("seed " + SEED + ", round " + round, mutation.apply(mutator), decoder, ALLOCATION_MAX))
+            if (isRefused("seed " + SEED + ", round " + round, mutation.apply(mutator), decoder, cap()))
             {
                 refused++;
             }
@@ -92,7 +103,9 @@ public final class MutationCheck
     private <T> boolean isRefused(final String name, final T message, final Decoder<T> decoder, final long cap)
     {
         boolean isRefused = false;
-        final long before = THREADS.getCurrentThreadAllocatedBytes();
+        final long[] threadIds =
+            isOfAllThreads ? THREADS.getAllThreadIds() : new long[]{Thread.currentThread().getId()};
+        final long[] before = THREADS.getThreadAllocatedBytes(threadIds);
         try
         {
             decoder.decode(message);
@@ -105,13 +118,20 @@ public final class MutationCheck
                 throw new AssertionError(name + " threw " + failure + ": " + shown(message), failure);
             }
         }
-        final long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+        final long[] after = THREADS.getThreadAllocatedBytes(threadIds);
+        // A thread that has ended counts -1.
+        final long allocated = IntStream.range(0, after.length).mapToLong(i -> Math.max(0, after[i] - before[i])).sum();
         if (allocated > cap)
         {
             throw new AssertionError(
                 name + " allocated " + allocated + " bytes, expected at most " + cap + ": " + shown(message));
         }
         return isRefused;
+    }
+
+    private long cap()
+    {
+        return isOfAllThreads ? ALL_THREADS_ALLOCATION_MAX : ALLOCATION_MAX;
     }
 
     private static String shown(final Object message)

@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -77,6 +79,23 @@ class MutationCheckTest
         assertEquals(first, second);
         assertTrue(first.contains("{\"price\":\"1e999999999\"}"));
         assertTrue(first.stream().anyMatch(text -> text.startsWith("{\"price\":" + "[".repeat(2_000))));
+    }
+
+    @Test
+    void shouldFindWhatAnotherThreadAllocates()
+    {
+        final ExecutorService server = Executors.newSingleThreadExecutor();
+        try
+        {
+            final MutationCheck.Decoder<Integer> decoder = length -> server.submit(() -> new byte[length]).get();
+            check.inAllThreads().isRefused(1, decoder);
+
+            assertThrows(AssertionError.class, () -> check.isRefused(65 << 20, decoder));
+        }
+        finally
+        {
+            server.shutdown();
+        }
     }
 
     private static int length(final byte[] frame, final ByteOrder order) throws IOException
