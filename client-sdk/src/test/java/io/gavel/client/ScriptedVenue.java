@@ -177,7 +177,7 @@ public final class ScriptedVenue implements VenueSide
         }
         else if (header.templateId() == ResumeDecoder.TEMPLATE_ID)
         {
-            for (long seq = firstField; seq < lastSeq; seq++)
+            for (long seq = Math.max(0, firstField); seq < lastSeq; seq++)
             {
                 outbox.add(reports.get((int)seq));
             }

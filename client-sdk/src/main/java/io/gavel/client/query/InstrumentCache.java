@@ -5,6 +5,7 @@ import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
 /** The instruments that the venue is known to list. For any thread. */
 public final class InstrumentCache
 {
+    // A venue numbers its instruments from 1, and has no more than this. An id decides the length of an array here.
+    private static final int INSTRUMENTS_MAX = 65_536;
+
     private final Map<String, Listing> bySymbol = new ConcurrentHashMap<>();
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
 
@@ -168,7 +172,7 @@ public final class InstrumentCache
         int idMax = byId.length - 1;
         for (final ListingStatus each : listed)
         {
-            idMax = Math.max(idMax, each.listing().instrumentId());
+            idMax = Math.max(idMax, Objects.checkIndex(each.listing().instrumentId(), INSTRUMENTS_MAX + 1));
             forgetOldSymbol(each.listing());
         }
         final Listing[] instruments = Arrays.copyOf(byId, idMax + 1);

@@ -3,18 +3,20 @@ package io.gavel.client.query;
 import io.gavel.client.GavelException;
 import io.gavel.client.ListingStatus;
 import io.gavel.client.transport.Transport;
+import io.gavel.schema.GroupSizeEncodingDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.nio.ByteOrder;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Asks the queries, page by page, and asks again where no answer comes. */
 public final class QueryDesk
@@ -120,21 +122,33 @@ public final class QueryDesk
     {
         try
         {
+            checkRows(buffer, offset);
             if (!query.onPage(buffer, offset, header.wrap(buffer, offset), instruments))
             {
                 ask(query);
             }
             return true;
         }
-        catch (final DateTimeException | IllegalArgumentException e)
+        catch (final DateTimeException | IllegalArgumentException | IndexOutOfBoundsException e)
         {
-            // Such as a time zone that this JDK does not know.
+            // Such as a time zone that this JDK does not know, or more rows than the message has room for.
             query.fail(new GavelException(query + " has an answer that can't be read: " + e.getMessage(), e));
             return true;
         }
         catch (final NoSuchElementException e)
         {
             return false;
+        }
+    }
+
+    /** Other rows run into the end of the message. Rows of no bytes would be read 65,535 times from one place. */
+    private void checkRows(final DirectBuffer page, final int offset)
+    {
+        final int at = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.wrap(page, offset).blockLength();
+        final GroupSizeEncodingDecoder rows = new GroupSizeEncodingDecoder().wrap(page, at);
+        if (at + rows.encodedLength() <= page.capacity() && rows.blockLength() == 0 && rows.numInGroup() > 0)
+        {
+            throw new IndexOutOfBoundsException("it has " + rows.numInGroup() + " rows of no bytes");
         }
     }
 

@@ -3,7 +3,6 @@ package io.gavel.client.session;
 import io.gavel.client.AdminReport;
 import io.gavel.client.CommandReport;
 import io.gavel.client.ExecutionReport;
-import io.gavel.client.GavelException;
 import io.gavel.client.query.InstrumentCache;
 import io.gavel.client.query.QueryDesk;
 import io.gavel.client.query.WireEnum;
@@ -20,6 +19,7 @@ import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Decodes what the venue sends. Messages of a kind that this version does not know are passed over, and a value of an
@@ -27,6 +27,8 @@ import org.agrona.DirectBuffer;
  */
 public final class MessageAdapter
 {
+    // Decoders read through this view, so that they can't read behind the message.
+    private final UnsafeBuffer frame = new UnsafeBuffer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ResumeAckDecoder resumeAck = new ResumeAckDecoder();
     private final CommandRejectDecoder commandReject = new CommandRejectDecoder();
@@ -42,12 +44,18 @@ public final class MessageAdapter
     private final VenueSession session;
     private final QueryDesk queries;
     private final InstrumentCache instruments;
+    private boolean isInBatchedReport;
     private volatile int versionInForce = SchemaVersion.FIRST.number();
 
     public MessageAdapter(final VenueSession session, final QueryDesk queries, final InstrumentCache instruments)
     {
         this.session = session;
-        unpacked = (templateId, report, offset, length, eventSeq) -> session.onMessage(report, offset, length);
+        unpacked = (templateId, report, offset, length, eventSeq) ->
+        {
+            isInBatchedReport = true;
+            session.onMessage(report, offset, length);
+            isInBatchedReport = false;
+        };
         this.queries = queries;
         this.instruments = instruments;
     }
@@ -72,22 +80,46 @@ public final class MessageAdapter
         }
     }
 
+    /** @throws IndexOutOfBoundsException if a length or a count in the message does not fit its frame. */
     public void onMessage(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (length < MessageHeaderDecoder.ENCODED_LENGTH)
-        {
-            throw new GavelException("expected a message of at least " + MessageHeaderDecoder.ENCODED_LENGTH +
-                " bytes from the venue, actual=" + length);
-        }
-        header.wrap(buffer, offset);
+        frame.wrap(buffer, offset, length);
+        header.wrap(frame, 0);
         if (header.schemaId() == ExecutionReportDecoder.SCHEMA_ID)
         {
+            frame.checkLimit(EventStream.eventLength(frame, 0, length));
             noteVersionInForce();
-            onReport(buffer, offset);
+            onReport(frame, 0);
         }
         else if (header.schemaId() == ResumeAckDecoder.SCHEMA_ID)
         {
-            onAnswer(buffer, offset, length);
+            final int fixedLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+            frame.checkLimit(fixedLength);
+            if (header.templateId() == ReportBatchDecoder.TEMPLATE_ID)
+            {
+                onBatch(buffer, offset + fixedLength, length - fixedLength);
+            }
+            else
+            {
+                onAnswer(frame, 0, length);
+            }
+        }
+    }
+
+    private void onBatch(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (isInBatchedReport)
+        {
+            throw new IndexOutOfBoundsException("a batch holds another batch");
+        }
+        try
+        {
+            batches.forEachEvent(buffer, offset, length, unpacked);
+        }
+        catch (final IllegalStateException e)
+        {
+            // What a report's handling throws says nothing about the batch.
+            throw isInBatchedReport ? e : new IndexOutOfBoundsException(e.getMessage());
         }
     }
 
@@ -133,11 +165,6 @@ public final class MessageAdapter
     {
         switch (header.templateId())
         {
-            case ReportBatchDecoder.TEMPLATE_ID ->
-            {
-                final int before = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-                batches.forEachEvent(buffer, offset + before, length - before, unpacked);
-            }
             case ResumeAckDecoder.TEMPLATE_ID ->
             {
                 noteVersionInForce();

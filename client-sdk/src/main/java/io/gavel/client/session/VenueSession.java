@@ -298,9 +298,22 @@ public final class VenueSession implements TransportListener
     public void onMessage(final DirectBuffer message, final int offset, final int length)
     {
         watch.onHeard(nowNs);
-        if (state != SessionState.ENDED)
+        if (state == SessionState.ENDED)
+        {
+            return;
+        }
+        try
         {
             adapter.onMessage(message, offset, length);
+        }
+        catch (final IndexOutOfBoundsException e)
+        {
+            listeners.onError(new GavelException("a message from the venue is malformed: " + e.getMessage(), e));
+            // It counts as lost, and a resume brings a lost report again.
+            if (state == SessionState.LIVE)
+            {
+                beginResume(nowNs);
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,7 @@ import java.util.Set;
  */
 final class SnapshotRecords implements FragmentHandler
 {
+    private static final System.Logger LOGGER = System.getLogger(SnapshotRecords.class.getName());
     private static final Set<Integer> PUBLIC = Set.of(SnapshotVenueDecoder.TEMPLATE_ID,
         SnapshotAssetDecoder.TEMPLATE_ID, SnapshotInstrumentDecoder.TEMPLATE_ID, SnapshotOrdersDecoder.TEMPLATE_ID,
         SnapshotTradingDecoder.TEMPLATE_ID, SnapshotStatisticsDecoder.TEMPLATE_ID);
@@ -55,6 +57,7 @@ final class SnapshotRecords implements FragmentHandler
         .on(new SnapshotEpochDecoder(), restore -> epoch = restore.epoch());
     private long count;
     private boolean isComplete;
+    private boolean isDamaged;
 
     SnapshotRecords(final boolean isPrivate)
     {
@@ -64,7 +67,22 @@ final class SnapshotRecords implements FragmentHandler
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame)
     {
-        header.wrap(buffer, offset);
+        try
+        {
+            onRecord(new UnsafeBuffer(buffer, offset, length));
+        }
+        catch (final IndexOutOfBoundsException e)
+        {
+            // The snapshot never becomes complete, so an older one is tried.
+            LOGGER.log(Level.WARNING, "event feed: a record of a snapshot is cut short: " + e.getMessage());
+            isDamaged = true;
+        }
+    }
+
+    private void onRecord(final DirectBuffer buffer)
+    {
+        header.wrap(buffer, 0);
+        buffer.checkLimit(MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength());
         if (SnapshotEndDecoder.SCHEMA_ID != header.schemaId())
         {
             // The cluster's own records, which come first.
@@ -73,27 +91,27 @@ final class SnapshotRecords implements FragmentHandler
         if (SnapshotEventPositionDecoder.TEMPLATE_ID == header.templateId())
         {
             final SnapshotEventPositionDecoder position =
-                new SnapshotEventPositionDecoder().wrapAndApplyHeader(buffer, offset, header);
+                new SnapshotEventPositionDecoder().wrapAndApplyHeader(buffer, 0, header);
             place = new Checkpoint(position.eventSeq(), position.eventPosition());
         }
         else if (SnapshotEndDecoder.TEMPLATE_ID == header.templateId())
         {
             isComplete = null != place && SchemaVersion.RETIRED != header.version() &&
-                count == new SnapshotEndDecoder().wrapAndApplyHeader(buffer, offset, header).records();
+                count == new SnapshotEndDecoder().wrapAndApplyHeader(buffer, 0, header).records();
         }
         else
         {
             count++;
-            origin.onMessage(buffer, offset);
+            origin.onMessage(buffer, 0);
             if (PUBLIC.contains(header.templateId()) || isPrivate && PRIVATE.contains(header.templateId()))
             {
-                final byte[] record = new byte[length];
-                buffer.getBytes(offset, record);
+                final byte[] record = new byte[buffer.capacity()];
+                buffer.getBytes(0, record);
                 records.add(new UnsafeBuffer(record));
             }
             else if (isPrivate && SnapshotParticipantDecoder.TEMPLATE_ID == header.templateId())
             {
-                records.add(nameOf(new SnapshotParticipantDecoder().wrapAndApplyHeader(buffer, offset, header)));
+                records.add(nameOf(new SnapshotParticipantDecoder().wrapAndApplyHeader(buffer, 0, header)));
             }
         }
     }
@@ -111,7 +129,7 @@ final class SnapshotRecords implements FragmentHandler
     /** Whether its last record has come, and all that it counts. */
     boolean isComplete()
     {
-        return isComplete;
+        return isComplete && !isDamaged;
     }
 
     /** Where the event stream stood. */
