@@ -20,6 +20,11 @@
       <artifactId>schema</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -1,5 +1,6 @@
 package io.gavel.engine;
 
+import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.AccountListQueryDecoder;
 import io.gavel.schema.AccountQueryDecoder;
 import io.gavel.schema.AddAccountDecoder;
@@ -45,10 +46,15 @@ import io.gavel.schema.TimeInForce;
 import io.gavel.schema.TradingStateQueryDecoder;
 import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.SchemaVersion;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -141,6 +147,44 @@ class HostileInputTest
             exchange.onMessage(random.nextInt(12), buffer, 0, length, i);
         }
         assertTrue(exchange.venue().malformedCount() > malformedBefore + 100_000);
+        checks.check();
+    }
+
+    @Test
+    void shouldSurviveMutationsOfValidCommandsInLittleMemory()
+    {
+        // By schema, template and length, so that a rare command is spoiled as often as an order.
+        final Map<List<Integer>, byte[]> commands = new LinkedHashMap<>();
+        final RandomFlow flow = new RandomFlow(1, new DirectInput(exchange)
+        {
+            @Override
+            public void onMessage(final long sessionId, final DirectBuffer buffer, final int length, final long nowNs)
+            {
+                final byte[] command = new byte[length];
+                buffer.getBytes(0, command);
+                commands.putIfAbsent(List.of(length < 8 ? 0 : buffer.getInt(2), length / 32), command);
+                super.onMessage(sessionId, buffer, length, nowNs);
+            }
+        }, exchange, output);
+        output.consumer = checks::onEvent;
+        flow.setUp();
+        IntStream.range(0, 3_000).forEach(step -> flow.step());
+        final long malformedBefore = exchange.venue().malformedCount();
+        final long eventsBefore = exchange.eventSeq();
+
+        new MutationCheck(20_000).bytes(List.copyOf(commands.values()), command ->
+        {
+            final UnsafeBuffer buffer = new UnsafeBuffer(command.clone());
+            final long session = 1 + random.nextInt(20);
+            if (command.length >= 16 && random.nextBoolean())
+            {
+                buffer.putLong(8, dueClientSeq(session), java.nio.ByteOrder.LITTLE_ENDIAN);
+            }
+            exchange.onMessage(session, buffer, 0, command.length, 0);
+        });
+
+        assertTrue(exchange.venue().malformedCount() > malformedBefore + 1_000);
+        assertTrue(exchange.eventSeq() > eventsBefore + 100);
         checks.check();
     }
 

@@ -1,5 +1,6 @@
 package io.gavel.itch;
 
+import io.gavel.mutation.MutationCheck;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.*;
@@ -76,19 +78,13 @@ class ItchCodecTest
         final byte[] soup = Arrays.copyOf(buffer.byteArray(), SoupBinTcp.putLogin(buffer, 0, login));
         assertEquals(login, SoupBinTcp.login(new UnsafeBuffer(soup), 0));
 
-        for (int i = 0; i < 10_000; i++)
+        for (int length = 0; length < 40; length++)
         {
-            final int length = random.nextInt(40);
             assertEquals(32 == length, MoldUdp64.isWellFormed(new UnsafeBuffer(Arrays.copyOf(mold, length)), length));
-            assertDoesNotThrow(() -> MoldUdp64.isWellFormed(damaged(mold), mold.length));
-            assertDoesNotThrow(() -> SoupBinTcp.login(damaged(soup), 0));
         }
-    }
-
-    private UnsafeBuffer damaged(final byte[] packet)
-    {
-        final byte[] copy = packet.clone();
-        copy[random.nextInt(copy.length)] = (byte)random.nextInt();
-        return new UnsafeBuffer(copy);
+        final MutationCheck check = new MutationCheck(5_000);
+        check.bytes(List.of(mold), packet -> MoldUdp64.isWellFormed(new UnsafeBuffer(packet), packet.length));
+        // The server's framing hands on whole packets only.
+        check.bytes(List.of(soup), packet -> SoupBinTcp.login(new UnsafeBuffer(Arrays.copyOf(packet, soup.length)), 0));
     }
 }

@@ -123,6 +123,11 @@ public final class ServedMarkets implements AutoCloseable, Agent
     }
 
     /** For WebSockets. */
+    public HttpServer server()
+    {
+        return server;
+    }
+
     public HttpClient client()
     {
         return client;

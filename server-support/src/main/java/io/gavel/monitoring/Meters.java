@@ -87,6 +87,13 @@ public final class Meters
             .description(help).tags(labels).register(registry);
     }
 
+    /** Counts what callers send by one protocol that is malformed, too long, or has a field that is not valid. */
+    public void badInput(final String protocol, final DoubleSupplier count)
+    {
+        counter("gavel_bad_input_total", "Requests and messages refused as malformed or too long.", count,
+            "protocol", protocol);
+    }
+
     /** Adds size and free space of the disk that holds a directory. */
     public void disk(final File directory)
     {

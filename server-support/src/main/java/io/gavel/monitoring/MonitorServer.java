@@ -117,6 +117,11 @@ public final class MonitorServer implements AutoCloseable
         }
     }
 
+    public int port()
+    {
+        return server.getAddress().getPort();
+    }
+
     @Override
     public void close()
     {

@@ -105,6 +105,7 @@ final class TradeUpdates implements AccountListener
     public void onFailure(final Throwable failure)
     {
         final ApiException error = Errors.of(failure);
+        peer.onRefusal(error.httpStatus());
         if (401 == error.httpStatus() || 403 == error.httpStatus())
         {
             send("stream", "authorization", object()

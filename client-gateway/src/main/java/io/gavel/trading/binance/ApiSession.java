@@ -137,6 +137,7 @@ final class ApiSession implements Consumer<String>
             {
                 Optional.ofNullable(onRefusal).ifPresent(Runnable::run);
                 final Refusal refusal = isCommand ? Refusal.ofCommand(failure) : Refusal.of(failure);
+                peer.onRefusal(refusal.status());
                 with(json, "status", refusal.status(), "error", refusal.json());
             }
             peer.send(hasLimits ? with(json, "rateLimits", endpoints.weights.json("count", weight)) : json);

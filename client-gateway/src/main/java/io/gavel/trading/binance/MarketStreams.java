@@ -209,7 +209,9 @@ final class MarketStreams implements AutoCloseable
 
         private void refuse(final JsonNode id, final Throwable failure)
         {
-            peer.send(object("error", Refusal.of(failure).json(), "id", id));
+            final Refusal refusal = Refusal.of(failure);
+            peer.onRefusal(refusal.status());
+            peer.send(object("error", refusal.json(), "id", id));
         }
     }
 }

@@ -31,6 +31,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -48,6 +49,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A running drop copy. It holds no authority: who reads is asked of the cluster, and what there is to read is in
@@ -72,6 +74,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private static final long SEARCH_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final LongAdder badInput = new LongAdder();
     private final DropCopyContext context;
     private FeedDriver driver;
     private AutoCloseable directoryLock;
@@ -205,6 +208,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             return;
         }
         connections.add(channel);
+        channel.pipeline().addLast(new UnreadAnswers(badInput));
         if (null != context.tls())
         {
             channel.pipeline().addLast(Certificates.serverHandler(context.tls()));
@@ -212,12 +216,14 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         channel.pipeline().addLast(
             new SilenceHandler(PING_MILLIS, SILENCE_MILLIS),
             new HttpServerCodec(),
-            new HttpObjectAggregator(REQUEST_BYTES_MAX),
+            new HttpObjectAggregator(REQUEST_BYTES_MAX, true),
             new WebSocketServerProtocolHandler(WebSocketServerProtocolConfig.newBuilder()
                 .websocketPath(PATH)
                 .maxFramePayloadLength(MESSAGE_BYTES_MAX)
                 .build()),
-            new ReaderHandler(channel, new ReaderSession.Source(venue, records, updates), gatekeeper, logonThreads));
+            new WebSocketFrameAggregator(MESSAGE_BYTES_MAX),
+            new ReaderHandler(
+                channel, new ReaderSession.Source(venue, records, updates), gatekeeper, logonThreads, badInput));
     }
 
     /** Where it serves: {@code ws://host:port/path}, or {@code wss://} with TLS. */
@@ -244,6 +250,12 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     {
         FeedCounters.register(meters, venue::counters);
         meters.gauge("gavel_stream_clients", "Open WebSockets.", connections::size);
+        meters.badInput("websocket", this::badInput);
+    }
+
+    long badInput()
+    {
+        return badInput.sum();
     }
 
     /** Stops serving. */

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
@@ -18,6 +19,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 
 /** One WebSocket of a reader: logon, then one read request, then executions until one of the two sides ends it. */
 final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
@@ -32,6 +34,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     private final ReaderSession.Source source;
     private final Gatekeeper gatekeeper;
     private final ExecutorService logonThreads;
+    private final LongAdder badInput;
     // What follows belongs to the channel's event loop.
     private ReaderLogon logon;
     private Reader reader;
@@ -41,12 +44,14 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         final Channel channel,
         final ReaderSession.Source source,
         final Gatekeeper gatekeeper,
-        final ExecutorService logonThreads)
+        final ExecutorService logonThreads,
+        final LongAdder badInput)
     {
         this.channel = channel;
         this.source = source;
         this.gatekeeper = gatekeeper;
         this.logonThreads = logonThreads;
+        this.badInput = badInput;
     }
 
     @Override
@@ -70,7 +75,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         }
         else
         {
-            fail("UNSUPPORTED_FRAME", "expected a text message with a JSON object");
+            refuse("UNSUPPORTED_FRAME", "expected a text message with a JSON object");
         }
     }
 
@@ -83,7 +88,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         }
         catch (final JsonProcessingException e)
         {
-            fail("MALFORMED_JSON", "not a JSON document: " + e.getOriginalMessage());
+            refuse("MALFORMED_JSON", "not a JSON document: " + e.getOriginalMessage());
             return;
         }
         switch (message.path("op").asText())
@@ -91,7 +96,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
             case "logon" -> onLogon(message.path("clientFirst").asText());
             case "proof" -> onProof(message.path("clientFinal").asText());
             case "read" -> onRead(message);
-            default -> fail("UNKNOWN_OP", "expected op logon, proof or read");
+            default -> refuse("UNKNOWN_OP", "expected op logon, proof or read");
         }
     }
 
@@ -99,7 +104,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     {
         if (null != logon || clientFirst.isEmpty())
         {
-            fail("UNEXPECTED_LOGON", "expected one logon, with clientFirst");
+            refuse("UNEXPECTED_LOGON", "expected one logon, with clientFirst");
             return;
         }
         logon = new ReaderLogon();
@@ -129,7 +134,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     {
         if (null == logon || null != reader)
         {
-            fail("UNEXPECTED_PROOF", "expected a proof after the challenge only");
+            refuse("UNEXPECTED_PROOF", "expected a proof after the challenge only");
             return;
         }
         logon.onProof(clientFinal);
@@ -148,15 +153,15 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         final JsonNode of = message.path("participantId");
         if (null == reader || null != session)
         {
-            fail("UNEXPECTED_READ", "expected one read, after the logon");
+            refuse("UNEXPECTED_READ", "expected one read, after the logon");
         }
         else if (!isMissing(from) && (!from.canConvertToLong() || !from.isIntegralNumber() || from.asLong() < 1))
         {
-            fail("INVALID_FROM", "from: expected an event number from 1, or nothing for new events only");
+            refuse("INVALID_FROM", "from: expected an event number from 1, or nothing for new events only");
         }
         else if (!isMissing(of) && (!of.canConvertToInt() || !of.isIntegralNumber() || of.asInt() < 0))
         {
-            fail("INVALID_PARTICIPANT", "participantId: expected a number from 0, or nothing for your own");
+            refuse("INVALID_PARTICIPANT", "participantId: expected a number from 0, or nothing for your own");
         }
         else
         {
@@ -169,6 +174,12 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
             session = new ReaderSession(this, source, reader);
             session.begin(participantId, isMissing(from) ? ReaderSession.FROM_NOW : from.asLong());
         }
+    }
+
+    private void refuse(final String code, final String message)
+    {
+        badInput.increment();
+        fail(code, message);
     }
 
     private static boolean isMissing(final JsonNode node)
@@ -263,6 +274,7 @@ final class ReaderHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
+        badInput.add(cause instanceof DecoderException ? 1 : 0);
         if (cause instanceof CorruptedFrameException)
         {
             // The frame decoder has sent the fitting close frame itself.

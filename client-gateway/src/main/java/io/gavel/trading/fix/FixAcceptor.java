@@ -196,6 +196,16 @@ public final class FixAcceptor implements AutoCloseable
         counts.register(meters);
     }
 
+    boolean hasConnections()
+    {
+        return !links.isEmpty();
+    }
+
+    FixCounts counts()
+    {
+        return counts;
+    }
+
     public int port()
     {
         return ((InetSocketAddress)server.localAddress()).getPort();

@@ -142,7 +142,7 @@ final class Link extends ApplicationAdapter
         this.counts = counts;
         this.settings = settings;
         registry = new SessionRegistry(settings.directory);
-        transport = new Transport(channel, this::wake);
+        transport = new Transport(channel, this::wake, counts.badInput);
         log = new SessionLog(transport.getRemoteAddress());
     }
 
@@ -352,6 +352,7 @@ final class Link extends ApplicationAdapter
         catch (final InvalidMessage | FieldNotFound | FieldException | RejectLogon | IncorrectDataFormat |
             IncorrectTagValue | UnsupportedMessageType e)
         {
+            counts.badInput.increment();
             log.onErrorEvent("garbled: " + e.getMessage());
             if (MessageUtils.isLogon(text))
             {

@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import quickfix.MessageUtils;
 import quickfix.Responder;
 
+import javax.net.ssl.SSLPeerUnverifiedException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -17,9 +18,9 @@ import java.net.InetSocketAddress;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -37,6 +38,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     private final Channel channel;
     private final InetAddress address;
     private final Runnable wake;
+    private final LongAdder badInput;
     private final Queue<String> chunks = new LinkedBlockingQueue<>();
     private final StringBuilder unsent = new StringBuilder();
     private volatile boolean isInactive;
@@ -44,10 +46,11 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
     private int position;
     private boolean isEnded;
 
-    Transport(final Channel channel, final Runnable wake)
+    Transport(final Channel channel, final Runnable wake, final LongAdder badInput)
     {
         this.channel = channel;
         this.wake = wake;
+        this.badInput = badInput;
         address = ((InetSocketAddress)channel.remoteAddress()).getAddress();
     }
 
@@ -88,7 +91,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
             }
             if (received.length() - position > 2 * MESSAGE_BYTES_MAX)
             {
-                throw new IOException("these bytes are not FIX");
+                throw refusal("these bytes are not FIX");
             }
             final boolean isLast = isInactive;
             final String chunk = chunks.poll();
@@ -113,7 +116,7 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
             final long length = Long.parseLong(header.group(1));
             if (length > MESSAGE_BYTES_MAX)
             {
-                throw new IOException("BodyLength " + length + ": expected at most " + MESSAGE_BYTES_MAX);
+                throw refusal("BodyLength " + length + ": expected at most " + MESSAGE_BYTES_MAX);
             }
             final int bodyEnd = header.end() + (int)length;
             final int end = bodyEnd + TRAILER_LENGTH;
@@ -129,11 +132,18 @@ final class Transport extends SimpleChannelInboundHandler<ByteBuf> implements Re
             }
             if (MessageUtils.isLogon(message))
             {
-                throw new IOException("the Logon has a wrong BodyLength");
+                throw refusal("the Logon has a wrong BodyLength");
             }
+            badInput.increment();
             position = bodyEnd + 1;
         }
         return null;
+    }
+
+    private IOException refusal(final String reason)
+    {
+        badInput.increment();
+        return new IOException(reason);
     }
 
     /** Holds the message back until {@link #flush}. */

@@ -5,6 +5,7 @@ import io.gavel.trading.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.javalin.websocket.WsContext;
 import org.agrona.CloseHelper;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.StatusCode;
 
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -38,6 +40,7 @@ public final class Peer
     private final long openedNs = System.nanoTime();
     private final AtomicLong unsentBytes = new AtomicLong();
     private final AtomicLong allUnsentBytes;
+    private final LongAdder badInput;
     private final Queue<AutoCloseable> resources = new ConcurrentLinkedQueue<>();
     private final Set<Key> keys = ConcurrentHashMap.newKeySet(1);
     private final AtomicBoolean isPinged = new AtomicBoolean();
@@ -49,11 +52,17 @@ public final class Peer
     private volatile boolean isClosed;
     private long pingedNs = openedNs;
 
-    Peer(final WsContext context, final ClientLimits limits, final AtomicLong allUnsentBytes, final InetAddress address)
+    Peer(
+        final WsContext context,
+        final ClientLimits limits,
+        final AtomicLong allUnsentBytes,
+        final LongAdder badInput,
+        final InetAddress address)
     {
         this.context = context;
         this.limits = limits;
         this.allUnsentBytes = allUnsentBytes;
+        this.badInput = badInput;
         this.address = address;
     }
 
@@ -118,6 +127,12 @@ public final class Peer
     {
         release();
         context.session.close(code, reason, Callback.NOOP);
+    }
+
+    /** Counts a refusal as bad input, if its HTTP status says that the message was malformed. */
+    public void onRefusal(final int httpStatus)
+    {
+        badInput.add(httpStatus == HttpStatus.BAD_REQUEST_400 ? 1 : 0);
     }
 
     /** Closes something with the WebSocket; at once where that is closed already. */

@@ -10,6 +10,9 @@ import io.javalin.http.Context;
 import io.javalin.websocket.WsContext;
 import io.netty.util.NetUtil;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.websocket.api.exceptions.BadPayloadException;
+import org.eclipse.jetty.websocket.api.exceptions.MessageTooLargeException;
+import org.eclipse.jetty.websocket.api.exceptions.ProtocolException;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,6 +50,7 @@ public final class Requests
     private final Replays replays = new Replays();
     private final Map<WsContext, Peer> peers = new ConcurrentHashMap<>();
     private final AtomicLong unsentBytes = new AtomicLong();
+    private final LongAdder badMessages = new LongAdder();
     private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private final long startedMs;
 
@@ -239,18 +244,37 @@ public final class Requests
             {
                 if (context.session.getRemoteSocketAddress() instanceof InetSocketAddress remote)
                 {
-                    final Peer peer = new Peer(context, limits, unsentBytes, forwarded(
+                    final Peer peer = new Peer(context, limits, unsentBytes, badMessages, forwarded(
                         remote.getAddress(), context.session.getUpgradeRequest().getHeaders(FORWARDED_FOR)));
                     peers.put(context, peer);
                     peer.open(onConnect);
                 }
             });
             socket.onMessage(context -> peer(context).ifPresent(peer -> peer.receive(context.message())));
-            socket.onBinaryMessage(context -> peer(context).ifPresent(peer -> peer.close(1003, "expected text")));
+            socket.onBinaryMessage(context ->
+            {
+                badMessages.increment();
+                peer(context).ifPresent(peer -> peer.close(1003, "expected text"));
+            });
             socket.onPong(context -> peer(context).ifPresent(Peer::onPong));
             socket.onClose(this::end);
-            socket.onError(this::end);
+            socket.onError(context ->
+            {
+                badMessages.add(isMalformedFrame(context.error()) ? 1 : 0);
+                end(context);
+            });
         });
+    }
+
+    private static boolean isMalformedFrame(final Throwable failure)
+    {
+        return failure instanceof ProtocolException || failure instanceof BadPayloadException ||
+            failure instanceof MessageTooLargeException;
+    }
+
+    long badMessages()
+    {
+        return badMessages.sum();
     }
 
     private Optional<Peer> peer(final WsContext context)

@@ -27,9 +27,9 @@ import org.eclipse.jetty.server.handler.EagerContentHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-import java.net.SocketAddress;
 import javax.net.ssl.SSLContext;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -228,6 +228,7 @@ public final class WebServer implements AutoCloseable
         meters.gauge("gavel_http_connections", "Open connections, WebSockets included.",
             () -> connector.getConnectedEndPoints().size());
         meters.gauge("gavel_stream_clients", "Open WebSockets.", requests::webSockets);
+        meters.badInput("websocket", requests::badMessages);
         IntStream.rangeClosed(2, 5).forEach(digit -> meters.counter("gavel_http_responses_total",
             "Responses by class of status.", () -> responses.get(digit), "status", digit + "xx"));
     }

@@ -27,6 +27,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import org.agrona.DirectBuffer;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 import static java.nio.ByteOrder.BIG_ENDIAN;
@@ -73,17 +75,20 @@ final class RelayedSession extends SimpleChannelInboundHandler<ByteBuf> implemen
     private final Channel channel;
     private final RelayAgent agent;
     private final Consumer<RelayedSession> logons;
+    private final LongAdder badInput;
     private byte[] clientFirst;
     private volatile AeronCluster cluster;
     private int egressLength;
     private String closeReason = "the venue is out of reach";
 
     /** For a new connection. The logons have {@link #logOn} called on a thread that may wait. */
-    RelayedSession(final Channel channel, final RelayAgent agent, final Consumer<RelayedSession> logons)
+    RelayedSession(
+        final Channel channel, final RelayAgent agent, final Consumer<RelayedSession> logons, final LongAdder badInput)
     {
         this.channel = channel;
         this.agent = agent;
         this.logons = logons;
+        this.badInput = badInput;
     }
 
     /** Completes when the client has logged on, or is gone. */
@@ -103,7 +108,7 @@ final class RelayedSession extends SimpleChannelInboundHandler<ByteBuf> implemen
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final ByteBuf frame)
     {
-        final RelayFrame kind = RelayFrame.of(frame.readByte());
+        final RelayFrame kind = frame.isReadable() ? RelayFrame.of(frame.readByte()) : null;
         final byte[] body = ByteBufUtil.getBytes(frame);
         if (kind == RelayFrame.INGRESS && cluster != null && isOfThisSession(new UnsafeBuffer(body)))
         {
@@ -121,6 +126,7 @@ final class RelayedSession extends SimpleChannelInboundHandler<ByteBuf> implemen
         }
         else if (kind != RelayFrame.ANSWER || clientFirst == null || !answer.complete(body))
         {
+            badInput.increment();
             end("expected a logon, its answer, and then frames of its own session; actual " + kind);
         }
     }
@@ -164,6 +170,7 @@ final class RelayedSession extends SimpleChannelInboundHandler<ByteBuf> implemen
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
+        badInput.add(cause instanceof DecoderException ? 1 : 0);
         SdkRelay.LOGGER.log(Level.DEBUG, "SDK connection of " + channel.remoteAddress(), cause);
         channel.close();
     }

@@ -36,6 +36,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Serves the SDK over TLS on one TCP port. It holds no authority: each client logs on to the leader itself.
@@ -61,6 +62,7 @@ public final class SdkRelay implements AutoCloseable
         new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("sdk-relay-io", true), NioIoHandler.newFactory());
     private final ThreadPoolExecutor logons = new ThreadPoolExecutor(LOGON_THREADS, LOGON_THREADS, 10, TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(CONNECTIONS_MAX), new DefaultThreadFactory("sdk-relay-logon", true));
+    private final LongAdder badInput = new LongAdder();
     private final RelayAgent agent = new RelayAgent();
     private final WebServer.Settings settings;
     private final Members members;
@@ -116,7 +118,7 @@ public final class SdkRelay implements AutoCloseable
         // A load balancer that passes TCP on speaks for many.
         final boolean hasRoom = strangers.connect(client) || settings.trustedProxies.test(address);
         final RelayedSession session = new RelayedSession(channel, agent,
-            (pending) -> logons.execute(() -> pending.logOn(driver.aeron(), members)));
+            (pending) -> logons.execute(() -> pending.logOn(driver.aeron(), members)), badInput);
         session.logonOver().thenRun(() -> strangers.onDisconnect(client));
         if (!hasRoom || connections.size() >= CONNECTIONS_MAX)
         {
@@ -138,6 +140,12 @@ public final class SdkRelay implements AutoCloseable
     public void register(final Meters meters)
     {
         meters.gauge("gavel_sdk_connections", "Open connections of the SDK over TLS.", connections::size);
+        meters.badInput("sdk", this::badInput);
+    }
+
+    long badInput()
+    {
+        return badInput.sum();
     }
 
     @Override

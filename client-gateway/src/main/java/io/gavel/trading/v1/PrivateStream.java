@@ -162,6 +162,7 @@ final class PrivateStream implements Consumer<String>, AccountListener
     /** Tells of an error, and after a restore of the last message that still holds. */
     private void end(final ApiException error, final Long keptSeq)
     {
+        peer.onRefusal(error.httpStatus());
         peer.send(Documents.of("type", "error", "code", error.code(), "detail", error.getMessage(), "seq", keptSeq));
         peer.close(error.httpStatus() < 500 ? StatusCode.POLICY_VIOLATION : StatusCode.TRY_AGAIN_LATER, error.code());
     }

@@ -1,11 +1,18 @@
 package io.gavel.trading.dropcopy;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.gateway.EventNode;
+import io.gavel.mutation.MutationCheck;
+import io.gavel.mutation.RawCaller;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,13 +28,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static io.gavel.mutation.RawCaller.frame;
+import static io.gavel.mutation.RawCaller.upgrade;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What no reader may do to a drop copy, and to the other readers. */
 @Tag("slow")
@@ -35,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileReadersTest
 {
     private static final int LOGONS_MAX = 16;
+    private static final byte[] OPENING = upgrade(DropCopyServer.PATH, "");
 
     @TempDir
     Path directory;
@@ -151,5 +159,43 @@ class HostileReadersTest
             assertTrue(text.contains("no proof within 5 s"), text);
         }
         assertOthersRead();
+    }
+
+    @Test
+    void shouldRefuseSpoiledMessagesAndFramesAndCountThem() throws Exception
+    {
+        final MutationCheck check = new MutationCheck(200).inAllThreads();
+        final List<String> messages = List.of("{\"op\":\"proof\",\"clientFinal\":\"c=biws,r=1,p=AA==\"}",
+            "{\"op\":\"read\",\"from\":1,\"participantId\":1}");
+
+        check.text(messages, text -> caller().exchange(OPENING, frame(0x81, text.getBytes(UTF_8))));
+        assertTrue(server.badInput() >= 200);
+        check.bytes(List.of(frame(0x81, messages.get(1).getBytes(UTF_8))), bytes -> caller().exchange(OPENING, bytes));
+
+        assertOthersRead();
+    }
+
+    @Test
+    void shouldTakeAMessageInFragments() throws Exception
+    {
+        final Peer peer = send((socket) -> socket.sendText("{\"op\":\"logon\",", false).join()
+            .sendText("\"clientFirst\":\"n=alice,r=x\"}", true).join());
+
+        assertTrue(peer.next().contains("challenge"));
+    }
+
+    @Test
+    void shouldHangUpOnAStrangerWhoReadsNoAnswers() throws Exception
+    {
+        final byte[] nothing = {};
+
+        assertFalse(caller().isFloodTaken(OPENING, nothing, frame(0x89, new byte[125])));
+        assertFalse(caller().isFloodTaken(nothing, nothing, "GET / HTTP/1.1\r\nExpect: x\r\n\r\n".getBytes(UTF_8)));
+        assertOthersRead();
+    }
+
+    private RawCaller caller()
+    {
+        return new RawCaller(URI.create(server.url()).getPort());
     }
 }

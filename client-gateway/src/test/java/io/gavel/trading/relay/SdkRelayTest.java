@@ -1,5 +1,6 @@
 package io.gavel.trading.relay;
 
+import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
 import io.gavel.client.AdminReport;
 import io.gavel.client.ConnectTimeoutException;
 import io.gavel.client.Connected;
@@ -9,6 +10,7 @@ import io.gavel.client.LogonRefusedException;
 import io.gavel.client.transport.Gateways;
 import io.gavel.cluster.TestCluster;
 import io.gavel.gateway.Certificates;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.proof.Envelope;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.RelayFrame;
@@ -38,6 +40,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -148,10 +151,7 @@ class SdkRelayTest
     {
         try (Socket socket = socket())
         {
-            final PasswordLogon logon = new PasswordLogon("operator", venue.operatorPassword());
-            send(socket, RelayFrame.LOGON.ordinal(), logon.encodedCredentials());
-            send(socket, RelayFrame.ANSWER.ordinal(), logon.onChallenge(expect(socket, RelayFrame.CHALLENGE)));
-            final ByteBuffer opened = ByteBuffer.wrap(expect(socket, RelayFrame.OPENED));
+            final ByteBuffer opened = logOn(socket);
             final long sessionId = opened.getLong();
 
             send(socket, RelayFrame.INGRESS.ordinal(), ByteBuffer.allocate(48).order(ByteOrder.LITTLE_ENDIAN)
@@ -183,6 +183,37 @@ class SdkRelayTest
     }
 
     @Test
+    void shouldCountSpoiledFramesOfASessionAndServeTheNextClient()
+    {
+        final byte[] keepAlive = ByteBuffer.allocate(29).putInt(25).put((byte)RelayFrame.INGRESS.ordinal())
+            .order(ByteOrder.LITTLE_ENDIAN).putShort((short)16).putShort((short)SessionKeepAliveDecoder.TEMPLATE_ID)
+            .putInt(SessionKeepAliveDecoder.SCHEMA_ID).array();
+        final long before = relay.badInput();
+
+        // A logon for each frame would take too long, so only one in ten has a session.
+        final AtomicInteger round = new AtomicInteger();
+        new MutationCheck(60).inAllThreads().refusingWith(IOException.class).bytes(List.of(keepAlive), frame ->
+        {
+            try (Socket socket = socket())
+            {
+                if (round.getAndIncrement() % 10 == 0)
+                {
+                    logOn(socket);
+                }
+                socket.getOutputStream().write(frame);
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            }
+        });
+
+        assertTrue(relay.badInput() > before + 10);
+        try (GavelClient client = GavelClient.connect(context("127.0.0.1", relay.port())))
+        {
+            assertEquals(0, client.participantId());
+        }
+    }
+
+    @Test
     void shouldServeTheDropCopyOnlyOverTlsWhenItHasACertificate() throws Exception
     {
         try (DropCopyServer server =
@@ -207,6 +238,14 @@ class SdkRelayTest
     {
         return new GavelClient.Context().members("tls://" + host + ":" + port).trust(certificate)
             .participant("operator").password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30));
+    }
+
+    private static ByteBuffer logOn(final Socket socket) throws IOException
+    {
+        final PasswordLogon logon = new PasswordLogon("operator", venue.operatorPassword());
+        send(socket, RelayFrame.LOGON.ordinal(), logon.encodedCredentials());
+        send(socket, RelayFrame.ANSWER.ordinal(), logon.onChallenge(expect(socket, RelayFrame.CHALLENGE)));
+        return ByteBuffer.wrap(expect(socket, RelayFrame.OPENED));
     }
 
     private static Socket socket() throws IOException

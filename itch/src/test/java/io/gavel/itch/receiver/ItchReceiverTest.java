@@ -5,6 +5,7 @@ import io.gavel.itch.ItchDecoder;
 import io.gavel.itch.MoldUdp64;
 import io.gavel.itch.SoupBinTcp;
 import io.gavel.itch.receiver.ItchReceiver.State;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,6 +32,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 import static io.gavel.itch.receiver.ItchCounters.Counter.*;
 import static io.gavel.itch.receiver.ScriptedFeed.HOST;
@@ -143,20 +145,21 @@ class ItchReceiverTest implements ItchListener
     void shouldSurviveSnapshotsWithChangedBytes() throws IOException
     {
         listen(withSnapshots());
-        for (int round = 1; round <= 100; round++)
+        final ScriptedFeed session = new ScriptedFeed("SPOILED", "AAPL", "MSFT").random(random, 1_100);
+        final LongSupplier tries = () -> receiver.counters().get(SNAPSHOTS) + receiver.counters().get(FAILED_SNAPSHOTS);
+        new MutationCheck(100).bytes(List.of(session.snapshot()), spoiled ->
         {
-            final ScriptedFeed session = new ScriptedFeed("S" + round, "AAPL", "MSFT").random(random, 1_100);
-            final byte[] spoiled = session.snapshot();
-            for (int i = 0; i < 3; i++)
-            {
-                spoiled[random.nextInt(spoiled.length)] = (byte)random.nextInt();
-            }
+            // A packet of another session makes the receiver begin anew.
+            nowNs += TimeUnit.HOURS.toNanos(1);
+            ScriptedFeed.send(receiver.port(0), feed.packet(1, 100));
+            awaitBooks();
+
             snapshot = asked -> spoiled;
             nowNs += TimeUnit.HOURS.toNanos(1);
+            final long before = tries.getAsLong();
             ScriptedFeed.send(receiver.port(0), session.heartbeat());
-            final long tries = round;
-            pollUntil(() -> receiver.counters().get(SNAPSHOTS) + receiver.counters().get(FAILED_SNAPSHOTS) >= tries);
-        }
+            pollUntil(() -> tries.getAsLong() > before);
+        });
         nowNs += TimeUnit.HOURS.toNanos(1);
         ScriptedFeed.send(receiver.port(0), feed.packet(1, 100));
         awaitBooks();

@@ -5,6 +5,7 @@ import io.gavel.itch.ItchField;
 import io.gavel.itch.ItchType;
 import io.gavel.itch.MoldUdp64;
 import io.gavel.itch.receiver.ItchReceiver.State;
+import io.gavel.mutation.MutationCheck;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -250,17 +251,16 @@ class SequencerTest implements ItchListener
     @Test
     void shouldSurviveChangedBytesAndFollowTheNextSession()
     {
-        for (int round = 0; round < 1_000; round++)
+        final ScriptedFeed spoiled = new ScriptedFeed("SPOILED", "AAPL", "MSFT").random(random, 200);
+        new MutationCheck(2_000).bytes(List.of(spoiled.packet(1, 8), spoiled.packet(1, 40)), packet ->
         {
-            final ScriptedFeed spoiled = new ScriptedFeed("S" + round, "AAPL", "MSFT").random(random, 200);
+            // A heartbeat of another session makes the receiver begin anew.
             pass(SILENCE_NS + 1);
-            for (int first = 1; first <= spoiled.size(); first += 20)
-            {
-                final byte[] packet = spoiled.packet(first, 20);
-                packet[random.nextInt(packet.length)] = (byte)random.nextInt();
-                take(random.nextInt(2), packet);
-            }
-        }
+            take(0, other.heartbeat());
+            pass(SILENCE_NS + 1);
+            take(random.nextInt(2), packet);
+            take(0, spoiled.packet(41, 20));
+        });
         pass(SILENCE_NS + 1);
         take(0, feed.packet(1, 100));
         assertLiveWith(feed);

@@ -9,6 +9,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -28,6 +30,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
+
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -35,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
@@ -46,6 +50,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     private static final Logger LOGGER = System.getLogger(HttpRequestHandler.class.getName());
     private static final String STREAM_PATH = "/v1/stream";
     private static final int PIPELINED_MAX = 16;
+    private static final Set<Integer> BAD_INPUT_STATUSES = Set.of(400, 413, 414, 431);
     private static final String JSON_TYPE = "application/json";
 
     /** A request's body is longer than any may be; the rest of it is not read. */
@@ -132,6 +137,16 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         if (waiting.isEmpty() && !context.isRemoved())
         {
             context.channel().config().setAutoRead(true);
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context)
+    {
+        if (!context.channel().isWritable())
+        {
+            // Reading goes on when the answer has been written.
+            context.channel().config().setAutoRead(false);
         }
     }
 
@@ -299,6 +314,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     private void error(
         final ChannelHandlerContext context, final ApiException e, final boolean isHead, final boolean isKeptAlive)
     {
+        limits.badRequests.add(BAD_INPUT_STATUSES.contains(e.httpStatus()) ? 1 : 0);
         final HttpResponseStatus status = HttpResponseStatus.valueOf(e.httpStatus());
         final FullHttpResponse response = response(status, ApiException.PROBLEM_TYPE, e.problem(), isHead);
         response.headers().set(HttpHeaderNames.CACHE_CONTROL, "no-store");
@@ -425,7 +441,16 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
-        LOGGER.log(cause instanceof IOException ? Level.DEBUG : Level.WARNING, "connection failed", cause);
+        limits.badRequests.add(cause instanceof DecoderException ? 1 : 0);
+        LOGGER.log(levelOf(cause), "connection failed", cause);
         context.close();
+    }
+
+    /** What a caller can bring about at will must not fill the log. */
+    static Level levelOf(final Throwable cause)
+    {
+        final boolean isOfCaller = cause instanceof IOException || cause instanceof DecoderException ||
+            cause instanceof PrematureChannelClosureException;
+        return isOfCaller ? Level.DEBUG : Level.WARNING;
     }
 }

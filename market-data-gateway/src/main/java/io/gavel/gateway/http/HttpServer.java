@@ -153,6 +153,7 @@ public final class HttpServer implements AutoCloseable
                                 new OptionalSslHandler(settings.tls()) : settings.tls().newHandler(channel.alloc()));
                         }
                         channel.pipeline().addLast(
+                            new ReadGate(),
                             new IdleStateHandler(0, 0, isAdmitted ? IDLE_SECONDS : REFUSED_SECONDS),
                             new HttpServerCodec(new HttpDecoderConfig()
                                 .setMaxInitialLineLength(LINE_LENGTH_MAX)
@@ -181,7 +182,8 @@ public final class HttpServer implements AutoCloseable
     {
         BodyLimit()
         {
-            super(BODY_LENGTH_MAX);
+            // It closes the connection when it refuses an Expect header.
+            super(BODY_LENGTH_MAX, true);
         }
 
         @Override
@@ -195,6 +197,11 @@ public final class HttpServer implements AutoCloseable
     List<Route> routes()
     {
         return routes;
+    }
+
+    StreamLimits limits()
+    {
+        return limits;
     }
 
     /** Adds the metrics of its clients. */

@@ -25,6 +25,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
@@ -438,6 +439,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         else if (!(frame instanceof PongWebSocketFrame))
         {
+            limits.badMessages.increment();
             error("UNSUPPORTED_FRAME", "expected a text message with a JSON object");
         }
     }
@@ -463,10 +465,12 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         catch (final JsonProcessingException e)
         {
+            limits.badMessages.increment();
             error("MALFORMED_JSON", "not a JSON document: " + e.getOriginalMessage());
         }
         catch (final ApiException e)
         {
+            limits.badMessages.increment();
             error(e.code(), e.getMessage());
         }
     }
@@ -591,6 +595,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
+        limits.badMessages.add(cause instanceof DecoderException ? 1 : 0);
         if (cause instanceof TooLongFrameException)
         {
             close(WebSocketCloseStatus.MESSAGE_TOO_BIG,
@@ -603,7 +608,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
         }
         else
         {
-            LOGGER.log(cause instanceof IOException ? Level.DEBUG : Level.WARNING, "stream client failed", cause);
+            LOGGER.log(HttpRequestHandler.levelOf(cause), "stream client failed", cause);
             context.close();
         }
     }

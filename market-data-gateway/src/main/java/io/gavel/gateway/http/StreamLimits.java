@@ -41,6 +41,8 @@ final class StreamLimits
     private final LongAdder frames = new LongAdder();
     private final LongAdder conflated = new LongAdder();
     private final LongAdder skipped = new LongAdder();
+    final LongAdder badRequests = new LongAdder();
+    final LongAdder badMessages = new LongAdder();
 
     StreamLimits(final HttpSettings.Limits limits)
     {
@@ -91,6 +93,8 @@ final class StreamLimits
         meters.counter("gavel_stream_frames_total", "Frames written to clients.", frames::sum);
         meters.counter("gavel_stream_conflated_total", "Frames that a newer state replaces.", conflated::sum);
         meters.counter("gavel_stream_skipped_total", "Frames that a notice of a gap replaces.", skipped::sum);
+        meters.badInput("http", badRequests::sum);
+        meters.badInput("websocket", badMessages::sum);
     }
 
     void onDropped()

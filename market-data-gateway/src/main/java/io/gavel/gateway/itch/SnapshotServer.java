@@ -20,6 +20,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -178,6 +179,7 @@ final class SnapshotServer implements AutoCloseable
         @Override
         public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
         {
+            outcome = cause instanceof DecoderException && !hasLogin ? Outcome.MALFORMED : outcome;
             channel.close();
         }
 

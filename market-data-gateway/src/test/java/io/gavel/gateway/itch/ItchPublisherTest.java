@@ -8,6 +8,8 @@ import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.itch.ItchCounters.Outcome;
 import io.gavel.itch.MoldUdp64;
 import io.gavel.itch.SoupBinTcp;
+import io.gavel.mutation.MutationCheck;
+import io.gavel.mutation.RawCaller;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,13 +24,20 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ItchPublisherTest
@@ -183,6 +192,56 @@ class ItchPublisherTest
         assertEquals(List.of(), request(39_000, 0));
         assertEquals(5, counters.requests.get(Outcome.UNAVAILABLE.ordinal()));
         assertEquals(1, counters.requests.get(Outcome.MALFORMED.ordinal()));
+    }
+
+    @Test
+    void shouldCountEachSpoiledRequestAndGoOn() throws IOException
+    {
+        startLive("request.port=0");
+        addOrders(10);
+        final UnsafeBuffer valid = new UnsafeBuffer(new byte[MoldUdp64.HEADER_LENGTH]);
+        MoldUdp64.putHeader(valid, publisher.state().name, 4, 3);
+
+        new MutationCheck(1_000).bytes(List.of(valid.byteArray()), spoiled ->
+        {
+            final long before = sum(counters.requests);
+            receiver.send(ByteBuffer.wrap(spoiled), new InetSocketAddress(LOOPBACK, publisher.requestPort()));
+            while (before == sum(counters.requests))
+            {
+                after(SECOND_NS / 100);
+            }
+        });
+
+        assertTrue(counters.requests.get(Outcome.MALFORMED.ordinal()) > 100);
+        after(SECOND_NS);
+        assertEquals(List.of("4+3"), request(4, 3));
+    }
+
+    @Test
+    void shouldCountEachSpoiledLoginAndGoOn() throws IOException
+    {
+        startLive("snapshot.port=0");
+        final UnsafeBuffer valid = new UnsafeBuffer(new byte[49]);
+        SoupBinTcp.putLogin(valid, 0, new SoupBinTcp.Login("ann", "", "", 2));
+        final MutationCheck.Decoder<byte[]> send = login ->
+        {
+            final long before = sum(counters.snapshots);
+            new RawCaller(publisher.snapshotPort()).exchange(new byte[0], login);
+            await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> sum(counters.snapshots) > before);
+        };
+        final MutationCheck check = new MutationCheck(200).inAllThreads();
+
+        check.isRefused(Arrays.copyOf(new byte[]{1, 0}, 258), send);
+        assertEquals(1, counters.snapshots.get(Outcome.MALFORMED.ordinal()));
+        check.bytes(List.of(valid.byteArray()), send);
+
+        after(SECOND_NS);
+        assertEquals("A2", answer(login("", "")));
+    }
+
+    private static long sum(final AtomicLongArray counts)
+    {
+        return IntStream.range(0, counts.length()).mapToLong(counts::get).sum();
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.gavel.gateway.outside;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.book.Trade;
+import io.gavel.mutation.MutationCheck;
+import io.gavel.mutation.Mutator;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -192,14 +194,14 @@ class BinanceHandlerTest
     @Test
     void shouldKeepTheConnectionWhateverComes() throws IOException
     {
-        final Random random = new Random(FeedRig.SEED);
+        final Mutator mutator = new Mutator(FeedRig.SEED);
         subscribe("symbols=A", "depth=5");
         final List<String> samples = List.of(update(11, 11, "5.1", "1"), update(12, 12, "5", "0"), TRADE);
         for (int i = 0; i < 30; i++)
         {
             answer(rig.get(), SNAPSHOT);
             rig.await(() -> rig.isCurrent("A"));
-            rig.play(Mutations.of(random, samples, 100));
+            rig.playSpoiled(mutator, samples);
             assertEquals(FeedStatus.State.LIVE, rig.state(), "seed " + FeedRig.SEED);
 
             // A new connection forgets the ids that were made up.
@@ -210,6 +212,16 @@ class BinanceHandlerTest
         }
 
         assertTrue(rig.status().unfit() > 1_000);
+    }
+
+    @Test
+    void shouldParseSpoiledMessagesInLittleMemory()
+    {
+        final int refused = new MutationCheck(2_000).refusingWith(IOException.class).text(
+            FeedRig.quoted(List.of(SNAPSHOT, update(11, 11, "5.1", "1"), TRADE)),
+            text -> WebSocketLine.parse(BinanceMessage::parse, text.toCharArray(), text.length()));
+
+        assertTrue(refused > 200);
     }
 
     /** Each update that is current must give the top of the newest ticker that is not newer than it. */

@@ -5,6 +5,7 @@ import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.book.OutsideMarket;
 import io.gavel.gateway.book.OutsideMarkets;
 import io.gavel.gateway.book.Quote;
+import io.gavel.mutation.Mutator;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import org.awaitility.Awaitility;
 
@@ -16,6 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -100,6 +102,18 @@ final class FeedRig implements AutoCloseable
         server.send(new PingWebSocketFrame());
         await(() -> server.pongs.get() > pongs);
         work();
+    }
+
+    /** Plays a hundred mutations of the samples. */
+    void playSpoiled(final Mutator mutator, final List<String> samples)
+    {
+        final List<String> json = quoted(samples);
+        play(Stream.generate(() -> mutator.text(json)).limit(100).toArray(String[]::new));
+    }
+
+    static List<String> quoted(final List<String> samples)
+    {
+        return samples.stream().map(sample -> sample.replace('\'', '"')).toList();
     }
 
     /** The next text that the feed sends. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.book.OutsideMarket.Condition;
 import io.gavel.gateway.book.Trade;
+import io.gavel.mutation.MutationCheck;
+import io.gavel.mutation.Mutator;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import org.junit.jupiter.api.AfterEach;
@@ -189,11 +191,11 @@ class KrakenHandlerTest
     @Test
     void shouldKeepTheConnectionWhateverComes()
     {
-        final Random random = new Random(FeedRig.SEED);
+        final Mutator mutator = new Mutator(FeedRig.SEED);
         final List<String> samples = List.of(PAIRS, DOGE_BOOK, DOGE_TRADE, DOGE_BOOK.replace("snapshot", "update"));
         for (int i = 0; i < 40; i++)
         {
-            rig.play(Mutations.of(random, samples, 100));
+            rig.playSpoiled(mutator, samples);
             rig.play(PAIRS, DOGE_BOOK);
             assertTrue(rig.isCurrent("DOGE/USD"), "seed " + FeedRig.SEED);
             assertEquals("0.5 2 0.51 0.001", rig.top("DOGE/USD"), "seed " + FeedRig.SEED);
@@ -201,6 +203,16 @@ class KrakenHandlerTest
 
         assertEquals(0, rig.status().failures());
         assertTrue(rig.status().unfit() > 1_000);
+    }
+
+    @Test
+    void shouldParseSpoiledMessagesInLittleMemory()
+    {
+        final int refused = new MutationCheck(2_000).refusingWith(IOException.class).text(
+            FeedRig.quoted(List.of(PAIRS, DOGE_BOOK, DOGE_TRADE)),
+            text -> WebSocketLine.parse(KrakenMessage.parser(), text.toCharArray(), text.length()));
+
+        assertTrue(refused > 200);
     }
 
     private void assertRequest(final String expected)

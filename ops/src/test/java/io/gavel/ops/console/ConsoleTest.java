@@ -2,6 +2,7 @@ package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.released.ReleasedList;
 import io.gavel.sandbox.Sandbox;
@@ -345,5 +346,19 @@ class ConsoleTest
         IntStream.range(0, 70).forEach(i -> place(busy, "%036d".formatted(i), Side.BUY, 1 + i, "10.01"));
         assertEquals(Call.await(busy.sdk().account(busy.accountId())).balance("USD").held(),
             Call.await(busy.sdk().openOrders(0)).stream().map(order -> order.held()).reduce(BigDecimal::add).get());
+    }
+
+    @Test
+    void shouldPlanOrRefuseAnySpoiledForm()
+    {
+        final String form = """
+            {"arguments":{"symbol":"AAPL","reference":"1.1","static":"900","dynamic":"0","pause":"0"},"why":"a"}""";
+        json(olga.post("/api/plans/collar", form));
+
+        new MutationCheck(100).inAllThreads().text(List.of(form), body ->
+        {
+            final HttpResponse<String> answer = olga.post("/api/plans/collar", body);
+            assertTrue(answer.statusCode() < 500, answer::body);
+        });
     }
 }

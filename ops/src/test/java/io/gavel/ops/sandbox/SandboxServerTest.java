@@ -2,6 +2,7 @@ package io.gavel.ops.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelOperator;
+import io.gavel.mutation.MutationCheck;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.demo.DemoAccess;
@@ -315,6 +316,24 @@ class SandboxServerTest
         assertEquals(4, refused.statusCode() / 100, refused.body());
         assertTrue(refused.body().contains(reason), refused.body());
         assertEquals(before, steer("clock", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        book     | {"symbol":"AAPL","mid":"320","spread":0.04,"depth":500,"levels":2}
+        outcomes | {"kind":"REJECTION","trader":"bob","probability":0.5}
+        traders  | {"name":"dora","balances":{"USD":"1000.5"}}""")
+    void shouldDoOrRefuseAnySpoiledCall(final String route, final String call) throws IOException
+    {
+        steer(route, call);
+
+        new MutationCheck(40).inAllThreads().text(List.of(call), body ->
+        {
+            final HttpResponse<String> answer = post(route, body);
+            assertTrue(answer.statusCode() < 500, answer::body);
+        });
+
+        steer("reset", "");
     }
 
     private static HttpResponse<String> buy(final String id, final String price)
