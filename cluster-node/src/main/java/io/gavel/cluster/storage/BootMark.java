@@ -105,10 +105,10 @@ public final class BootMark
         return isInDoubt;
     }
 
-    /** Returns when the disk has the change. */
+    /** Returns when the disk has the change. A log that has {@linkplain #lostFrom lost entries} stays in doubt. */
     public synchronized void setInDoubt(final boolean inDoubt)
     {
-        if (inDoubt != isInDoubt)
+        if (inDoubt != isInDoubt && NOTHING_LOST == lostFrom)
         {
             write(inDoubt);
         }

@@ -76,6 +76,20 @@ class DoubtedLogsTest
     }
 
     @Test
+    void shouldStayInDoubtIfItCatchesUpAfterItHasFoundLostEntries()
+    {
+        final BootMark mark = BootMark.read(dir);
+        mark.begin(false);
+        mark.setLostFrom(640);
+
+        mark.setInDoubt(false);
+        mark.end();
+
+        assertTrue(BootMark.read(dir).isInDoubt());
+        assertEquals(640, BootMark.read(dir).lostFrom().orElseThrow());
+    }
+
+    @Test
     void shouldTakeAKillForNoPowerCutButAnUnreadableMarkForOne() throws IOException
     {
         BootMark.read(dir).begin(false);
