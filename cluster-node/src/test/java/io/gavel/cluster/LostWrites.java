@@ -30,6 +30,16 @@ public final class LostWrites
         boot(dataDir, false);
     }
 
+    /** The same for a backup that was writing its log and its events from two positions on. */
+    public static void tearBackup(final Path dir, final long logPosition, final long eventPosition) throws IOException
+    {
+        final SplittableRandom random = new SplittableRandom(1);
+        final NodeStorage storage = NodeStorage.read(NodeFiles.ofLocked(dir));
+        dropPages(storage, storage.log(), logPosition, random);
+        dropPages(storage, storage.catalog().events(), eventPosition, random);
+        boot(dir, true);
+    }
+
     private static void dropPages(final NodeStorage storage, final Recording recording, final long from,
         final SplittableRandom random) throws IOException
     {

@@ -16,13 +16,20 @@ import io.gavel.cluster.NodeException;
 import io.gavel.cluster.config.BoundedEndpoint;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.events.EventCopy;
+import io.gavel.cluster.storage.BootMark;
+import io.gavel.cluster.storage.DirectorySync;
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeFormat;
+import io.gavel.cluster.storage.StorageException;
+import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Behaviour;
 import io.gavel.venue.DriverDirectory;
 import java.io.File;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -33,7 +40,10 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * {@link EventCopy} follows the events. It copies what is committed only. After its own death it goes on where it was,
  * and after that of the node that it follows, from another one.
  *
- * <p>The directory has the form of a node's, and is locked like one.
+ * <p>The directory has the form of a node's, and is locked like one. Each write is synced before it counts, so a power
+ * cut takes nothing that the status has shown, that the nodes were told of, or that retention has relied on.
+ *
+ * <p>If the venue has gone back, it sets the copy aside and begins a new one: see {@link HistoryGuard}.
  */
 public final class Backup implements AutoCloseable
 {
@@ -45,28 +55,39 @@ public final class Backup implements AutoCloseable
     private static final long PARK_FIRST_NS = 100_000;
     private static final long PARK_MAX_NS = 1_000_000;
     private static final long RETENTION_MS = 250;
+    private static final long WATCH_MS = 100;
+    private static final int SYNC_DATA = 1;
     private static final String ANY_PORT = ":0";
     // The alias makes the recording look like a node's own.
     private static final String LOG_CHANNEL =
         "aeron:udp?alias=log|cc=cubic|so-sndbuf=512k|so-rcvbuf=512k|rcv-wnd=512k";
 
     private final BackupContext context;
-    private final BackupProgress progress = new BackupProgress();
+    private final NodeFiles files;
+    private final SetAsideCopies setAside;
     private final AtomicLong refusedFrames = new AtomicLong();
     private DataDirectory directory;
+    private AgentRunner watchRunner;
+    // From here on, the parts of one run. A copy that is set aside or mended gets a new run.
+    private BootMark mark;
+    private volatile BackupProgress progress;
+    private HistoryGuard guard;
     private DriverDirectory driverDirectory;
     private ClusterBackupMediaDriver driver;
     private Aeron aeron;
     private EventCopy events;
     private AgentRunner eventsRunner;
-    private BackupRetention retention;
+    private volatile BackupRetention retention;
     private AgentRunner retentionRunner;
+    private BackupStatus lastStatus;
     private volatile Throwable failure;
     private boolean isClosed;
 
     private Backup(final BackupContext context)
     {
         this.context = context;
+        files = NodeFiles.ofLocked(context.dir().toPath());
+        setAside = new SetAsideCopies(files.dir());
     }
 
     /**
@@ -98,8 +119,7 @@ public final class Backup implements AutoCloseable
         {
             throw new BackupException(dir + " cannot be made: name a directory that this user may write to");
         }
-        final NodeFormat format = new NodeFormat(dir.toPath(), NodeBuild.newestBehaviour());
-        format.check();
+        new NodeFormat(dir.toPath(), NodeBuild.newestBehaviour()).check();
         try
         {
             directory = DataDirectory.lock(dir);
@@ -109,24 +129,121 @@ public final class Backup implements AutoCloseable
             throw new BackupException(dir + " is in use by a node or another backup: stop it, or name another " +
                 "directory", e);
         }
+        try
+        {
+            setAside.finishInterrupted();
+            run();
+        }
+        catch (final IOException | StorageException e)
+        {
+            throw new BackupException("the copy in " + dir + " cannot be opened: " + e.getMessage(), e);
+        }
+        watchRunner = new AgentRunner(new SleepingMillisIdleStrategy(WATCH_MS), this::onEnd, null, new Watch());
+        AgentRunner.startOnThread(watchRunner);
+    }
+
+    private void run() throws IOException
+    {
+        final NodeFormat format = new NodeFormat(files.dir(), NodeBuild.newestBehaviour());
         format.mark(Behaviour.FIRST);
         format.openOriginIfBlank();
         final CrashRecovery recovery = new CrashRecovery(directory, context.out());
         recovery.removeTraces();
+        repairAfterPowerCut();
         driverDirectory = DriverDirectory.create();
         final String aeronDir = driverDirectory.path();
         driver = recovery.launch(() -> ClusterBackupMediaDriver.launch(
             driver(aeronDir), archive(aeronDir), clusterBackup(aeronDir)));
+        sync();
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDir).errorHandler(this::onError));
         readPositions();
+        final HistoryGuard runGuard = new HistoryGuard(context, aeron, progress::fail);
+        guard = runGuard;
+        progress.guardBy(guard);
         events = new EventCopy(localArchive().aeron(aeron).ownsAeronClient(false), idle(), context.members(),
-            context.credentials(), progress::followedNode, context.host(), progress::fail);
+            context.credentials(), progress::followedNode, context.host(), progress::fail)
+            .admitting((archiveEndpoint) -> runGuard.admit(archiveEndpoint, false));
         eventsRunner = new AgentRunner(idle(), this::onEventsError, null, events);
         retention = new BackupRetention(context, format, aeron, this::copied);
         retentionRunner =
             new AgentRunner(new SleepingMillisIdleStrategy(RETENTION_MS), this::onEventsError, null, retention);
         AgentRunner.startOnThread(eventsRunner);
         AgentRunner.startOnThread(retentionRunner);
+    }
+
+    private void repairAfterPowerCut() throws IOException
+    {
+        final BootMark found = BootMark.read(files.dir());
+        if (found.isAfterPowerCut())
+        {
+            context.out().println("the machine has booted since the backup last ran: it goes on behind what is whole");
+            TailRepair.ofBackup(files);
+        }
+        // A process that was killed, or one of an older release, has left writes that are not synced.
+        sync();
+        found.begin(true);
+        mark = found;
+    }
+
+    private void sync()
+    {
+        new DirectorySync(files.dir(), this::onEnd).now();
+    }
+
+    private void stop()
+    {
+        if (null != progress)
+        {
+            progress.guardBy(null);
+        }
+        // Aeron's backup goes first, as its thread may be comparing the copy by our client.
+        CloseHelper.closeAll(retentionRunner, eventsRunner, null == driver ? null : driver.clusterBackup(), aeron,
+            driver, driverDirectory);
+        driver = null;
+        driverDirectory = null;
+        if (null != mark)
+        {
+            sync();
+            mark.end();
+            mark = null;
+        }
+    }
+
+    /** Ends the run if its copy can't go on as it is, and starts the next one. */
+    private final class Watch implements Agent
+    {
+        @Override
+        public int doWork() throws IOException
+        {
+            final boolean isLost = null == failure && guard.hasVenueGoneBack();
+            if (isLost || null == failure && guard.hasUnprovenSnapshot())
+            {
+                restart(isLost);
+            }
+            return 0;
+        }
+
+        @Override
+        public String roleName()
+        {
+            return "backup-watch";
+        }
+    }
+
+    private synchronized void restart(final boolean isLost) throws IOException
+    {
+        lastStatus = copied();
+        stop();
+        if (isLost)
+        {
+            context.out().println("the venue has gone back: a new copy begins, and the old one is " + setAside.add());
+        }
+        else
+        {
+            TailRepair.dropUnreachedSnapshots(files);
+        }
+        run();
+        lastStatus = null;
     }
 
     private MediaDriver.Context driver(final String aeronDir)
@@ -149,6 +266,8 @@ public final class Backup implements AutoCloseable
         return new Archive.Context()
             .aeronDirectoryName(aeronDir)
             .archiveDir(directory.archive())
+            .fileSyncLevel(SYNC_DATA)
+            .catalogFileSyncLevel(SYNC_DATA)
             .controlChannelEnabled(false)
             .archiveClientContext(
                 new AeronArchive.Context().credentialsSupplier(context.credentials()).controlResponseChannel(anyPort))
@@ -166,7 +285,9 @@ public final class Backup implements AutoCloseable
         final StringBuilder endpoints = new StringBuilder();
         context.members().nodes().forEach((node) -> endpoints.append(endpoints.isEmpty() ? "" : ",")
             .append(node.consensusEndpoint()));
-        return new ClusterBackup.Context()
+        final ClusterBackup.Context backup = new ClusterBackup.Context();
+        progress = new BackupProgress(() -> ClusterBackup.State.get(backup.stateCounter()));
+        return backup
             .aeronDirectoryName(aeronDir)
             .clusterDir(directory.cluster())
             .clusterConsensusEndpoints(endpoints.toString())
@@ -242,7 +363,7 @@ public final class Backup implements AutoCloseable
     /** How far it is. */
     public synchronized BackupStatus status()
     {
-        return copied();
+        return null == lastStatus ? copied() : lastStatus;
     }
 
     /** How many malformed datagrams it has dropped. */
@@ -277,7 +398,7 @@ public final class Backup implements AutoCloseable
         return new BackupStatus(state.name(), progress.followedNode(), progress.logPosition(), events.position(),
             events.node(),
             progress.snapshotPositions().stream().filter((each) -> each >= retention.snapshotsFrom()).toList(),
-            progress.lastFailure());
+            progress.lastFailure(), setAside.list());
     }
 
     /** Why it ended by itself: null while it runs. */
@@ -288,13 +409,17 @@ public final class Backup implements AutoCloseable
 
     /** Ends it; what was copied stays, and a later one goes on from there. May be called more than once. */
     @Override
-    public synchronized void close()
+    public void close()
     {
-        if (isClosed)
+        // Without the lock, which a restart takes.
+        CloseHelper.close(watchRunner);
+        synchronized (this)
         {
-            return;
+            if (!isClosed)
+            {
+                isClosed = true;
+                CloseHelper.closeAll(this::stop, directory);
+            }
         }
-        isClosed = true;
-        CloseHelper.closeAll(retentionRunner, eventsRunner, aeron, driver, driverDirectory, directory);
     }
 }

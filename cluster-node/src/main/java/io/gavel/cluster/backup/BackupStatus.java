@@ -1,5 +1,6 @@
 package io.gavel.cluster.backup;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  * @param eventsNode        whose events are copied now, -1 where none are.
  * @param snapshotPositions log positions of the snapshots that are held, ascending.
  * @param lastFailure       what went wrong last, or an empty text.
+ * @param setAside          directories of the copies of histories that the venue has given up, oldest first.
  */
 public record BackupStatus(
     String state,
@@ -20,11 +22,20 @@ public record BackupStatus(
     long eventPosition,
     int eventsNode,
     List<Long> snapshotPositions,
-    String lastFailure)
+    String lastFailure,
+    List<Path> setAside)
 {
-    /** Copies the list. */
+    /** Copies the lists. */
     public BackupStatus
     {
         snapshotPositions = List.copyOf(snapshotPositions);
+        setAside = List.copyOf(setAside);
+    }
+
+    /** Of a backup that has set no copy aside. */
+    public BackupStatus(final String state, final int followedNode, final long logPosition, final long eventPosition,
+        final int eventsNode, final List<Long> snapshotPositions, final String lastFailure)
+    {
+        this(state, followedNode, logPosition, eventPosition, eventsNode, snapshotPositions, lastFailure, List.of());
     }
 }

@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeFormat;
@@ -15,6 +16,7 @@ import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.RecordingLogFile;
 import io.gavel.cluster.storage.Replay;
 import io.gavel.cluster.storage.StorageException;
+import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Lineage;
 import io.gavel.venue.Epochs;
 import java.io.File;
@@ -106,6 +108,7 @@ public final class Restore
     {
         final Path staged = directories.staged(0);
         RestoreDirectories.copy(from, staged, progress, "copying to " + directories.targets().get(0));
+        repairAfterPowerCut(NodeFiles.ofLocked(staged));
         final RestoreResult result;
         try (StagedNode node = new StagedNode(staged))
         {
@@ -134,6 +137,22 @@ public final class Restore
             DataDirectory.restoresFile(directories.staged(i)).raiseTo(beginsEpoch ? restores : 0);
         }
         return result;
+    }
+
+    private void repairAfterPowerCut(final NodeFiles staged) throws IOException
+    {
+        if (!BootMark.read(from).isAfterPowerCut())
+        {
+            return;
+        }
+        if (NodeFiles.ofLocked(from).isBackup())
+        {
+            TailRepair.ofBackup(staged);
+        }
+        else
+        {
+            TailRepair.afterPowerCut(staged);
+        }
     }
 
     private LogTerms readLog(final StagedNode node)
@@ -309,10 +328,11 @@ public final class Restore
         }
     }
 
-    // What the archive and the lock of this run left is no part of a node's files.
+    // What the archive, the repair and the lock of this run left is no part of a node's files.
     private static void removeTraces(final Path dir) throws IOException
     {
-        for (final String name : List.of("archive/archive-mark.dat", "archive/archive-mark.lnk", "node.lock"))
+        for (final String name : List.of(
+            "archive/archive-mark.dat", "archive/archive-mark.lnk", "cluster/node-state.dat", "node.lock"))
         {
             Files.deleteIfExists(dir.resolve(name));
         }

@@ -33,6 +33,7 @@ public final class EventCopy implements Agent
     private final IntSupplier preferredNode;
     private final String responseChannel;
     private final Consumer<String> onFailure;
+    private Consumer<String> admission;
     private EventArchive local;
     private long recordingId = Aeron.NULL_VALUE;
     private int counterId = CountersReader.NULL_COUNTER_ID;
@@ -68,6 +69,17 @@ public final class EventCopy implements Agent
         this.onFailure = onFailure;
     }
 
+    /**
+     * Before it runs: has it wait for a preferred node, and ask before it goes on from any.
+     *
+     * @param check takes the endpoint of the node's archive, and refuses it by an {@link AeronException}.
+     */
+    public EventCopy admitting(final Consumer<String> check)
+    {
+        admission = check;
+        return this;
+    }
+
     @Override
     public void onStart()
     {
@@ -87,7 +99,8 @@ public final class EventCopy implements Agent
         {
             return follow();
         }
-        if (System.nanoTime() - retryNs < 0)
+        // A blank copy has nothing to compare, and a node that is in no election has the venue's present history.
+        if (System.nanoTime() - retryNs < 0 || null != admission && NOBODY == preferredNode.getAsInt())
         {
             return 0;
         }
@@ -144,6 +157,10 @@ public final class EventCopy implements Agent
             fail("events of node " + nodeId + " were purged up to position " + sourceStart +
                 ", the copy ends at " + copied.stopPosition() + ": begin a new copy in a blank directory");
             return;
+        }
+        if (null != admission)
+        {
+            admission.accept(members.nodes().get(nodeId).archiveEndpoint());
         }
         local.clearSignals();
         counterId = CountersReader.NULL_COUNTER_ID;

@@ -311,7 +311,8 @@ public final class ArchiveGuard
     /** A copy of a whole connect or replay request, with only what is harmless in its channel. */
     static DirectBuffer harmless(final DirectBuffer request, final boolean isFeed)
     {
-        final ChannelUri channel = CallerChannels.ofArchive(CallerChannels.parse(CallerChannels.firstField(request)));
+        final ChannelUri given = CallerChannels.parse(CallerChannels.firstField(request));
+        final ChannelUri channel = CallerChannels.ofArchive(given);
         if (null == channel)
         {
             throw new Refusal("its channel has no UDP endpoint");
@@ -320,7 +321,7 @@ public final class ArchiveGuard
         {
             throw new Refusal("its caller's name is too long");
         }
-        if (isFeed)
+        if (isFeed || "true".equals(given.get(CommonContext.SPARSE_PARAM_NAME)))
         {
             // Else the driver writes each feed's terms once over, and the streams of an election wait behind that.
             channel.put(CommonContext.SPARSE_PARAM_NAME, "true");

@@ -89,13 +89,7 @@ public final class NodeStorage
         {
             return recording.stopPosition();
         }
-        long base = recording.segmentBase(recording.startPosition());
-        while (MappedFile.exists(files.archive().resolve(
-            recording.segmentFile(base + recording.segmentFileLength()))))
-        {
-            base += recording.segmentFileLength();
-        }
-        final long from = Math.max(base, recording.startPosition());
+        final long from = lastFileOf(recording);
         long end = from;
         try (FrameReader frames =
             new FrameReader(files.archive(), recording, from, Long.MAX_VALUE, faults))
@@ -106,6 +100,18 @@ public final class NodeStorage
             }
         }
         return end;
+    }
+
+    /** The position of the first frame in a recording's last file. */
+    long lastFileOf(final Recording recording)
+    {
+        long base = recording.segmentBase(recording.startPosition());
+        while (MappedFile.exists(files.archive().resolve(
+            recording.segmentFile(base + recording.segmentFileLength()))))
+        {
+            base += recording.segmentFileLength();
+        }
+        return Math.max(base, recording.startPosition());
     }
 
     /**

@@ -88,6 +88,52 @@ public final class TailRepair
         return repair.cut();
     }
 
+    /**
+     * The same as {@link #afterPowerCut} for a backup. It syncs each write, so only the last one to each open recording
+     * can have holes. It executes nothing, so its events stay as far as they are whole.
+     */
+    public static void ofBackup(final NodeFiles files) throws IOException
+    {
+        if (!MappedFile.exists(files.catalog()) || !MappedFile.exists(files.recordingLog()))
+        {
+            return;
+        }
+        final TailRepair repair = new TailRepair(files);
+        for (final Recording recording : repair.storage.catalog().recordings())
+        {
+            if (!recording.isStopped())
+            {
+                repair.truncate(recording, repair.firstHole(recording));
+            }
+        }
+        SyncedFiles.sync(files.archive());
+    }
+
+    /** Takes the snapshots that a backup's log does not reach out of its recording log. */
+    public static void dropUnreachedSnapshots(final NodeFiles files) throws IOException
+    {
+        final TailRepair repair = new TailRepair(files);
+        repair.logEnd = repair.storage.endOf(repair.storage.log(), TailRepair::stop);
+        repair.writeRecordingLog(Files.readAllBytes(files.recordingLog()), repair.unreachedSnapshots());
+    }
+
+    private long firstHole(final Recording recording)
+    {
+        long end = storage.lastFileOf(recording);
+        try (FrameReader frames = new FrameReader(files.archive(), recording, end, Long.MAX_VALUE, TailRepair::stop))
+        {
+            while (frames.next())
+            {
+                end = frames.position();
+            }
+            return end;
+        }
+        catch (final FaultException hole)
+        {
+            return end;
+        }
+    }
+
     private RecordingLogFile.Snapshot newestSnapshot()
     {
         return snapshots.isEmpty() ? null : snapshots.get(snapshots.size() - 1);
@@ -127,7 +173,7 @@ public final class TailRepair
         }
     }
 
-    private static void stop(final Fault fault)
+    static void stop(final Fault fault)
     {
         throw new FaultException(fault);
     }
@@ -167,13 +213,11 @@ public final class TailRepair
     private boolean rewriteRecordingLog() throws IOException
     {
         final List<RecordingLogFile.Entry> terms = new ArrayList<>(storage.recordingLog().terms());
-        final Set<Integer> droppedOffsets = new HashSet<>();
+        final Set<Integer> droppedOffsets = unreachedSnapshots();
         while (!terms.isEmpty() && isBeyondLog(terms.get(terms.size() - 1)))
         {
             droppedOffsets.add(terms.remove(terms.size() - 1).offset());
         }
-        storage.recordingLog().entries().stream().filter((entry) -> !entry.isTerm() && entry.logPosition() > logEnd)
-            .forEach((entry) -> droppedOffsets.add(entry.offset()));
 
         final ByteBuffer entries =
             ByteBuffer.wrap(Files.readAllBytes(files.recordingLog())).order(ByteOrder.LITTLE_ENDIAN);
@@ -182,17 +226,31 @@ public final class TailRepair
             // Aeron would begin the next term where this one is said to have ended.
             entries.putLong(terms.get(terms.size() - 1).offset() + RecordingLog.LOG_POSITION_OFFSET, Aeron.NULL_VALUE);
         }
+        rememberLastTerm();
+        writeRecordingLog(entries.array(), droppedOffsets);
+        return !terms.isEmpty();
+    }
+
+    /** The offsets of their entries. */
+    private Set<Integer> unreachedSnapshots()
+    {
+        final Set<Integer> offsets = new HashSet<>();
+        storage.recordingLog().entries().stream().filter((entry) -> !entry.isTerm() && entry.logPosition() > logEnd)
+            .forEach((entry) -> offsets.add(entry.offset()));
+        return offsets;
+    }
+
+    private void writeRecordingLog(final byte[] entries, final Set<Integer> droppedOffsets) throws IOException
+    {
         final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        for (int offset = 0; offset < entries.capacity(); offset += ENTRY_LENGTH)
+        for (int offset = 0; offset < entries.length; offset += ENTRY_LENGTH)
         {
             if (!droppedOffsets.contains(offset))
             {
-                kept.write(entries.array(), offset, ENTRY_LENGTH);
+                kept.write(entries, offset, ENTRY_LENGTH);
             }
         }
-        rememberLastTerm();
         SyncedFiles.replace(files.recordingLog(), kept.toByteArray());
-        return !terms.isEmpty();
     }
 
     // A term that begins right at the log's end has had no entry yet.

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -140,10 +141,15 @@ public final class BackupCommand extends VenueCommand
             if (backup.failure() != null)
             {
                 throw new CommandFailure("the backup in " + dir + " cannot go on (" +
-                    Errors.describe(backup.failure()) + "): look after the disk, and start it again", backup.failure());
+                    Errors.describe(backup.failure()) + "): look after its directory and disk, and start it again",
+                    backup.failure());
             }
             final VenueStatus status = VenueStatus.ask(members, null);
+            final List<Path> setAsideBefore = report.backup().setAside();
             report = BackupReport.of(backup.status(), status);
+            report.backup().setAside().stream().filter(copy -> !setAsideBefore.contains(copy)).forEach(copy ->
+                output.progress("gavel backup: the venue has gone back, so a new copy begins. The old one has what " +
+                "the venue has lost, and is now " + copy));
             report.write(dir);
             tellOfRetention(backup);
             if (status.unreachable().isEmpty() &&

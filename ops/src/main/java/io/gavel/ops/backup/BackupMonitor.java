@@ -24,6 +24,8 @@ record BackupMonitor(Path dir, Supplier<BackupReport> newest, LongSupplier refus
         meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().eventLagBytes()), "stream", "events");
         meters.gauge("gavel_backup_snapshots", "Snapshots held.",
             () -> newest.get().backup().snapshotPositions().size());
+        meters.gauge("gavel_backup_copies_set_aside", "Copies of histories that the venue has given up.",
+            () -> newest.get().backup().setAside().size());
         meters.counter("gavel_frames_refused_total", "Frames that were forged, replayed or malformed.",
             refusedFrames::getAsLong);
         meters.disk(dir.toFile());

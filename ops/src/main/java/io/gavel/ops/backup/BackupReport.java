@@ -73,6 +73,8 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
             .put("lastFailure", backup.lastFailure());
         final ArrayNode snapshots = document.putArray("snapshotPositions");
         backup.snapshotPositions().forEach(snapshots::add);
+        final ArrayNode setAside = document.putArray("setAside");
+        backup.setAside().forEach(copy -> setAside.add(copy.toString()));
         return document;
     }
 
@@ -83,6 +85,7 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
             ": log " + backup.logPosition() + ", behind by " + bytes(lagBytes()) +
             "; events " + backup.eventPosition() + ", behind by " + bytes(eventLagBytes()) +
             "; snapshots " + held + (held == 0 ? "" : ", newest at " + backup.snapshotPositions().get(held - 1)) +
+            (backup.setAside().isEmpty() ? "" : "; copies set aside " + backup.setAside().size()) +
             (backup.followedNode() < 0 && !backup.lastFailure().isEmpty() ? " (" + backup.lastFailure() + ")" : "");
     }
 

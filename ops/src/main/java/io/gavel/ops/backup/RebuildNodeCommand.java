@@ -87,7 +87,7 @@ public final class RebuildNodeCommand extends VenueCommand
             final RestoreResult result = RestoreCommand.restore(output, List.of(directory.rebuilt()),
                 progress -> Restore.rebuild(source, directory.rebuilt(), progress));
             final Optional<Path> kept = directory.publish();
-            print(node, result, kept);
+            print(node, source, result, kept);
             return 0;
         }
         catch (final BackupException e)
@@ -201,14 +201,15 @@ public final class RebuildNodeCommand extends VenueCommand
             "BACKING_UP".equals(status.state()) && !(hasSnapshot && status.snapshotPositions().isEmpty());
     }
 
-    private void print(final NodeConfiguration node, final RestoreResult result, final Optional<Path> kept)
+    private void print(
+        final NodeConfiguration node, final Path source, final RestoreResult result, final Optional<Path> kept)
     {
-        final ObjectNode document = RestoreCommand.document(result).put("nodeId", node.nodeId())
+        final ObjectNode document = RestoreCommand.document(result, source).put("nodeId", node.nodeId())
             .put("directory", node.dataDir().toString()).put("kept", kept.map(Path::toString).orElse(null));
         document.remove("directories");
         output.print(document, "rebuilt " + node.dataDir() + " for node " + node.nodeId() + ": log position " +
             result.logPosition() + ", event " + result.eventSeq() + ", business hash " + result.businessHash() +
-            kept.map(path -> "\nwhat it had is kept in " + path).orElse("") +
+            RestoreCommand.powerCut(source) + kept.map(path -> "\nwhat it had is kept in " + path).orElse("") +
             "\nstart the node, then compare by ./gavel hash");
     }
 }

@@ -6,6 +6,7 @@ import io.gavel.cluster.backup.BackupException;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.ops.cli.CommandFailure;
@@ -65,7 +66,7 @@ public final class RestoreCommand implements Callable<Integer>
         final RestoreResult result =
             restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress));
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
-        output.print(document(result).put("beginsEpoch", beginsEpoch), text(result) +
+        output.print(document(result, from).put("beginsEpoch", beginsEpoch), text(result) + powerCut(from) +
             "\nstart the nodes on them, then compare by ./gavel hash\n" + (beginsEpoch ?
             "the venue begins a new epoch: its gateways go back by themselves, and tell their users what was lost" :
             "the venue begins no epoch, which takes behaviour 4: lost ids will come again. Start its client gateways " +
@@ -127,7 +128,14 @@ public final class RestoreCommand implements Callable<Integer>
         }
     }
 
-    static ObjectNode document(final RestoreResult result)
+    /** A line for a source whose machine has lost power, and otherwise nothing. */
+    static String powerCut(final Path source)
+    {
+        return !BootMark.read(source).isAfterPowerCut() ? "" : "\n" + source + " was not stopped cleanly, and may " +
+            "have been through a power cut: its log was taken as far as it is whole, and may have been longer";
+    }
+
+    static ObjectNode document(final RestoreResult result, final Path source)
     {
         final ObjectNode document = Output.object()
             .put("logPosition", result.logPosition())
@@ -136,7 +144,8 @@ public final class RestoreCommand implements Callable<Integer>
             .put("eventSeq", result.eventSeq())
             .put("eventPosition", result.eventPosition())
             .put("stateHash", result.stateHash())
-            .put("businessHash", result.businessHash());
+            .put("businessHash", result.businessHash())
+            .put("afterPowerCut", BootMark.read(source).isAfterPowerCut());
         final ArrayNode made = document.putArray("directories");
         result.directories().forEach(path -> made.add(path.toString()));
         return document;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.retention.ColdDirectory;
 import io.gavel.cluster.storage.ArchiveCheck;
+import io.gavel.cluster.storage.BootMark;
 import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.NodeFiles;
@@ -87,6 +88,7 @@ public final class VerifyCommand extends GavelCommand
     {
         final ObjectNode row = Output.object().put("dir", directory.toString()).put("clean", isRight)
             .put("recordings", archive.recordings()).put("recordedBytes", archive.bytes())
+            .put("afterPowerCut", BootMark.read(directory).isAfterPowerCut())
             .put("frames", archive.frames()).put("tornTails", archive.tornTails());
         final ObjectNode executed = AuditReport.document(audit);
         executed.remove(List.of("clean", "nodes", "executed"));
@@ -122,6 +124,12 @@ public final class VerifyCommand extends GavelCommand
             {
                 text.append('\n').append(fault.sentence());
             }
+        }
+        if (!isRight && BootMark.read(directory).isAfterPowerCut())
+        {
+            text.append("\nthe likely cause is a power cut: the process was not stopped cleanly, and its machine has " +
+                "booted since. Start the node or the backup, which cuts its files back to what is whole. " +
+                "./gavel restore does the same to its own copy");
         }
         return text.append(isRight ? "\nright" : "\nWRONG").toString();
     }

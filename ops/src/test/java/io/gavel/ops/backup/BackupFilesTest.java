@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.cluster.GavelNode;
+import io.gavel.cluster.LostWrites;
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.StoppedVenue;
 import io.gavel.cluster.TestCluster;
@@ -72,6 +73,22 @@ class BackupFilesTest
         final Run log = Run.of("log", backup);
         assertEquals(0, log.status(), log.err());
         assertEquals(5, log.out().lines().filter((line) -> line.contains(" NewLeadershipTerm ")).count(), log.out());
+    }
+
+    @Test
+    void shouldNameAPowerCutAsTheCauseOfAHole() throws IOException
+    {
+        final Path node = dir.resolve("cut");
+        final long snapshot =
+            json("restore", "--from", backup, "--to", node.toString(), "--json").path("snapshotLogPosition").asLong();
+        LostWrites.drop(node, snapshot, SEED);
+
+        final Run verified = Run.of("verify", node.toString());
+        final Run restored = Run.of("restore", "--from", node.toString(), "--to", dir.resolve("whole").toString());
+
+        assertTrue(1 == verified.status() && verified.out().contains("likely cause is a power cut"), verified.out());
+        assertTrue(restored.out().contains("log position " + snapshot + " ") &&
+            restored.out().contains("as far as it is whole"), restored.out() + restored.err());
     }
 
     @Test
