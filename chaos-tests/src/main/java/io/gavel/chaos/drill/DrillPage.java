@@ -154,7 +154,7 @@ final class DrillPage
                 case FAULT -> "#d1263f";
                 case MEND -> "#2f7ed8";
                 case ANSWER -> "#1d9a4b";
-                case NOTE -> "#8895a2";
+                case RESULT, NOTE -> "#8895a2";
             };
             html.append("<rect x=\"").append(Math.min(994, entry.atMs() * 1000 / endMs)).append("\" y=\"")
                 .append(entry.kind() == Timeline.Kind.NOTE ? 12 : 4).append("\" width=\"5\" height=\"")

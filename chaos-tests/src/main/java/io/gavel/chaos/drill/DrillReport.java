@@ -67,6 +67,9 @@ record DrillReport(long seed, String command, List<DrillResult> drills, List<Ven
                 .append("first new answer: median ").append(seconds(drill.median())).append(", maximum ")
                 .append(seconds(drill.maximum())).append(", bound ")
                 .append(seconds(drill.drill().bound().multipliedBy(drill.boundFactor()))).append('\n');
+            drill.rounds().stream().skip(Math.max(0, drill.rounds().size() - 1))
+                .flatMap(last -> last.timeline().stream()).filter(entry -> Timeline.Kind.RESULT == entry.kind())
+                .forEach(entry -> text.append("  ").append(entry.text()).append('\n'));
             drill.failures().forEach(failure -> text.append("  ").append(failure).append('\n'));
         }
         audits.forEach(audit -> text.append(audit.text()).append('\n'));

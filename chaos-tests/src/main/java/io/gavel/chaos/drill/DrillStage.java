@@ -133,6 +133,12 @@ public final class DrillStage
         progress.accept(line);
     }
 
+    /** Adds a line to the drill's report, which shows those of the last round. */
+    public void result(final String line)
+    {
+        timeline.add(Timeline.Kind.RESULT, line);
+    }
+
     /** Something was mended, without the clock being started anew. */
     public void mended(final String what)
     {

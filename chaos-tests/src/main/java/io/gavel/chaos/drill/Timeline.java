@@ -22,6 +22,9 @@ final class Timeline
         /** A new command was answered. */
         ANSWER,
 
+        /** A figure for the drill's report. */
+        RESULT,
+
         /** Anything else. */
         NOTE
     }

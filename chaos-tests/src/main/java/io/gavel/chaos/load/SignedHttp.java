@@ -20,7 +20,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Speaks the dialects with one key, as their documents have it and without the gateway's code. For any thread. */
-final class SignedHttp
+public final class SignedHttp
 {
     // Longer than the gateway's patience: a request that is given up here might still be on its way to the gateway.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -52,7 +52,7 @@ final class SignedHttp
         }
     }
 
-    SignedHttp(final String url, final NewKey key)
+    public SignedHttp(final String url, final NewKey key)
     {
         this.url = url;
         this.key = key;
@@ -61,9 +61,15 @@ final class SignedHttp
     Reply send(final String method, final String path, final String query, final String body)
         throws InterruptedException
     {
+        return exchange(method, path + (query.isEmpty() ? "" : "?" + query), body, headers(method, path, query, body));
+    }
+
+    /** The names and values that sign a request now. */
+    public String[] headers(final String method, final String path, final String query, final String body)
+    {
         final String timeUs = nowUs();
-        return exchange(method, path + (query.isEmpty() ? "" : "?" + query), body, "Gavel-Key", key.key().keyId(),
-            "Gavel-Time", timeUs, "Gavel-Signature", sign(method, path, query, timeUs, body));
+        return new String[]{ "Gavel-Key", key.key().keyId(), "Gavel-Time", timeUs,
+            "Gavel-Signature", sign(method, path, query, timeUs, body) };
     }
 
     /** The query has its timestamp. */
@@ -99,13 +105,17 @@ final class SignedHttp
     CompletableFuture<WebSocket> follow(final long afterSeq, final WebSocket.Listener listener)
     {
         return HTTP.newWebSocketBuilder().connectTimeout(TIMEOUT)
-            .buildAsync(URI.create(url.replaceFirst("http", "ws") + STREAM), listener).thenCompose(socket ->
-            {
-                final String timeUs = nowUs();
-                return socket.sendText(Output.object().put("op", "logon").put("key", key.key().keyId())
-                    .put("time", timeUs).put("signature", sign("GET", STREAM, "", timeUs, ""))
-                    .put("afterSeq", afterSeq).put("balances", false).toString(), true);
-            });
+            .buildAsync(URI.create(url.replaceFirst("http", "ws") + STREAM), listener)
+            .thenCompose(socket -> socket.sendText(logon(afterSeq), true));
+    }
+
+    /** The private stream's first message, signed now. */
+    public String logon(final long afterSeq)
+    {
+        final String timeUs = nowUs();
+        return Output.object().put("op", "logon").put("key", key.key().keyId()).put("time", timeUs)
+            .put("signature", sign("GET", STREAM, "", timeUs, "")).put("afterSeq", afterSeq).put("balances", false)
+            .toString();
     }
 
     private static String nowUs()

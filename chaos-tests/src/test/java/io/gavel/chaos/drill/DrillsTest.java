@@ -58,6 +58,13 @@ class DrillsTest
     }
 
     @TestFactory
+    Stream<DynamicTest> shouldSurviveHostileBytes()
+    {
+        System.getProperties().putIfAbsent("gavel.hostile.messages", "32");
+        return tests(Set.of("hostile-bytes"));
+    }
+
+    @TestFactory
     Stream<DynamicTest> shouldComeBackFromPowerCuts()
     {
         return tests(Set.of("power-cut"));

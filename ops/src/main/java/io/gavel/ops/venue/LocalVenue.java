@@ -263,6 +263,23 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return added;
     }
 
+    /**
+     * Starts a command that serves, such as {@code console}, on this venue. It ends with the venue. Returns at once.
+     *
+     * @return its process id.
+     */
+    public long addService(final String name, final List<String> arguments) throws IOException
+    {
+        final String file = directory.path().resolve(name.replace(' ', '-')).toString();
+        final Path config = Path.of(file + ".arguments");
+        Files.writeString(config, String.join("\n", arguments) + "\n--venue=" + venueFile());
+        final ChildProcess process = new ChildProcess(
+            name, "256m", VenueChild.COMMAND, config, Path.of(file + ".log"), new NodePlacement(), context.aotCache());
+        children.addService(process);
+        children.launch(process);
+        return process.pid();
+    }
+
     /** Logs on as the operator, on connection 0, which no command of a person uses. */
     public GavelClient connectOperator()
     {

@@ -2,11 +2,10 @@ package io.gavel.ops.security;
 
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.VenueChild;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.ports.OpenPort;
 import io.gavel.venue.Members;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -14,15 +13,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,23 +35,14 @@ class PortsTest
 {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z ]+) \\| (TCP|UDP) (\\d+|any) \\|");
     private static final Duration BOUND = Duration.ofMinutes(3);
-    private static final String LISTEN = "0A";
     private static final int NODE_BASE = 9000;
 
-    private final List<Process> servers = new ArrayList<>();
     // The port that the table names, by the one that this venue has in its place.
     private final Map<Integer, Integer> deployed = new HashMap<>();
     private int nextPort;
 
     @TempDir
     private Path dir;
-
-    @AfterEach
-    void stop()
-    {
-        servers.forEach(Process::destroy);
-        servers.forEach(server -> server.onExit().join());
-    }
 
     @Test
     void shouldOpenTheTablesTcpPortsInTheFirewall() throws IOException
@@ -104,7 +90,10 @@ class PortsTest
             final Set<String> open = new TreeSet<>();
             for (final Map.Entry<Long, String> process : processes.entrySet())
             {
-                ports(process.getKey()).forEach(port -> open.add(process.getValue() + " " + port));
+                for (final OpenPort port : OpenPort.of(process.getKey()))
+                {
+                    open.add(process.getValue() + " " + port.protocol() + " " + name(port.number()));
+                }
             }
 
             assertTrue(open.containsAll(
@@ -127,44 +116,14 @@ class PortsTest
     }
 
     /** Returns the process id once the server is ready. */
-    private long serve(final LocalVenue venue, final int metricsInTable, final String... arguments) throws IOException
+    private long serve(final LocalVenue venue, final int metricsInTable, final String... command) throws IOException
     {
         final int metrics = port(metricsInTable);
-        final Path file = Files.write(dir.resolve(arguments[0] + ".arguments"),
-            List.of(String.join("\n", arguments), "--venue=" + venue.venueFile(), "--metrics-port=" + metrics));
-        final Stream<String> opens = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--"));
-        final Process server = new ProcessBuilder(Stream.of(
-            Stream.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1"), opens,
-            Stream.of("-cp", System.getProperty("java.class.path"), VenueChild.class.getName(), "command", "" + file))
-            .flatMap(part -> part).toList())
-            .redirectErrorStream(true).redirectOutput(dir.resolve(arguments[0] + ".log").toFile()).start();
-        servers.add(server);
-        Awaitility.await(arguments[0]).atMost(BOUND).ignoreExceptions()
+        final long pid = venue.addService(
+            command[0], Stream.concat(Stream.of(command), Stream.of("--metrics-port=" + metrics)).toList());
+        Awaitility.await(command[0]).atMost(BOUND).ignoreExceptions()
             .until(() -> URI.create("http://127.0.0.1:" + metrics + "/health/ready").toURL().getContent() != null);
-        return server.pid();
-    }
-
-    /** The listening TCP ports and all UDP ports of a process, as the table names them. */
-    private Set<String> ports(final long pid) throws IOException
-    {
-        final Path process = Path.of("/proc", Long.toString(pid));
-        final Set<String> files = openFiles(process);
-        final Set<String> ports = new HashSet<>();
-        for (final String table : List.of("tcp", "tcp6", "udp", "udp6"))
-        {
-            final Path file = process.resolve("net").resolve(table);
-            for (final String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
-            {
-                final String[] fields = line.strip().split("\\s+");
-                final boolean isUdp = table.startsWith("udp");
-                if (files.contains("socket:[" + fields[9] + "]") && (isUdp || LISTEN.equals(fields[3])))
-                {
-                    ports.add((isUdp ? "UDP " : "TCP ") + name(Integer.parseInt(fields[1].split(":")[1], 16)));
-                }
-            }
-        }
-        return ports;
+        return pid;
     }
 
     private String name(final int port) throws IOException
@@ -173,25 +132,5 @@ class PortsTest
             Files.readAllLines(Path.of("/proc/sys/net/ipv4/ip_local_port_range")).get(0).split("\\s+");
         final boolean isChosenBySystem = port >= Integer.parseInt(range[0]) && port <= Integer.parseInt(range[1]);
         return isChosenBySystem && !deployed.containsKey(port) ? "any" : "" + deployed.getOrDefault(port, port);
-    }
-
-    private static Set<String> openFiles(final Path process) throws IOException
-    {
-        final Set<String> files = new HashSet<>();
-        try (Stream<Path> descriptors = Files.list(process.resolve("fd")))
-        {
-            for (final Path descriptor : descriptors.toList())
-            {
-                try
-                {
-                    files.add(Files.readSymbolicLink(descriptor).toString());
-                }
-                catch (final NoSuchFileException closedMeanwhile)
-                {
-                    continue;
-                }
-            }
-        }
-        return files;
     }
 }

@@ -53,6 +53,7 @@ public final class DrillCatalog
         ReporterKill.drill(),
         ManyFeeds.drill(),
         ItchFeed.drill(),
+        HostileBytes.drill(),
         new Drill("broker-kill",
             "kill -9 of a broker with a journal; then of a retail broker, its PostgreSQL and the leader",
             1, stage ->

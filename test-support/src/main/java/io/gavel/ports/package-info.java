@@ -1,0 +1,2 @@
+/** The ports on which a process really listens. */
+package io.gavel.ports;
