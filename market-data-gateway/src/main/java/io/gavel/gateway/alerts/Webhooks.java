@@ -153,7 +153,7 @@ public final class Webhooks implements Webhook
         return answer;
     }
 
-    private InetSocketAddress address(final URI uri)
+    InetSocketAddress address(final URI uri)
     {
         try
         {

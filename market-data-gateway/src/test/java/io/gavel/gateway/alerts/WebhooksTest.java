@@ -9,6 +9,7 @@ import io.gavel.gateway.republish.ApiException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -70,14 +71,27 @@ class WebhooksTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1", "localhost", "2130706433", "[::1]", "[::ffff:127.0.0.1]", "10.0.0.1",
-        "172.16.0.1", "192.168.1.1", "169.254.169.254", "[fe80::1]", "[fd00::1]", "[64:ff9b::7f00:1]", "0.0.0.0"})
+    @ValueSource(strings = {"127.0.0.1", "localhost", "2130706433", "[::1]", "[::ffff:127.0.0.1]"})
     void shouldNotPostToTheVenuesOwnNetwork(final String host)
     {
         final CompletionException refused = assertThrows(
             CompletionException.class, () -> post("10.1.0.0/16", url(host)));
         assertTrue(refused.toString().contains("is in the venue's own network"), refused::toString);
         assertEquals(List.of(), received);
+    }
+
+    /** Without a post, so that not even a broken check sends anything to another machine. */
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.1", "172.16.0.1", "192.168.1.1", "169.254.169.254", "[fe80::1]", "[fd00::1]",
+        "[64:ff9b::7f00:1]", "0.0.0.0"})
+    void shouldChooseNoPrivateAddress(final String host)
+    {
+        try (Webhooks webhooks = new Webhooks("10.1.0.0/16"))
+        {
+            final CompletionException refused =
+                assertThrows(CompletionException.class, () -> webhooks.address(URI.create(url(host))));
+            assertTrue(refused.toString().contains("is in the venue's own network"), refused::toString);
+        }
     }
 
     @Test
