@@ -127,21 +127,19 @@ public final class DoubtedLogs
         final long nowNs = clockNs.getAsLong();
         isMemberInDoubt[memberId] = isInDoubt();
         heardNs[memberId] = nowNs;
+        final boolean hasVenueBegun = hasAnyLog(members);
         int present = 0;
         int inDoubt = 0;
-        int sure = 0;
         for (final ClusterMember member : members)
         {
             if (NEVER != heardNs[member.id()] && nowNs - heardNs[member.id()] <= timeouts.silenceNs)
             {
                 present++;
-                inDoubt += isMemberInDoubt[member.id()] ? 1 : 0;
-                // A blank member can't vouch for what a log in doubt has lost.
-                sure += isMemberInDoubt[member.id()] || Aeron.NULL_VALUE == member.leadershipTermId() ? 0 : 1;
+                inDoubt += isMemberInDoubt[member.id()] || hasVenueBegun && isBlank(member) ? 1 : 0;
             }
         }
         final int quorum = ClusterMember.quorumThreshold(members.length);
-        if (0 == inDoubt || sure >= quorum || present < quorum)
+        if (present - inDoubt >= quorum || present < quorum)
         {
             waitingSinceNs = NEVER;
             return isInDoubt() ? Candidacy.NONE : Candidacy.PLAIN;
@@ -155,12 +153,30 @@ public final class DoubtedLogs
         return hasWaitedForAbsent(nowNs) ? Candidacy.WITH_EPOCH : Candidacy.NONE;
     }
 
+    private static boolean hasAnyLog(final ClusterMember[] members)
+    {
+        for (final ClusterMember member : members)
+        {
+            if (member.logPosition() > 0)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // It may have lost its disk, with entries that it had acknowledged.
+    private static boolean isBlank(final ClusterMember member)
+    {
+        return Aeron.NULL_VALUE == member.leadershipTermId() && 0 == member.logPosition();
+    }
+
     private boolean hasWaitedForAbsent(final long nowNs)
     {
         if (NEVER == waitingSinceNs)
         {
             waitingSinceNs = nowNs;
-            tell.accept("waits for the absent nodes, which may have orders that a power cut took from the others; " +
+            tell.accept("waits for the absent nodes, which may have orders that the others have lost; " +
                 "after gavel.power.cut.wait the venue begins an epoch without them");
         }
         return nowNs - waitingSinceNs >= timeouts.absentNs;

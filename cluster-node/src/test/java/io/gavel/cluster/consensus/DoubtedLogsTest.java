@@ -32,6 +32,7 @@ class DoubtedLogsTest
         "Sss, plain, plain", "Ss-, plain, plain", "Ssd, plain, plain", "Dss, none, none",
         "Ddd, epoch, epoch", "dDd, none, none", "Sdd, epoch, epoch", "sDd, none, none", "Sdb, epoch, epoch",
         "Sd-, none, epoch", "Ds-, none, epoch", "Dd-, none, epoch", "D--, none, none",
+        "Bbb, plain, plain", "Bb-, plain, plain", "Ssb, plain, plain", "Sb-, none, epoch", "Sbb, epoch, epoch",
         "Sssdd, plain, plain", "Ssdd-, none, epoch", "Ssddd, epoch, epoch", "Dd---, none, none"})
     void shouldStandAsTheMembersThatArePresentAllow(final String letters, final String atOnce, final String afterWait)
     {
@@ -116,8 +117,9 @@ class DoubtedLogsTest
             final char letter = letters.charAt(id);
             if ('-' != letter)
             {
-                members[id].leadershipTermId('b' == letter ? -1 : 3)
-                    .logPosition('b' == letter ? 0 : Character.isUpperCase(letter) ? 640 : 320);
+                final boolean isBlank = 'b' == Character.toLowerCase(letter);
+                members[id].leadershipTermId(isBlank ? -1 : 3)
+                    .logPosition(isBlank ? 0 : Character.isUpperCase(letter) ? 640 : 320);
                 doubts.onCanvass(id, 'd' == Character.toLowerCase(letter));
             }
         }
