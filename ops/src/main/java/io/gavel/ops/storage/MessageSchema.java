@@ -194,13 +194,29 @@ public final class MessageSchema
                 blockLength - bracketAt);
         }
         final int end = offset + length;
-        final int partsEnd = putParts(document, message.parts, buffer, offset + HEADER_LENGTH + blockLength, end);
+        final int partsEnd = putDeadline(document, version, buffer,
+            putParts(document, message.parts, buffer, offset + HEADER_LENGTH + blockLength, end), end);
         if (end == partsEnd + Integer.BYTES)
         {
             // A gateway says behind the message for whom it is.
             return document.put("onBehalfOf", buffer.getInt(partsEnd, ByteOrder.LITTLE_ENDIAN));
         }
         return end == partsEnd ? document : null;
+    }
+
+    /** Gives where the deadline ends that may follow a command, or where it would begin. */
+    private static int putDeadline(
+        final ObjectNode document, final SchemaVersion version, final DirectBuffer buffer, final int at, final int end)
+    {
+        final boolean mayHaveOne =
+            null != version && version.number() >= SchemaVersion.CONDITIONS && end - at >= Long.BYTES;
+        final long deadlineNs = mayHaveOne ? buffer.getLong(at, ByteOrder.LITTLE_ENDIAN) : 0;
+        if (deadlineNs <= 0)
+        {
+            return at;
+        }
+        document.put("deadlineNs", deadlineNs);
+        return at + Long.BYTES;
     }
 
     /** Gives where they end; beyond the end where they are not whole. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.schema.BracketEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.NewOrderSingleEncoder;
+import java.nio.ByteOrder;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,20 @@ class MessageSchemaTest
     void shouldShowNoBracketOfAPlainOrder()
     {
         assertFalse(read().has("takeProfitTicks"));
+    }
+
+    @Test
+    void shouldShowTheDeadlineWithAndWithoutTheTraderOfAGateway()
+    {
+        final int end = order.clOrdId("a").limit();
+        order.buffer().putLong(end, 1_234, ByteOrder.LITTLE_ENDIAN);
+        order.buffer().putInt(end + Long.BYTES, 7, ByteOrder.LITTLE_ENDIAN);
+        final MessageSchema schema = MessageSchema.load("order-entry.xml");
+
+        assertEquals(1_234, schema.read(order.buffer(), 0, end + Long.BYTES).path("deadlineNs").asLong());
+        final JsonNode ofGateway = schema.read(order.buffer(), 0, end + Long.BYTES + Integer.BYTES);
+        assertEquals(1_234, ofGateway.path("deadlineNs").asLong());
+        assertEquals(7, ofGateway.path("onBehalfOf").asInt());
     }
 
     private JsonNode read()
