@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Writes that survive a power cut. */
 public final class SyncedFiles
@@ -29,6 +30,26 @@ public final class SyncedFiles
             Files.deleteIfExists(draft);
         }
         sync(file.toAbsolutePath().getParent());
+    }
+
+    /** Renames a file or a directory in one step, once the disk has all of it. Returns when the disk has the name. */
+    public static void move(final Path from, final Path to) throws IOException
+    {
+        syncTree(from);
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        sync(to.toAbsolutePath().getParent());
+    }
+
+    /** Waits until the disk has a file, or a directory with everything below it. */
+    public static void syncTree(final Path root) throws IOException
+    {
+        try (Stream<Path> tree = Files.walk(root))
+        {
+            for (final Path path : tree.toList())
+            {
+                sync(path);
+            }
+        }
     }
 
     /** Waits until the disk has a file's content, or the names in a directory. */

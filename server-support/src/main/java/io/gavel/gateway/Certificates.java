@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.format.SyncedFiles;
 import io.gavel.text.PemFile;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -77,8 +78,11 @@ public final class Certificates
         {
             if (!Files.exists(file))
             {
-                make(file, host);
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+                final Path draft = directory.resolve(SELF_SIGNED_FILE_NAME + ".tmp");
+                Files.deleteIfExists(draft);
+                make(draft, host);
+                Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
+                SyncedFiles.move(draft, file);
             }
             final KeyStore store = KeyStore.getInstance("PKCS12");
             try (InputStream in = Files.newInputStream(file))

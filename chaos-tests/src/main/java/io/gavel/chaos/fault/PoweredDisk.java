@@ -128,11 +128,15 @@ public final class PoweredDisk implements AutoCloseable
         renameBoot();
     }
 
-    // This machine keeps its boot id, so the one that the node has noted becomes that of an earlier boot.
+    // This machine keeps its boot id, so the one that each process has noted becomes that of an earlier boot.
     private void renameBoot() throws IOException
     {
-        final Path mark = dataDir().resolve("boot");
-        if (Files.exists(mark))
+        final List<Path> marks;
+        try (Stream<Path> files = Files.walk(mountPoint))
+        {
+            marks = files.filter(file -> file.getFileName().toString().matches("(.+\\.)?boot")).toList();
+        }
+        for (final Path mark : marks)
         {
             Files.writeString(mark,
                 Files.readString(mark).replace(Files.readString(BOOT_ID).strip(), UUID.randomUUID().toString()),

@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.gavel.format.SyncedFiles;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.format.VersionFile;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,9 +50,8 @@ public final class SessionRegistry
             versionFile.mark();
             // A temporary file is readable by its owner alone.
             final Path draft = Files.createTempFile(directory, null, null);
-            Files.write(draft, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session),
-                StandardOpenOption.SYNC);
-            Files.move(draft, directory.resolve(session.compId + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+            Files.write(draft, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(session));
+            SyncedFiles.move(draft, directory.resolve(session.compId + SUFFIX));
         }
         catch (final IOException e)
         {
@@ -67,7 +65,12 @@ public final class SessionRegistry
         try
         {
             inspect();
-            return isName(compId) && Files.deleteIfExists(directory.resolve(compId + SUFFIX));
+            final boolean wasThere = isName(compId) && Files.deleteIfExists(directory.resolve(compId + SUFFIX));
+            if (wasThere)
+            {
+                SyncedFiles.sync(directory);
+            }
+            return wasThere;
         }
         catch (final IOException e)
         {

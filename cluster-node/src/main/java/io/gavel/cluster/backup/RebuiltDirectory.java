@@ -3,6 +3,7 @@ package io.gavel.cluster.backup;
 import io.gavel.cluster.NodeException;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.BootMark;
+import io.gavel.format.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ public final class RebuiltDirectory implements AutoCloseable
                 Files.move(dir, kept, StandardCopyOption.ATOMIC_MOVE);
             }
         }
-        Files.move(rebuilt(), dir, StandardCopyOption.ATOMIC_MOVE);
+        SyncedFiles.move(rebuilt(), dir);
         RestoreDirectories.delete(copy());
         return Optional.ofNullable(kept);
     }

@@ -1,6 +1,7 @@
 package io.gavel.cluster.backup;
 
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.format.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -203,7 +204,7 @@ final class RestoreDirectories
                 // Away in one step: killed while it is deleted, it would be neither blank nor whole.
                 Files.move(target, replaced(i), StandardCopyOption.ATOMIC_MOVE);
             }
-            Files.move(staged(i), target, StandardCopyOption.ATOMIC_MOVE);
+            SyncedFiles.move(staged(i), target);
             delete(replaced(i));
         }
     }

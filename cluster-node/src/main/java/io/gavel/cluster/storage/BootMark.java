@@ -1,12 +1,12 @@
 package io.gavel.cluster.storage;
 
+import io.gavel.format.Boot;
 import io.gavel.format.SyncedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,8 +25,6 @@ public final class BootMark
 
     private static final String NO_BOOT = "none";
     private static final long NOTHING_LOST = -1;
-    private static final Path LINUX_BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-    private static final String THIS_BOOT = thisBoot();
     private static final Pattern CONTENT = Pattern.compile(
         "boot=(\\S+)\nsyncsEachWrite=(true|false)\ninDoubt=(true|false)\nlostFromLogPosition=(-1|\\d{1,18})\n");
 
@@ -66,15 +64,6 @@ public final class BootMark
         read(dataDir).setInDoubt(true);
     }
 
-    // Elsewhere than on Linux, the start of the first process names the boot. If that is hidden too, each process has
-    // a boot of its own, so that every kill counts as a power cut.
-    private static String thisBoot()
-    {
-        return Files.isReadable(LINUX_BOOT_ID) ? text(LINUX_BOOT_ID).strip() :
-            ProcessHandle.of(1).flatMap((first) -> first.info().startInstant()).map(Object::toString)
-            .orElseGet(() -> UUID.randomUUID().toString());
-    }
-
     private static String text(final Path file)
     {
         try
@@ -90,7 +79,7 @@ public final class BootMark
     /** Whether the machine has booted since a process wrote to the directory, which did not stop cleanly. */
     public synchronized boolean isAfterPowerCut()
     {
-        return !NO_BOOT.equals(boot) && !THIS_BOOT.equals(boot);
+        return !NO_BOOT.equals(boot) && !Boot.ID.equals(boot);
     }
 
     /** Whether that process synced each write before it acknowledged it. */
@@ -130,7 +119,7 @@ public final class BootMark
     /** The files are sound, and a process is about to write to them. */
     public synchronized void begin(final boolean willSyncEachWrite)
     {
-        boot = THIS_BOOT;
+        boot = Boot.ID;
         syncsEachWrite = willSyncEachWrite;
         lostFrom = NOTHING_LOST;
         write(isInDoubt);

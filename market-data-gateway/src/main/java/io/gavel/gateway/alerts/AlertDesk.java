@@ -164,7 +164,7 @@ public final class AlertDesk implements TradeListener, AutoCloseable
         }
     }
 
-    private void load()
+    private void load() throws IOException
     {
         nextTriggerId = store.nextTriggerId();
         final long finishedTriggerId = nextTriggerId;
@@ -183,6 +183,12 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             }
         }
         store.forEachAlert(this::index);
+        // Each id that is left out ends an old trigger's time, as if it had been given out.
+        for (; nextTriggerId < store.triggerIdMin(); nextTriggerId++)
+        {
+            forget(nextTriggerId - AlertStore.TRIGGERS_MAX);
+        }
+        store.begin(nextTriggerId);
     }
 
     private void index(final Alert alert)

@@ -2,7 +2,11 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.format.VersionFile;
 import io.gavel.gateway.alerts.Condition.Kind;
+import io.gavel.gateway.book.OutsideListings;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,6 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import net.openhft.chronicle.map.ChronicleMap;
 import org.agrona.CloseHelper;
@@ -22,12 +29,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>A value that changes keeps its length, and differs in its first eight bytes only. So a process that is killed
  * while it writes leaves the old value or the new one, and the files need no checksums, by which such a value would be
  * lost.
+ *
+ * <p>A power cut can drop any of the pages that {@link AlertSync} has not synced yet. The store then goes on with the
+ * entries that are whole.
  */
 final class AlertStore implements AutoCloseable
 {
     /** The newest triggers that are kept. */
     static final int TRIGGERS_MAX = 1 << 18;
 
+    private static final Logger LOGGER = System.getLogger(AlertStore.class.getName());
     private static final int VERSION = 1;
     private static final String ALERTS_FILE = "alerts.dat";
     private static final String TRIGGERS_FILE = "triggers.dat";
@@ -51,6 +62,7 @@ final class AlertStore implements AutoCloseable
     private final UnsafeBuffer position;
     private final Path directory;
     private final int alertsMax;
+    private AlertSync sync;
     private ChronicleMap<Long, byte[]> alerts;
     private ChronicleMap<Long, byte[]> triggers;
 
@@ -98,8 +110,54 @@ final class AlertStore implements AutoCloseable
      */
     void open() throws IOException
     {
+        // Alerts name the markets of other venues by their places in that list.
+        sync = new AlertSync(directory, List.of(OutsideListings.FILE_NAME, TRIGGERS_FILE, ALERTS_FILE, POSITION_FILE));
         alerts = open(ALERTS_FILE, ALERTS, alertsMax, ALERT_LENGTH);
         triggers = open(TRIGGERS_FILE, TRIGGERS, TRIGGERS_MAX + Deliveries.PENDING_MAX + 1, TRIGGER_LENGTH);
+        if (sync.isAfterPowerCut())
+        {
+            removeTorn(alerts, ALERTS, AlertStore::alert);
+            removeTorn(triggers, TRIGGERS, AlertStore::trigger);
+            position.putLongOrdered(ALERT_ID, Math.max(position.getLong(ALERT_ID), sync.freeAlertId()));
+            LOGGER.log(Level.WARNING, "alerts: the machine has booted since the gateway last ran, so their last " +
+                "changes may be lost. It goes on with " + alerts.longSize() + " alerts");
+        }
+    }
+
+    /** The lowest id that a new trigger may have, whichever triggers are stored. */
+    long triggerIdMin()
+    {
+        return sync.isAfterPowerCut() ? sync.freeTriggerId() : 0;
+    }
+
+    /** All is loaded, and what a killed process had left unfinished is finished. */
+    void begin(final long nextTriggerId) throws IOException
+    {
+        finish(nextTriggerId);
+        sync.begin(position.getLong(ALERT_ID), nextTriggerId);
+    }
+
+    private void removeTorn(
+        final ChronicleMap<Long, byte[]> map, final int count, final BiFunction<Long, byte[], ?> decoder)
+    {
+        final List<Long> torn = new ArrayList<>();
+        map.forEach((id, value) ->
+        {
+            try
+            {
+                decoder.apply(id, value);
+                // Each value ends in text, and a lost page has zeros.
+                if (0 == value[value.length - 1])
+                {
+                    torn.add(id);
+                }
+            }
+            catch (final IndexOutOfBoundsException | BufferUnderflowException e)
+            {
+                torn.add(id);
+            }
+        });
+        torn.forEach(id -> remove(map, count, id));
     }
 
     /** The library leaves out what is damaged. So the number of entries is kept beside them, never too high. */
@@ -111,7 +169,7 @@ final class AlertStore implements AutoCloseable
         final ChronicleMap<Long, byte[]> map = MapFile.open(name, entries, valueLength, file);
         final long found = map.longSize();
         position.putLongOrdered(count, found);
-        if (found < expected)
+        if (found < expected && !sync.isAfterPowerCut())
         {
             map.close();
             throw new IOException(file + " is damaged: " + found + " of " + expected + " entries can be read. Put " +
@@ -188,6 +246,7 @@ final class AlertStore implements AutoCloseable
     long newAlertId()
     {
         final long id = position.getLong(ALERT_ID) + 1;
+        sync.reserve(id, 0);
         position.putLongOrdered(ALERT_ID, id);
         return id;
     }
@@ -242,6 +301,7 @@ final class AlertStore implements AutoCloseable
 
     void put(final Trigger trigger)
     {
+        sync.reserve(0, trigger.id());
         final byte[] text = String.join(SEPARATOR, trigger.user(), trigger.webhook(), trigger.json())
             .getBytes(StandardCharsets.UTF_8);
         put(triggers, TRIGGERS, trigger.id(), ByteBuffer.allocate(2 * Integer.BYTES + 2 * Long.BYTES + text.length)
@@ -281,6 +341,10 @@ final class AlertStore implements AutoCloseable
     public void close()
     {
         CloseHelper.quietCloseAll(alerts, triggers);
+        if (null != sync)
+        {
+            CloseHelper.close(error -> LOGGER.log(Level.ERROR, "alerts were not synced: " + error), sync::end);
+        }
         IoUtil.unmap(positionFile);
         CloseHelper.quietClose(positionChannel);
     }

@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
  */
 public final class OutsideListings
 {
-    private static final String FILE_NAME = "outside.markets";
+    /** In the gateway's data directory. */
+    public static final String FILE_NAME = "outside.markets";
+
     private static final int VERSION = 1;
     // Above those of any venue.
     static final int FIRST_ID = 1 << 20;

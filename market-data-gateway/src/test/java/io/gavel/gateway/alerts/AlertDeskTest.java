@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class AlertDeskTest
@@ -215,6 +219,48 @@ class AlertDeskTest
         open();
         final int left = desk.alerts("ann", 0, 1_000).join().size();
         assertTrue(left > 0 && left < 1_000, left + " are left");
+    }
+
+    /** The kernel has written the newest changes of some files, and not those of the others. */
+    @ParameterizedTest
+    @ValueSource(strings = {"alerts.position", "alerts.dat", "alerts.position alerts.dat triggers.dat"})
+    void shouldGoOnAfterAPowerCutAndGiveNoIdTwice(final String lost) throws IOException
+    {
+        final long kept = add(Kind.AT_OR_ABOVE, 20_000, 0, Alert.NEVER).id();
+        final Map<Path, byte[]> disk = new HashMap<>();
+        for (final String name : List.of("alerts.position", "alerts.dat"))
+        {
+            disk.put(directory.resolve(name), Files.readAllBytes(directory.resolve(name)));
+        }
+        disk.keySet().removeIf(file -> !lost.contains(file.getFileName().toString()));
+        add(Kind.AT_OR_ABOVE, 10_100, 0, Alert.NEVER);
+        final long lastAlert = add(Kind.AT_OR_ABOVE, 30_000, 0, Alert.NEVER).id();
+        trade(10_100);
+        final long lastTrigger = awaitState(Trigger.State.DELIVERED).id();
+        final Path mark = directory.resolve("alerts.boot");
+        if (Files.exists(mark))
+        {
+            disk.put(mark,
+                Files.readString(mark).replaceFirst("boot=.*", "boot=earlier").getBytes(StandardCharsets.US_ASCII));
+        }
+        close();
+        for (final Map.Entry<Path, byte[]> file : disk.entrySet())
+        {
+            Files.write(file.getKey(), file.getValue());
+        }
+        if (lost.contains("triggers.dat"))
+        {
+            // It had no entry, and is too large to copy.
+            Files.delete(directory.resolve("triggers.dat"));
+        }
+
+        open();
+        final long next = add(Kind.AT_OR_ABOVE, 10_200, 0, Alert.NEVER).id();
+        trade(10_200);
+
+        assertTrue(next > lastAlert, "alert " + next);
+        assertEquals(kept, desk.alerts("ann", 0, 9).join().get(0).id());
+        assertTrue(desk.triggers("ann", lastTrigger, 9, false).join().stream().anyMatch(t -> next == t.alertId()));
     }
 
     @Test

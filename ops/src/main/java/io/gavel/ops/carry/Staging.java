@@ -2,14 +2,13 @@ package io.gavel.ops.carry;
 
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.NodeLock;
+import io.gavel.format.SyncedFiles;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -65,20 +64,7 @@ final class Staging implements AutoCloseable
     /** Forces the result to the disk, and renames it in one step. */
     void publish() throws IOException
     {
-        for (final Path path : deepestFirst(result()))
-        {
-            force(path);
-        }
-        Files.move(result(), target, StandardCopyOption.ATOMIC_MOVE);
-        force(target.getParent());
-    }
-
-    private static void force(final Path path) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(path))
-        {
-            channel.force(true);
-        }
+        SyncedFiles.move(result(), target);
     }
 
     private static void delete(final Path tree) throws IOException

@@ -1,5 +1,6 @@
 package io.gavel.ops.cli;
 
+import io.gavel.format.SyncedFiles;
 import io.gavel.text.TextException;
 import io.gavel.text.TextFile;
 import io.gavel.venue.ScramSha256;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -51,13 +51,13 @@ public final class Secrets
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------");
     }
 
-    /** Makes or replaces a file in one step, readable by its owner only. */
+    /** Makes or replaces a file in one step, readable by its owner only. It survives a power cut. */
     public static void write(final Path file, final String text) throws IOException
     {
         final Path written = Files.createTempFile(file.toAbsolutePath().getParent(), ".secret", ".tmp",
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(written, text);
-        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        SyncedFiles.move(written, file);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
 import io.gavel.client.Participant;
+import io.gavel.format.SyncedFiles;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.apply.Plan;
 import io.gavel.ops.cli.CommandFailure;
@@ -63,7 +64,7 @@ final class FirstStart
             {
                 final Plan plan =
                     Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
-                Files.writeString(begun, "");
+                SyncedFiles.replace(begun, new byte[0]);
                 plan.run(client.operator().because("first start"));
                 progress.accept("applied " + market + ": " + plan.summary());
             }
@@ -72,7 +73,7 @@ final class FirstStart
                 progress.accept("the venue is not blank, so " + market + " was not applied");
             }
         }
-        Files.writeString(done, "");
+        SyncedFiles.replace(done, new byte[0]);
         Files.deleteIfExists(begun);
     }
 

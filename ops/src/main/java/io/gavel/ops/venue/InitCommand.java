@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.format.SyncedFiles;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.capacity.Demand;
 import io.gavel.ops.capacity.DemandOptions;
@@ -59,7 +60,10 @@ public final class InitCommand extends GavelCommand
         Files.createDirectories(directory);
         try
         {
-            print(hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : venue.writeMachines(directory));
+            final List<Path> folders =
+                hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : venue.writeMachines(directory);
+            SyncedFiles.syncTree(directory);
+            print(folders);
             return 0;
         }
         catch (final IOException | RuntimeException e)

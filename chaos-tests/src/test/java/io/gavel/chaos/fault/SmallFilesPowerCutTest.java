@@ -1,0 +1,77 @@
+package io.gavel.chaos.fault;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gavel.gateway.Certificates;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.trading.fix.SessionDefinition;
+import io.gavel.trading.fix.SessionRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a command has said it has written is still there after a power cut right behind it. */
+@Tag("slow")
+class SmallFilesPowerCutTest
+{
+    private PoweredDisk disk;
+    private Path dir;
+
+    @BeforeEach
+    void mount() throws IOException
+    {
+        final Optional<String> unavailable = PoweredDisk.unavailable();
+        assumeTrue(unavailable.isEmpty(), () -> "skipped: " + unavailable.orElse(""));
+        disk = PoweredDisk.make("files");
+        dir = Files.createDirectory(disk.dataDir());
+        disk.writeAll();
+    }
+
+    @AfterEach
+    void unmount()
+    {
+        if (disk != null)
+        {
+            disk.close();
+        }
+    }
+
+    @Test
+    void shouldKeepASecret() throws IOException
+    {
+        Secrets.write(dir.resolve("master.key"), "key\n");
+        disk.cutPower();
+        assertEquals("key\n", Files.readString(dir.resolve("master.key")));
+    }
+
+    @Test
+    void shouldKeepASelfSignedCertificate() throws IOException
+    {
+        final Path pem = dir.resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
+        Certificates.selfSigned(dir, "127.0.0.1");
+        final String trusted = Files.readString(pem);
+        disk.cutPower();
+        Certificates.selfSigned(dir, "127.0.0.1");
+        assertEquals(trusted, Files.readString(pem));
+    }
+
+    @Test
+    void shouldKeepAFixSessionAndItsRemoval() throws IOException
+    {
+        final SessionRegistry registry = new SessionRegistry(dir);
+        final SessionDefinition session = new SessionDefinition();
+        session.compId = "ALICE";
+        registry.put(session);
+        disk.cutPower();
+        assertTrue(registry.remove("ALICE"));
+        disk.cutPower();
+        assertEquals(Optional.empty(), registry.find("ALICE"));
+    }
+}
