@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
@@ -127,9 +128,16 @@ final class ChildProcess
             .directory((placement.directory == null ? log.toAbsolutePath().getParent() : placement.directory).toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(log.toString())));
-        builder.environment().putAll(placement.environment);
+        builder.environment().putAll(environment());
         process = builder.start();
         starts++;
+    }
+
+    /** What a start at this moment adds to the environment. */
+    synchronized Map<String, String> environment()
+    {
+        placement.beforeStart.forEach(Runnable::run);
+        return placement.environment;
     }
 
     synchronized int starts()

@@ -1,5 +1,6 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
@@ -55,7 +56,7 @@ final class FolderVenue implements AutoCloseable
         {
             Secrets.directory(file.fixDirectory());
         }
-        String followerKey = null;
+        Path nodeConfig = null;
         for (final FolderProcess node : processes.stream().filter(each -> each.is(FolderProcess.NODE)).toList())
         {
             final Path config = folder.path().resolve(node.option("--config"));
@@ -63,14 +64,14 @@ final class FolderVenue implements AutoCloseable
             final Members.Node address = settings.node();
             checkPort(node, address);
             nodeId = address.nodeId();
-            followerKey = settings.followerKeys().current();
+            nodeConfig = config;
             children.addNode(child(node, VenueChild.NODE, config, null));
         }
         for (final FolderProcess service : processes.stream().filter(each -> !each.is(FolderProcess.NODE)).toList())
         {
             final Path arguments = folder.data().resolve(service.name() + ".arguments");
             Secrets.write(arguments, String.join("\n", command(service)));
-            services.put(service, child(service, VenueChild.COMMAND, arguments, followerKey));
+            services.put(service, child(service, VenueChild.COMMAND, arguments, nodeConfig));
             children.addService(services.get(service));
         }
         keeper = new VenueKeeper(children, progress);
@@ -104,7 +105,7 @@ final class FolderVenue implements AutoCloseable
     }
 
     private ChildProcess child(
-        final FolderProcess process, final String kind, final Path config, final String followerKey)
+        final FolderProcess process, final String kind, final Path config, final Path nodeConfig)
     {
         final NodePlacement placement = new NodePlacement();
         placement.directory = folder.path();
@@ -114,12 +115,27 @@ final class FolderVenue implements AutoCloseable
                 .ifPresent(value -> placement.jvmFlag("-D" + property + "=" + value));
         }
         process.javaOptions().forEach(placement::jvmFlag);
-        if (followerKey != null)
+        if (nodeConfig != null)
         {
-            placement.environment(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey);
+            readFollowerKey(nodeConfig, placement);
+            placement.beforeStart.add(() -> readFollowerKey(nodeConfig, placement));
         }
         return new ChildProcess(process.name(), process.heap(), kind, config.toAbsolutePath(),
             folder.logs().resolve(process.name() + ".log"), placement, new VenueContext().aotCache());
+    }
+
+    // Before each start of a service, because the key can be changed while the venue runs.
+    private void readFollowerKey(final Path nodeConfig, final NodePlacement placement)
+    {
+        try
+        {
+            placement.environment(ArchiveCredentials.FOLLOWER_KEY_VARIABLE,
+                NodeContext.load(nodeConfig).concludeSettings().followerKeys().current());
+        }
+        catch (final ConfigurationException e)
+        {
+            progress.accept("using the last follower key, as " + nodeConfig + " cannot be read: " + e.getMessage());
+        }
     }
 
     VenueFile file()
@@ -131,6 +147,11 @@ final class FolderVenue implements AutoCloseable
     int nodeId()
     {
         return nodeId;
+    }
+
+    ChildProcess process(final FolderProcess service)
+    {
+        return services.get(service);
     }
 
     /** The processes that are no nodes. */

@@ -18,6 +18,7 @@ public final class NodePlacement
     final List<String> jvmFlags = new ArrayList<>();
     final List<Path> classPath = new ArrayList<>();
     final Map<String, String> environment = new TreeMap<>();
+    final List<Runnable> beforeStart = new ArrayList<>();
     final Map<String, String> properties = new TreeMap<>();
     // Empty for the build of this process.
     List<Path> build = List.of();

@@ -91,6 +91,24 @@ class InitCommandTest
         assertFalse(NodeContext.load(first).concludeSettings().toString().contains("follower.key"));
     }
 
+    @Test
+    void shouldGiveAServiceTheFollowerKeyThatTheNodesHaveAtItsStart() throws IOException
+    {
+        Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(10)));
+        final Path node = folder.resolve("node0.properties");
+        try (FolderVenue venue = new FolderVenue(new VenueFolder(folder), System.out::println))
+        {
+            final ChildProcess service = venue.process(venue.services().get(0));
+            Files.writeString(node, Files.readString(node).replace("follower.key=", "follower.key.previous=") +
+                Run.of("credential", "follower", "--new").out());
+            final String key = printedKey(node);
+            assertEquals(key, service.environment().get("GAVEL_FOLLOWER_KEY"));
+
+            Files.writeString(node, "a file that is being edited");
+            assertEquals(key, service.environment().get("GAVEL_FOLLOWER_KEY"));
+        }
+    }
+
     private static String printedKey(final Path config)
     {
         return Run.of("credential", "follower", "--config", config.toString()).out().strip().split("=")[1];
