@@ -22,6 +22,7 @@ import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.Lineage;
 import io.gavel.engine.session.CommandBatch;
+import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
@@ -243,8 +244,15 @@ final class MatchingService implements NodeService
             {
                 checkEpoch(termBaseLogPosition, timestamp);
             }
+            final int epochBefore = exchange.venue().lineage().epoch();
             exchange.onNewLeadershipTerm(
                 timestamp, NodeBuild.behaviourVersionMax(appVersion), NodeBuild.restores(appVersion));
+            final Epochs epochs = exchange.venue().lineage().events();
+            if (epochBefore != epochs.current() && logPosition > logEndAtStart && timestamp >= bornNs)
+            {
+                errors.warn("the venue begins epoch " + epochs.current() + ": any events that it had after event " +
+                    epochs.afterSeq() + " are void");
+            }
             room.look(exchange.venue());
             applied();
         }

@@ -69,9 +69,11 @@ class PowerCutTest
         Files.move(synced, cluster.dataDir(0));
         LostWrites.boot(cluster.dataDir(0), false);
 
-        cluster.start(0);
+        final ByteArrayOutputStream told = new ByteArrayOutputStream();
+        cluster.start(0, NodeBuild.read(), new PrintStream(told, true, StandardCharsets.UTF_8));
         trade();
 
+        assertTrue(told.toString(StandardCharsets.UTF_8).contains("the venue begins epoch"));
         assertEquals(List.of(), events(0).orderIds.stream().filter(lostIds::contains).limit(3).toList());
         assertVenueHas(ORDERS, 1);
         assertFalse(Files.exists(cluster.dataDir(0).resolve("boot")), "a clean stop leaves no mark");
