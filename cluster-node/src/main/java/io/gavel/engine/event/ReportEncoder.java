@@ -20,6 +20,8 @@ import static io.gavel.schema.ExecutionReportEncoder.*;
  */
 public final class ReportEncoder
 {
+    private static final int WRITTEN_LENGTH = epochEncodingOffset() + Integer.BYTES;
+
     private final Venue venue;
     private final EventEncoder events;
     private final ClOrdId clOrdId = new ClOrdId();
@@ -116,6 +118,11 @@ public final class ReportEncoder
         events.putInt(at + connectionIdEncodingOffset(), connection.connectionId());
         events.putInt(at + senderIdEncodingOffset(), connection.participantId());
         events.putInt(at + epochEncodingOffset(), venue.lineage().epoch());
+        // A field that a later schema appends would otherwise keep old bytes, which differ from node to node.
+        if (layout.blockLength() > WRITTEN_LENGTH)
+        {
+            events.clear(at + WRITTEN_LENGTH, fieldsEnd);
+        }
     }
 
     /** The report that was begun is whole. */
