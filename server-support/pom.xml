@@ -24,7 +24,7 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
-    <!-- For TLS, limits and problem documents. The gateways declare them; nodes and followers do not get them. -->
+    <!-- For HTTP, TLS, limits and problem documents. The servers declare them; nodes and followers do not get them. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
@@ -43,6 +43,11 @@
     <dependency>
       <groupId>com.bucket4j</groupId>
       <artifactId>bucket4j_jdk17-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.javalin</groupId>
+      <artifactId>javalin</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

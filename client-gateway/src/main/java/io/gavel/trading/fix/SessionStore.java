@@ -4,7 +4,7 @@ import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.trading.records.Statements;
+import io.gavel.gateway.projection.Statements;
 import quickfix.MessageStore;
 import quickfix.MessageUtils;
 import quickfix.field.MsgType;

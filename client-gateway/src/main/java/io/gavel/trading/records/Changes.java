@@ -1,5 +1,7 @@
 package io.gavel.trading.records;
 
+import io.gavel.gateway.projection.Statements;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

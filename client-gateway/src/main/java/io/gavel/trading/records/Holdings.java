@@ -1,11 +1,13 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.HashMap;

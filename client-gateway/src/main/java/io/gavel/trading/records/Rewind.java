@@ -1,7 +1,9 @@
 package io.gavel.trading.records;
 
+import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.records.RecordsReader.Row;
+
 import java.util.List;
 
 /** Takes the rows of lost events out of the records, newest first, and undoes what they did to orders and holdings. */

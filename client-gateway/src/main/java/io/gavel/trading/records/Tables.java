@@ -5,6 +5,8 @@ import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
+import io.gavel.gateway.projection.Statements;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

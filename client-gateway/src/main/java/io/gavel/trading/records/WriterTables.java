@@ -2,6 +2,7 @@ package io.gavel.trading.records;
 
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.gateway.projection.Statements;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;

@@ -4,7 +4,7 @@ import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.DatabaseException;
-import io.gavel.trading.records.Statements;
+import io.gavel.gateway.projection.Statements;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;

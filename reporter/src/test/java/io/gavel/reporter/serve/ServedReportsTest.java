@@ -6,7 +6,6 @@ import io.gavel.reporter.Reports;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Sheet;
 import io.gavel.trading.http.Download;
-import io.gavel.trading.v1.TraderReports;
 import io.gavel.venue.Epochs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -113,7 +113,8 @@ class ServedReportsTest
     void shouldHaveEveryParameterInTheOpenApiDocument() throws Exception
     {
         try (OwnReports own = new OwnReports(null);
-            InputStream document = TraderReports.class.getResourceAsStream("openapi.json"))
+            InputStream document = Files.newInputStream(
+                Path.of("../client-gateway/src/main/resources/io/gavel/trading/v1/openapi.json")))
         {
             final Set<String> names = new TreeSet<>(List.of("format", "rows"));
             own.kinds().values().forEach(names::addAll);

@@ -1,6 +1,4 @@
-package io.gavel.trading.records;
-
-import io.gavel.gateway.projection.DatabaseException;
+package io.gavel.gateway.projection;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
