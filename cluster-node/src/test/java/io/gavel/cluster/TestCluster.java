@@ -5,6 +5,9 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.DatagramSocket;
@@ -15,9 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 /**
  * Three nodes in this process, on free ports of the loopback interface and in a temporary directory. Closing it stops
@@ -43,7 +43,8 @@ public final class TestCluster implements AutoCloseable
     private static final int PORT_BLOCK_TRIES = 1_000;
     // Blocks follow each other, so that tests which run side by side never get the same one.
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 16));
-    private static final AtomicBoolean IS_JVM_WARM = new AtomicBoolean();
+    // Read once, as that hashes every class file.
+    private static final NodeBuild BUILD = NodeBuild.read();
 
     private final Path dir;
     private final Members members;
@@ -104,7 +105,7 @@ public final class TestCluster implements AutoCloseable
     /** Starts three nodes of a build that knows the rules up to a behaviour version, and waits for a leader. */
     public static TestCluster launchKnowing(final int behaviourVersionMax)
     {
-        return launch(new NodeBuild("00000009", NodeBuild.read().major(), behaviourVersionMax));
+        return launch(new NodeBuild("00000009", BUILD.major(), behaviourVersionMax));
     }
 
     /** Nodes that have not started yet, so that a test can fill their {@link #dataDir(int)} first. */
@@ -263,7 +264,7 @@ public final class TestCluster implements AutoCloseable
         {
             throw new IllegalStateException("node " + nodeId + " is running");
         }
-        nodes[nodeId] = GavelNode.launch(context, 0, out);
+        nodes[nodeId] = GavelNode.launch(context, BUILD, 0, out);
     }
 
     /**
@@ -304,20 +305,20 @@ public final class TestCluster implements AutoCloseable
     }
 
     /**
-     * The configuration of a node. Only the first of this JVM warms up, as the others run the same compiled code.
+     * The configuration of a node. It has no warm-up, which would cost more than it saves a test.
      *
      * @param nodeId of the node.
      * @return not concluded yet.
      */
     public NodeContext context(final int nodeId)
     {
-        final NodeContext context = new NodeContext()
+        return new NodeContext()
             .set(NodeSetting.NODE_ID, Integer.toString(nodeId))
             .set(NodeSetting.MEMBERS, members.toString())
             .set(NodeSetting.DATA_DIR, dataDir(nodeId).toString())
             .set(NodeSetting.AERON_DIR, aeronDir(nodeId))
-            .set(NodeSetting.OPERATOR_VERIFIER, verifier);
-        return IS_JVM_WARM.getAndSet(true) ? context.set(NodeSetting.WARM_UP, "0ms") : context;
+            .set(NodeSetting.OPERATOR_VERIFIER, verifier)
+            .set(NodeSetting.WARM_UP, "0ms");
     }
 
     private String aeronDir(final int nodeId)

@@ -40,6 +40,8 @@ import io.gavel.venue.SchemaVersion;
 import io.gavel.venue.ScramSha256;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.EnumMap;
@@ -57,6 +59,7 @@ final class VenueClient implements AutoCloseable, EgressListener
     private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final IdleStrategy idle = new BackoffIdleStrategy(0, 2, 100_000, 1_000_000);
     private final ClusterClient client;
     private long nextClientSeq = -1;
     private long answeredSeq;
@@ -268,6 +271,7 @@ final class VenueClient implements AutoCloseable, EgressListener
     private void await(final String what, final BooleanSupplier condition)
     {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        idle.reset();
         while (!condition.getAsBoolean())
         {
             if (client.cluster().isClosed() || System.nanoTime() > deadlineNs)
@@ -276,8 +280,7 @@ final class VenueClient implements AutoCloseable, EgressListener
                     (client.cluster().isClosed() ? "the session is closed" : "timed out") +
                     "; command rejects: " + commandRejects);
             }
-            keepAlive();
-            Thread.yield();
+            idle.idle(client.poll());
         }
     }
 
