@@ -6,6 +6,9 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.Environment;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import java.util.stream.Stream;
 
 /** Runs the main benchmarks, each in a JVM of its own, and writes their figures as one table. */
 @Command(name = "all", description = "The main benchmarks as one table and a plot, also beside another build.")
@@ -35,9 +37,10 @@ public final class AllCommand extends Benchmark
     private final List<Build> builds = new ArrayList<>();
     private List<Step> steps;
 
-    @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Benchmarks to run: engine, cluster, " +
-        "curve (more rates for the plot), rest, fix, fanout, recovery, ipc, maker, idle (default: all).")
-    private List<String> only = Step.ALL.stream().map(Step::benchmark).collect(Collectors.toList());
+    @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Benchmarks to run: cluster, " +
+        "durability, ipc, idle, failover, recovery, gateway-restart, rest, fix, fanout, itch, feeds, alerts, " +
+        "reports, broker, maker, engine, or curve for more rates in the plot (default: all but curve).")
+    private List<String> only;
 
     @Option(names = "--runs", defaultValue = "3", paramLabel = "COUNT",
         description = "Runs of each benchmark (default: ${DEFAULT-VALUE}).")
@@ -78,6 +81,11 @@ public final class AllCommand extends Benchmark
     protected void check()
     {
         output.checkRange("--runs", runs, 1, RUNS_MAX);
+        if (null == only)
+        {
+            only = Step.ALL.stream().filter(step -> Step.USUAL.contains(step) || options.containsKey(step.benchmark()))
+                .map(Step::benchmark).toList();
+        }
         checkNames("--only", only, Step.ALL.stream().map(Step::benchmark).toList());
         checkNames("--with", options.keySet(), only);
         if (null != against && !(Files.isRegularFile(otherLauncher()) && Files.isExecutable(otherLauncher())))
@@ -187,8 +195,7 @@ public final class AllCommand extends Benchmark
 
     private FigureTable table()
     {
-        return new FigureTable(
-            Figure.ALL.stream().filter(figure -> only.contains(figure.benchmark())).toList(), builds, runs);
+        return new FigureTable(Figure.TOPICS.stream().map(topic -> topic.only(only)).toList(), builds, runs);
     }
 
     private List<String> notes()
@@ -198,7 +205,7 @@ public final class AllCommand extends Benchmark
 
     private String markdown() throws IOException
     {
-        final List<String> parts = new ArrayList<>(List.of(method(), table().markdown().strip()));
+        final List<String> parts = new ArrayList<>(List.of(method(), table().markdown().strip(), commands()));
         parts.addAll(notes());
         if (!new LatencyPlot(builds).isEmpty())
         {
@@ -215,11 +222,17 @@ public final class AllCommand extends Benchmark
         final Environment environment =
             machine.isPresent() ? Output.JSON.treeToValue(machine.get(), Environment.class) : Environment.here();
         return "Measured by `./gavel bench all` on " + environment.line() + ". " +
+            Stream.of(output.spec().root().version()).limit(1).map(version -> "The build was `" + version + "`. ")
+                .collect(Collectors.joining()) +
             (1 == runs ? "Each figure is of one run." :
                 "Each figure is the median of " + runs + " runs, with the least and the most in brackets.") +
             " Each run had a JVM of its own. Where the engine has several flows, the worst counts." +
-            (null == against ? "" : " The builds ran in turns. The ratio is this build's figure to the other's.") +
-            options.entrySet().stream().map(each -> " `" + each.getKey() + "` ran with `" + each.getValue() + "`.")
-                .collect(Collectors.joining());
+            (null == against ? "" : " The builds ran in turns. The ratio is this build's figure to the other's.");
+    }
+
+    private String commands()
+    {
+        return steps.stream().map(step -> "`" + String.join(" ", step.allArguments()) + "`")
+            .collect(Collectors.joining(", ", "These were run, each behind `./gavel bench`: ", "."));
     }
 }

@@ -18,8 +18,79 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
     private static final String BOOK = "book";
     private static final String PATH = "command path";
     private static final String PEER = "exchange-core";
+    private static final double MIB = 1 << 20;
 
-    static final List<Figure> ALL = List.of(
+    private static final List<Figure> NODES = List.of(
+        at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
+        at("cluster", "the same to an echo", "/throughputToEcho"),
+        at("cluster", "the same to an echo with batches", "/throughputToEchoWithBatches"),
+        new Figure("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"), true),
+        of("cluster", "median answer at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p50")),
+        of("cluster", "p99 at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p99")),
+        of("cluster", "median answer at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p50")),
+        of("cluster", "p99 at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p99")),
+        at("cluster", "bytes of log a command, on each node", "/gavel/logBytes"),
+        at("cluster", "bytes of events a command, on each node", "/gavel/eventBytes"),
+        at("cluster", "rate over TLS and a client gateway to the direct rate", "/tlsToDirect"),
+        at("durability", "rate with `sync` to that with `page-cache`", "/syncToPageCache"),
+        of("ipc", "median round trip to one node over IPC, µs", run -> number(run, "/ipc/medianNs") / 1e3),
+        at("ipc", "the same to UDP's", "/medianToUdp"),
+        // The first round has an order every second.
+        of("idle", "cores of three idle nodes and a gateway", run -> each(run.path("rounds")).skip(1)
+            .mapToDouble(round -> number(round, "/cores")).max().orElse(Double.NaN)),
+        of("idle", "the first answer after a quiet minute, ms", run -> number(run, "/rounds/1/answerNs") / 1e6));
+
+    private static final List<Figure> RECOVERY = List.of(
+        at("failover", "the next answer after the leader is killed, median, ms", "/newAnswerMs/median"),
+        at("failover", "the same, at most, ms", "/newAnswerMs/max"),
+        of("recovery", "a snapshot's pause with 1,000,000 open orders, ms",
+            run -> Math.max(number(million(run), "/snapshotPauseMs"), number(million(run), "/clientGapMs"))),
+        of("recovery", "that snapshot's size, MiB", run -> number(million(run), "/snapshotBytes") / MIB),
+        of("recovery", "a restart of all nodes with those orders, ms", run -> number(million(run), "/restartMs")),
+        of("recovery", "a restart of one node with them, ms", run -> number(million(run), "/nodeRestartMs")),
+        of("recovery", "a restore with them, until the first answer, ms",
+            run -> number(run, "/restoreMs") + number(run, "/startAfterRestoreMs")),
+        at("recovery", "replay of the log, commands a second", "/replayCommandsPerSecond"),
+        of("gateway-restart", "a restart of a market data gateway, ms", run -> number(run, "/medianSeconds") * 1e3));
+
+    private static final List<Figure> GATEWAYS = List.of(
+        at("rest", "orders a second over REST", "/gateway/ordersPerSecond"),
+        at("rest", "the same to an echo", "/ofEcho"),
+        at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50"),
+        of("fix", "orders a second over FIX",
+            run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/ordersPerSecond")),
+        at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock"),
+        of("fix", "median answer to one FIX order alone, ms", run -> number(find(run.path("rows"),
+            row -> "gateway".equals(row.path("acceptor").asText()) && 1 == row.path("window").asInt()),
+            "/latencyMs/p50")),
+        at("fanout", "market data updates a second", "/gateway/updatesPerSecond"),
+        of("fanout", "the same to a bare broadcast",
+            run -> number(run, "/gateway/updatesPerSecond") / number(run, "/broadcast/updatesPerSecond")),
+        at("fanout", "p99 of an update at 10,000 clients, ms", "/gateway/p99Ms"),
+        at("itch", "ITCH messages a second into a receiver's books", "/gavel/messagesPerSecond"),
+        at("itch", "the same to nassau's", "/ofNassau"),
+        at("feeds", "p99 of another venue's 100,000 updates a second, ms", "/p99Ms"),
+        at("alerts", "bytes of memory an alert", "/bytesEach"),
+        at("alerts", "p99 from a trade to an alert's delivery, ms", "/latencyMs/p99"));
+
+    private static final List<Figure> REPORTS = List.of(
+        at("reports", "orders a second into the ledger", "/ledgerOrdersPerSecond"),
+        at("reports", "the same where each one trades", "/executionsPerSecond"),
+        at("reports", "orders a second into a day's files", "/filesOrdersPerSecond"),
+        at("reports", "orders a second into Kafka", "/kafkaOrdersPerSecond"),
+        at("reports", "bytes of ledger an order", "/ledgerBytesPerOrder"),
+        at("reports", "the same where each one trades", "/ledgerBytesPerExecution"),
+        at("reports", "bytes of files an order", "/filesBytesPerOrder"),
+        at("reports", "the reporter's heap, MiB", "/heapMibAtTheEnd"),
+        of("reports", "the slowest of ten statements, ms", run -> number(run, "/statementSeconds") * 1e3));
+
+    private static final List<Figure> MEMBERS = List.of(
+        at("broker", "orders a second through the retail broker, until booked", "/ordersPerSecond"),
+        at("broker", "its median answer at that rate, ms", "/latencyMs/p50"),
+        of("maker", "the market maker's median from a packet to an order, to a bare loop's",
+            run -> Math.max(number(run, "/sleeps/ratio"), number(run, "/spins/ratio"))));
+
+    private static final List<Figure> ENGINE = List.of(
         of("engine", "book to exchange-core's, one symbol", least("flows", "one-symbol", BOOK, PEER)),
         of("engine", "the same, 100 symbols", least("flows", "100-symbols", BOOK, PEER)),
         of("engine", "the same, 5,000 symbols", least("flows", "5000-symbols", BOOK, PEER)),
@@ -30,34 +101,20 @@ record Figure(String benchmark, String what, ToDoubleFunction<JsonNode> reader, 
         of("engine", "command path, commands a second, 100 symbols",
             run -> rate(find(run.path("flows"), flow -> "100-symbols".equals(flow.path("kind").asText())), PATH)),
         of("engine", "command path, bytes allocated a command", run -> each(run.path("flows"))
-            .mapToDouble(flow -> number(flow, "/sides/" + PATH + "/bytesPerCommand")).max().orElse(Double.NaN)),
-        at("cluster", "commands a second, at most", "/gavel/closed/achieved"),
-        at("cluster", "the same to an echo", "/throughputToEcho"),
-        at("cluster", "the same to an echo with batches", "/throughputToEchoWithBatches"),
-        new Figure("cluster", "215,000 a second sustained", run -> number(open(run, 215_000), "/sustained"), true),
-        of("cluster", "median answer at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p50")),
-        of("cluster", "p99 at 1,000 a second, ms", run -> answerMs(open(run, 1_000), "p99")),
-        of("cluster", "median answer at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p50")),
-        of("cluster", "p99 at 43,000 a second, ms", run -> answerMs(open(run, 43_000), "p99")),
-        at("cluster", "bytes of log a command", "/gavel/logBytes"),
-        at("rest", "orders a second over REST", "/gateway/ordersPerSecond"),
-        at("rest", "the same to an echo", "/ofEcho"),
-        at("rest", "private stream behind the answer, median, ms", "/recordsBehindMs/p50"),
-        of("fix", "orders a second over FIX",
-            run -> number(run, "/rows/" + (run.path("rows").size() - 1) + "/ordersPerSecond")),
-        at("fix", "the same to QuickFIX/J's stock acceptor", "/ofStock"),
-        at("fanout", "market data updates a second", "/gateway/updatesPerSecond"),
-        of("fanout", "the same to a bare broadcast",
-            run -> number(run, "/gateway/updatesPerSecond") / number(run, "/broadcast/updatesPerSecond")),
-        of("recovery", "a snapshot's pause with 1,000,000 open orders, ms",
-            run -> Math.max(number(million(run), "/snapshotPauseMs"), number(million(run), "/clientGapMs"))),
-        of("recovery", "a restart of all nodes with them, ms", run -> number(million(run), "/restartMs")),
-        at("ipc", "median round trip over IPC to UDP's", "/medianToUdp"),
-        of("maker", "median from a packet to an order, to a bare loop's",
-            run -> Math.max(number(run, "/sleeps/ratio"), number(run, "/spins/ratio"))),
-        // The first round has an order every second.
-        of("idle", "cores of three idle nodes and a gateway", run -> each(run.path("rounds")).skip(1)
-            .mapToDouble(round -> number(round, "/cores")).max().orElse(Double.NaN)));
+            .mapToDouble(flow -> number(flow, "/sides/" + PATH + "/bytesPerCommand")).max().orElse(Double.NaN)));
+
+    /** Each is a table. */
+    static final List<Topic> TOPICS = List.of(new Topic("The nodes", NODES), new Topic("Recovery times", RECOVERY),
+        new Topic("The gateways", GATEWAYS), new Topic("The reporter", REPORTS),
+        new Topic("Members' programs", MEMBERS), new Topic("The engine", ENGINE));
+
+    record Topic(String heading, List<Figure> figures)
+    {
+        Topic only(final List<String> benchmarks)
+        {
+            return new Topic(heading, figures.stream().filter(each -> benchmarks.contains(each.benchmark)).toList());
+        }
+    }
 
     /** Of each run that has it, ascending. */
     double[] values(final Build build)

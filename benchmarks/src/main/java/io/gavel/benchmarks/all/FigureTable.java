@@ -4,23 +4,31 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.ops.cli.Output;
+
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * The median of each figure over the runs.
  *
  * @param builds this one, and perhaps another.
  */
-record FigureTable(List<Figure> figures, List<Build> builds, int runs)
+record FigureTable(List<Figure.Topic> topics, List<Build> builds, int runs)
 {
     private static final MathContext DIGITS = new MathContext(3);
 
     String markdown()
+    {
+        return topics.stream().filter(topic -> !topic.figures().isEmpty())
+            .map(topic -> "### " + topic.heading() + "\n\n" + table(topic.figures())).collect(Collectors.joining("\n"));
+    }
+
+    private String table(final List<Figure> figures)
     {
         final List<String> headings = builds.size() == 1 ? List.of("what", "measured", "benchmark") :
             List.of("what", builds.get(0).name(), builds.get(1).name(), "ratio", "benchmark");
@@ -43,7 +51,7 @@ record FigureTable(List<Figure> figures, List<Build> builds, int runs)
     ArrayNode json()
     {
         final ArrayNode rows = Output.JSON.createArrayNode();
-        for (final Figure figure : figures)
+        for (final Figure figure : topics.stream().flatMap(topic -> topic.figures().stream()).toList())
         {
             final ObjectNode row = rows.addObject().put("benchmark", figure.benchmark()).put("what", figure.what());
             putIfKnown(row, "median", median(figure, 0));

@@ -101,12 +101,15 @@ class AllCommandTest
             "--against", directory.resolve("old").toString()), err::toString);
 
         assertHas(out.toString(), "| the same to an echo | 0.6 (0.6 to 0.6) | 0.4 (0.4 to 0.4) | 1.50 |",
-            "| 0.45 (0.45 to 0.45) | not measured | - | `ipc` |", "`ipc` ran with `--seconds 1`.",
-            "The other build lacks `bench ipc --seconds 1`.", "The other build ran `cluster` without `--batches`");
+            "| 0.45 (0.45 to 0.45) | not measured | - | `ipc` |", "`ipc --seconds 1`.",
+            "The other build lacks `bench ipc --seconds 1`.",
+            "The other build ran `cluster` without `--batches --tls`");
         assertHas(Files.readString(directory.resolve("out/latency.svg")), "p99, other build");
-        assertEquals(List.of("new bench cluster --batches --json", "old bench cluster --json",
-            "old bench cluster --json", "new bench cluster --batches --json"),
-            calls().stream().filter(call -> call.matches("new.*cluster.*|old bench cluster --json")).toList());
+        final String cluster = " bench cluster --rates=1000,10000,43000,100000,215000 --rounds=1";
+        final String newer = "new" + cluster + " --batches --tls --json";
+        final String older = "old" + cluster + " --json";
+        assertEquals(List.of(newer, older, older, newer),
+            calls().stream().filter(call -> call.matches("new.*cluster.*|" + older)).toList());
     }
 
     @Test
@@ -128,7 +131,8 @@ class AllCommandTest
         assertEquals(0, run("--only", "fix,ipc", "--runs", "2", "--resume", "--json"), err::toString);
         assertEquals(List.of("new bench ipc --json"), calls());
         final JsonNode figures = Output.JSON.readTree(out.toString()).path("figures");
-        assertEquals(List.of(3.0, 1.5, 0.5), Figure.each(figures).map(row -> row.path("median").asDouble()).toList());
+        assertEquals(List.of(0.5, 3.0, 1.5),
+            Figure.each(figures).filter(row -> row.has("median")).map(row -> row.path("median").asDouble()).toList());
     }
 
     @Test
@@ -139,7 +143,7 @@ class AllCommandTest
         assertEquals(2, run("--only", "fix", "--with", "rest=--seconds 1"));
         assertEquals(2, run("--against", directory.toString()));
         assertEquals(2, run("--page", Files.writeString(page, "no marks").toString()));
-        assertHas(err.toString(), "--only day: expected one of engine, ", "--with rest: expected one of fix ",
+        assertHas(err.toString(), "--only day: expected one of cluster, ", "--with rest: expected one of fix ",
             "expected a checkout with the launcher", "expected a file with <!-- bench all -->");
         assertFalse(Files.exists(directory.resolve("calls")));
     }
@@ -151,6 +155,21 @@ class AllCommandTest
         {
             new CommandLine(new BenchCommand()).parseArgs(step.allArguments().toArray(String[]::new));
         }
+    }
+
+    @Test
+    void shouldLetAnOptionTakeThePlaceOfTheStepsOwn() throws IOException
+    {
+        cluster("new", 0.5, 500, true);
+        assertEquals(0, run("--only=cluster", "--runs=1", "--with", "cluster=--rate 5 --rounds=2 --tls"));
+        assertEquals(List.of("new bench cluster --rate 5 --rounds=2 --tls --batches --json"), calls());
+    }
+
+    @Test
+    void shouldHaveFiguresOfEachUsualBenchmarkAndOfNoOther()
+    {
+        assertEquals(Step.USUAL.stream().map(Step::benchmark).toList(), Figure.TOPICS.stream()
+            .flatMap(topic -> topic.figures().stream()).map(Figure::benchmark).distinct().toList());
     }
 
     private void cluster(final String build, final double toEcho, final int medianUs, final boolean isSustained)
