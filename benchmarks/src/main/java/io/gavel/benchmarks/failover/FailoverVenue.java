@@ -6,10 +6,11 @@ import io.gavel.chaos.drill.DrillVenue;
 import io.gavel.chaos.load.FaultClock;
 import io.gavel.chaos.load.TradingLoad;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
+
 import java.time.Duration;
 
 /** The venue and brokers of a drill, with a reader of the gateway's stream: kills the leader by the clock. */
@@ -39,7 +40,7 @@ final class FailoverVenue implements AutoCloseable
         clock = venue.load().clock();
         try
         {
-            GatewayBook.awaitEvent(venue.venue().gatewayUri(), status(venue.awaitLeader()).eventSeq(), BOUND);
+            GatewayStatus.awaitEvent(venue.venue().gatewayUri(), status(venue.awaitLeader()).eventSeq(), BOUND);
             watch = new MarketDataWatch(venue.venue().gatewayUri(), TradingLoad.SYMBOLS.get(0));
             venue.load().trade();
             // The first commands meet code that was never run, here and there: that is not what is measured.

@@ -1,12 +1,11 @@
 package io.gavel.chaos.check;
 
-import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
@@ -14,6 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
+import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
 /** Compares the books that a gateway serves with those that the events make. */
 final class GatewayCheck
@@ -31,7 +32,7 @@ final class GatewayCheck
 
     void check(final URI gateway, final long eventSeq) throws InterruptedException
     {
-        GatewayBook.awaitEvent(gateway, eventSeq, TIMEOUT);
+        GatewayStatus.awaitEvent(gateway, eventSeq, TIMEOUT);
         final JsonNode status = NodeStatus.json(gateway.resolve("/v1/status")).orElseThrow(
             () -> new IllegalStateException("the gateway " + gateway + " stopped answering"));
         for (final String counter : new String[]{ "gaps", "mismatches", "staleBooks" })

@@ -6,8 +6,8 @@ import io.gavel.ops.console.Action.Plan;
 import io.gavel.ops.console.Cell.Tone;
 import io.gavel.ops.upgrade.Restarts;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.NewSnapshot;
 import io.gavel.ops.watch.Sample;
-import io.gavel.ops.watch.SnapshotCommand;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
@@ -100,8 +100,8 @@ final class NodeActions
             {
                 call.done(call.operator().takeSnapshot());
                 final List<Optional<NodeStatus>> after =
-                    SnapshotCommand.awaitSnapshot(before.status(), NODES_TIMEOUT).nodes();
-                return Call.verified(SnapshotCommand.isTaken(before.status().nodes(), after),
+                    NewSnapshot.await(before.status(), NODES_TIMEOUT).nodes();
+                return Call.verified(NewSnapshot.isTaken(before.status().nodes(), after),
                     "Every node took the snapshot") + " at log position " +
                     Units.count(after.get(0).orElseThrow().snapshotLogPosition()) + ".";
             });

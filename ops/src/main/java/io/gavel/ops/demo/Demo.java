@@ -7,7 +7,7 @@ import io.gavel.gateway.alerts.Users;
 import io.gavel.gateway.history.History;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.console.Console;
-import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
@@ -267,7 +267,7 @@ final class Demo implements AutoCloseable
             hash = StateHash.ask(operator, venue.members(), SETTLE_TIMEOUT);
         }
         final long eventSeq = newestEventSeq();
-        final Optional<JsonNode> gateway = GatewayBook.statusAt(venue.gatewayUri(), eventSeq, SETTLE_TIMEOUT);
+        final Optional<JsonNode> gateway = GatewayStatus.statusAt(venue.gatewayUri(), eventSeq, SETTLE_TIMEOUT);
         final DemoTotals.Counts counts = crowd.counts();
         check(problems, failure() == null, "a trader or a process failed: " + failure());
         check(problems, counts.newestMatchId() > 0, "nothing was traded");

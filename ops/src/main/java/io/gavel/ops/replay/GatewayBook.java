@@ -2,9 +2,10 @@ package io.gavel.ops.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.schema.Side;
+
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -26,39 +27,21 @@ public record GatewayBook(List<RecordedOrder> bids, List<RecordedOrder> asks)
     public static final long UNKNOWN_REFERENCE = 0;
 
     private static final int LEVELS_MAX = 1000;
-    private static final long POLL_MS = 20;
 
-    /**
-     * Waits until a gateway has seen an event.
-     *
-     * @param eventSeq of the event; 0 for a gateway that has only to be live.
-     * @param timeout  how long at most.
-     * @throws InterruptedException where the thread is interrupted.
-     * @throws CommandFailure       where the gateway does not get there in time, or does not answer.
-     */
+    /** @deprecated use {@link GatewayStatus#awaitEvent}. */
+    @Deprecated
     public static void awaitEvent(final URI gateway, final long eventSeq, final Duration timeout)
         throws InterruptedException
     {
-        final Optional<JsonNode> status = statusAt(gateway, eventSeq, timeout);
-        if (!isLiveAt(status, eventSeq))
-        {
-            throw new CommandFailure("the gateway " + gateway + (status.isEmpty() ? " does not answer" :
-                " is not live at event " + eventSeq + " after " + timeout.toSeconds() + " s: " + status.get()));
-        }
+        GatewayStatus.awaitEvent(gateway, eventSeq, timeout);
     }
 
-    /** What a gateway says once it is live at an event, or when the time is over. */
+    /** @deprecated use {@link GatewayStatus#statusAt}. */
+    @Deprecated
     public static Optional<JsonNode> statusAt(final URI gateway, final long eventSeq, final Duration timeout)
         throws InterruptedException
     {
-        return new Patience(timeout, POLL_MS)
-            .poll(() -> NodeStatus.json(gateway.resolve("/v1/status")), status -> isLiveAt(status, eventSeq));
-    }
-
-    private static boolean isLiveAt(final Optional<JsonNode> status, final long eventSeq)
-    {
-        return status.isPresent() && "LIVE".equals(status.get().path("state").asText()) &&
-            status.get().path("eventSeq").asLong(-1) >= eventSeq;
+        return GatewayStatus.statusAt(gateway, eventSeq, timeout);
     }
 
     /**

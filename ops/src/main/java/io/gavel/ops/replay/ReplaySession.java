@@ -5,10 +5,12 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.UnknownSymbolException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -85,7 +87,7 @@ record ReplaySession(
                 " and lots of " + instrument.lot().toPlainString() + ", but the file needs ticks of " +
                 tickSize.toPlainString() + " and lots of 1: replay it under another symbol, by --as");
         }
-        GatewayBook.awaitEvent(place.gateway(), 0, SETTLE_TIMEOUT);
+        GatewayStatus.awaitEvent(place.gateway(), 0, SETTLE_TIMEOUT);
         final GatewayBook book = GatewayBook.read(place.gateway(), symbol, Map.of());
         final int orders = book.bids().size() + book.asks().size();
         if (orders > 0)
@@ -134,7 +136,7 @@ record ReplaySession(
             market.makerLog().awaitAgreement(market.sweeperLog(), recordedShares, SETTLE_TIMEOUT);
         final AdminReport hashed =
             VenueMarket.done("hash the state", place.operator().operator().because("replay").hashState());
-        GatewayBook.awaitEvent(place.gateway(), hashed.eventSeq(), SETTLE_TIMEOUT);
+        GatewayStatus.awaitEvent(place.gateway(), hashed.eventSeq(), SETTLE_TIMEOUT);
         final GatewayBook book = GatewayBook.read(place.gateway(), symbol, outcome.referenceByOrderId());
         final StateHash hashes = StateHash.await(place.members(), hashed, ANSWER_TIMEOUT);
 

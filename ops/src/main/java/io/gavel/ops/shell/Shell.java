@@ -1,7 +1,7 @@
 package io.gavel.ops.shell;
 
-import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Caller;
+import io.gavel.ops.cli.Commands;
 import io.gavel.ops.cli.Contexts;
 import io.gavel.ops.cli.Errors;
 import org.jline.reader.EndOfFileException;
@@ -159,7 +159,7 @@ record Shell(Caller caller, PrintWriter out, PrintWriter err, boolean isJson)
         {
             words.add("--json");
         }
-        return Gavel.execute(by, out, err, words.toArray(new String[0]));
+        return Commands.load().execute(by, out, err, words.toArray(new String[0]));
     }
 
     private void complain(final String message)

@@ -1,6 +1,6 @@
 package io.gavel.ops.venue;
 
-import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Commands;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -56,7 +56,8 @@ final class CommandCache
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(flag -> !flag.startsWith("-XX:AOT")).forEach(command::add);
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:AOTCacheOutput=" + cache,
-            "-cp", jar + File.pathSeparator + System.getProperty("java.class.path"), Gavel.class.getName(), "shell"));
+            "-cp", jar + File.pathSeparator + System.getProperty("java.class.path"),
+            Commands.load().mainClass().getName(), "shell"));
         final Path script =
             Files.writeString(venueFile.resolveSibling("questions"), QUESTIONS.replace("SYMBOL", symbol));
         final ProcessBuilder shell = new ProcessBuilder(command).inheritIO().redirectInput(script.toFile());

@@ -13,11 +13,11 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.warmup.SnapshotRehearsal;
 import io.gavel.gateway.Gateway;
 import io.gavel.gateway.GatewayContext;
-import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Commands;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.replay.GatewayBook;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
@@ -84,8 +84,8 @@ public final class Rehearsal
         try
         {
             // The command line itself, too.
-            Gavel.commandLine(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()))
-                .execute("--help");
+            final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+            Commands.load().execute(Caller.PROGRAM, nowhere, nowhere, "--help");
             run();
         }
         catch (final IOException | RuntimeException e)
@@ -220,7 +220,7 @@ public final class Rehearsal
                 VenueOptions.await(trader.account(account));
             }
             final AdminReport hashed = VenueOptions.await(desk.hashState());
-            GatewayBook.awaitEvent(gateway, hashed.eventSeq(), BOUND);
+            GatewayStatus.awaitEvent(gateway, hashed.eventSeq(), BOUND);
             return answered;
         }
     }

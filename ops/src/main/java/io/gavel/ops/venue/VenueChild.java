@@ -2,7 +2,8 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.NodeMain;
 import io.gavel.gateway.GatewayMain;
-import io.gavel.ops.Gavel;
+import io.gavel.ops.cli.Commands;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class VenueChild
         switch (args[0])
         {
             case NODE -> System.exit(NodeMain.run(Path.of(args[1]), System.err));
-            case COMMAND -> Gavel.main(Files.readAllLines(Path.of(args[1])).toArray(String[]::new));
+            case COMMAND -> Commands.load().executeAndExit(Files.readAllLines(Path.of(args[1])).toArray(String[]::new));
             default -> GatewayMain.main(new String[]{ args[1] });
         }
     }

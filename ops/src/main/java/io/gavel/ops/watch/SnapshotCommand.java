@@ -8,7 +8,6 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,8 +22,6 @@ import java.util.stream.Collectors;
 @Command(name = "snapshot", description = "Take a snapshot, and check that every node took it at one log position.")
 public final class SnapshotCommand extends VenueCommand
 {
-    private static final long POLL_MS = 100;
-
     @Option(names = "--timeout", defaultValue = "60s", paramLabel = "DURATION",
         description = "For all nodes to have taken it (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
@@ -43,8 +40,8 @@ public final class SnapshotCommand extends VenueCommand
         {
             AdminReports.accepted(client.operator().takeSnapshot());
         }
-        final VenueStatus after = awaitSnapshot(before, timeout);
-        final boolean isTaken = isTaken(before.nodes(), after.nodes());
+        final VenueStatus after = NewSnapshot.await(before, timeout);
+        final boolean isTaken = NewSnapshot.isTaken(before.nodes(), after.nodes());
         final ObjectNode document = Output.object().put("taken", isTaken);
         final ArrayNode rows = document.putArray("nodes");
         for (int i = 0; i < after.nodes().size(); i++)
@@ -67,34 +64,19 @@ public final class SnapshotCommand extends VenueCommand
         return 0;
     }
 
-    /** What the nodes say once all have taken a snapshot that was asked for, or when the time is over. */
+    /** @deprecated use {@link NewSnapshot#await}. */
+    @Deprecated
     public static VenueStatus awaitSnapshot(final VenueStatus before, final Duration timeout)
         throws InterruptedException
     {
-        return new Patience(timeout, POLL_MS)
-            .poll(() -> VenueStatus.ask(before.members(), null), after -> isTaken(before.nodes(), after.nodes()));
+        return NewSnapshot.await(before, timeout);
     }
 
-    /**
-     * On every node: one more snapshot than before, and all of them at one position of the log. That is behind all that
-     * was committed before, as an older snapshot may still have been written.
-     */
-    public static boolean isTaken(
-        final List<Optional<NodeStatus>> before, final List<Optional<NodeStatus>> after)
+    /** @deprecated use {@link NewSnapshot#isTaken}. */
+    @Deprecated
+    public static boolean isTaken(final List<Optional<NodeStatus>> before, final List<Optional<NodeStatus>> after)
     {
-        final long committed =
-            before.stream().flatMap(Optional::stream).mapToLong(NodeStatus::commitPosition).max().orElse(0);
-        for (int i = 0; i < after.size(); i++)
-        {
-            if (after.get(i).isEmpty() || after.get(0).isEmpty() ||
-                after.get(i).get().snapshotCount() <= before.get(i).orElseThrow().snapshotCount() ||
-                after.get(i).get().snapshotLogPosition() <= committed ||
-                after.get(i).get().snapshotLogPosition() != after.get(0).get().snapshotLogPosition())
-            {
-                return false;
-            }
-        }
-        return true;
+        return NewSnapshot.isTaken(before, after);
     }
 
     private static String positions(final VenueStatus status)

@@ -2,7 +2,12 @@ package io.gavel.ops.replay;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.schema.Side;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,9 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -93,16 +95,16 @@ class GatewayBookTest
     void shouldWaitUntilTheGatewayIsLiveAtTheEvent() throws InterruptedException
     {
         answers.put("/v1/status", "{\"state\":\"LIVE\",\"eventSeq\":77}");
-        GatewayBook.awaitEvent(gateway, 77, LONG);
-        assertTrue(assertThrows(CommandFailure.class, () -> GatewayBook.awaitEvent(gateway, 78, SHORT)).getMessage()
+        GatewayStatus.awaitEvent(gateway, 77, LONG);
+        assertTrue(assertThrows(CommandFailure.class, () -> GatewayStatus.awaitEvent(gateway, 78, SHORT)).getMessage()
             .startsWith("the gateway " + gateway + " is not live at event 78 after 0 s: "));
 
         answers.put("/v1/status", "{\"state\":\"CATCHING_UP\",\"eventSeq\":77}");
-        assertThrows(CommandFailure.class, () -> GatewayBook.awaitEvent(gateway, 77, SHORT));
+        assertThrows(CommandFailure.class, () -> GatewayStatus.awaitEvent(gateway, 77, SHORT));
 
         answers.remove("/v1/status");
         assertEquals("the gateway " + gateway + " does not answer",
-            assertThrows(CommandFailure.class, () -> GatewayBook.awaitEvent(gateway, 77, SHORT)).getMessage());
+            assertThrows(CommandFailure.class, () -> GatewayStatus.awaitEvent(gateway, 77, SHORT)).getMessage());
     }
 
     private void orders(final String bids, final String asks)

@@ -17,8 +17,8 @@ class SnapshotCommandTest
     {
         final List<Optional<NodeStatus>> before = node(1, 100, 900);
 
-        assertFalse(SnapshotCommand.isTaken(before, node(2, 800, 1_000)));
-        assertTrue(SnapshotCommand.isTaken(before, node(3, 1_000, 1_000)));
+        assertFalse(NewSnapshot.isTaken(before, node(2, 800, 1_000)));
+        assertTrue(NewSnapshot.isTaken(before, node(3, 1_000, 1_000)));
     }
 
     private static List<Optional<NodeStatus>> node(final int snapshots, final long newestAt, final long committed)

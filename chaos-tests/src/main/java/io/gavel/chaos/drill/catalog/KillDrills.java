@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.BrokerProcess;
 import io.gavel.chaos.load.GatewayTrader;
-import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.NodeStatus;
 import org.agrona.IoUtil;
@@ -94,7 +94,7 @@ final class KillDrills
         stage.venue().restartGateway();
         stage.mended("started the gateway");
         final long target = stage.status(stage.awaitLeader()).eventSeq();
-        GatewayBook.awaitEvent(stage.venue().gatewayUri(), Math.max(before, target), PATIENCE);
+        GatewayStatus.awaitEvent(stage.venue().gatewayUri(), Math.max(before, target), PATIENCE);
         stage.progress("the gateway is live at event " + served(stage) + " again");
         stage.awaitAnswers(100);
     }

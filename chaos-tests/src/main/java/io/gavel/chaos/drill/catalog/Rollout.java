@@ -5,12 +5,13 @@ import io.gavel.chaos.load.BrokerProcess;
 import io.gavel.chaos.load.GatewayTrader;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
-import io.gavel.ops.replay.GatewayBook;
+import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -98,7 +99,7 @@ final class Rollout
         venue.restartGateway();
         stage.awaitNewAnswer();
         venue.awaitGateway(TIMEOUT);
-        GatewayBook.awaitEvent(venue.gatewayUri(), stage.status(stage.awaitLeader()).eventSeq(), TIMEOUT);
+        GatewayStatus.awaitEvent(venue.gatewayUri(), stage.status(stage.awaitLeader()).eventSeq(), TIMEOUT);
         stage.mended(GATEWAY + " is live");
         prove(GATEWAY, venue.gatewayPid(), build);
 
