@@ -28,6 +28,11 @@
     <module>reporter</module>
     <module>sandbox</module>
     <module>broker</module>
+    <module>ops/admin</module>
+    <module>ops/console</module>
+    <module>ops/supervisor</module>
+    <module>ops/replay</module>
+    <module>ops/migration</module>
     <module>ops</module>
     <module>chaos-tests</module>
     <module>benchmarks</module>
@@ -181,6 +186,31 @@
       <dependency>
         <groupId>io.gavel</groupId>
         <artifactId>broker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>supervisor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>replay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gavel</groupId>
+        <artifactId>migration</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

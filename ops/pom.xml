@@ -17,66 +17,23 @@
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>cluster-node</artifactId>
+      <artifactId>admin</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>client-sdk</artifactId>
+      <artifactId>console</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>market-data-gateway</artifactId>
+      <artifactId>supervisor</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>client-gateway</artifactId>
+      <artifactId>replay</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gavel</groupId>
-      <artifactId>reporter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>broker</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>sandbox</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter-api</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The random runs of match hold the engine against the naive one. -->
-    <dependency>
-      <groupId>io.gavel</groupId>
-      <artifactId>test-support</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli-shell-jline3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
+      <artifactId>migration</artifactId>
     </dependency>
     <dependency>
       <groupId>org.quickfixj</groupId>

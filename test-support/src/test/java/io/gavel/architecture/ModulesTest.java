@@ -47,18 +47,24 @@ class ModulesTest
         Map.entry("reporter", Set.of("client-gateway")),
         Map.entry("sandbox", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
         Map.entry("broker", Set.of("client-sdk", "itch", "server-support")),
+        Map.entry("admin", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
+        Map.entry("console", Set.of("admin")),
+        Map.entry("supervisor", Set.of("console", "sandbox", "broker")),
         // The command match holds the engine against test-support's naive one.
-        Map.entry("ops", Set.of("sandbox", "broker", "test-support")));
+        Map.entry("replay", Set.of("supervisor", "test-support")),
+        Map.entry("migration", Set.of("admin")),
+        Map.entry("ops", Set.of("replay", "migration")));
 
     @Test
     void shouldDependOnlyAlongTheArrows() throws Exception
     {
         final List<String> modules = texts(ROOT, "/project/modules/module");
         assertTrue(modules.contains("client-gateway"), modules::toString);
-        for (final String module : modules.stream().filter(each -> !EVIDENCE.contains(each)).toList())
+        for (final String folder : modules.stream().filter(each -> !EVIDENCE.contains(each)).toList())
         {
+            final String module = Path.of(folder).getFileName().toString();
             assertTrue(ARROWS.containsKey(module), module + " has no place among the arrows");
-            final List<String> used = texts(ROOT.resolve(module), MAIN + "[groupId = 'io.gavel']/artifactId");
+            final List<String> used = texts(ROOT.resolve(folder), MAIN + "[groupId = 'io.gavel']/artifactId");
             used.removeAll(allowed(module).toList());
             assertEquals(List.of(), used, module + " must not depend on these");
         }

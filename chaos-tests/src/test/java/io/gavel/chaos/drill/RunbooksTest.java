@@ -21,7 +21,7 @@ class RunbooksTest
 {
     // Breaks no venue: it is the simulation of one.
     private static final Set<String> WITHOUT_A_RUNBOOK = Set.of("simulation");
-    private static final Path CONSOLE = Path.of("../ops/src/main/java/io/gavel/ops/console");
+    private static final Path CONSOLE = Path.of("../ops/console/src/main/java/io/gavel/ops/console");
     private static final List<String> PARTS = List.of("Seen", "safe", "type", "over");
 
     @Test

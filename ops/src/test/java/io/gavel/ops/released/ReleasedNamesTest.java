@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 class ReleasedNamesTest
 {
     private static final Path LAUNCHER = Path.of("../gavel");
+    private static final List<String> OPS_MODULES =
+        List.of("ops", "ops/admin", "ops/console", "ops/supervisor", "ops/replay", "ops/migration");
     private static final Pattern VARIABLE = Pattern.compile("[\"{](GAVEL_[A-Z_]+)[\":]");
     private static final Pattern KEY = Pattern.compile("\"(gavel\\.[a-z.]+)\"");
     private static final Pattern PRINTED_FIELD = Pattern.compile("\"(\\w+)\":");
@@ -34,8 +36,9 @@ class ReleasedNamesTest
         constant(GatewayContext.class, "KEYS").forEach(key -> list.add("gateway " + key));
         constant(Class.forName("io.gavel.ops.market.CalendarFile"), "FIELDS")
             .forEach(field -> list.add("calendar " + field));
-        scan(list, "venue", KEY, sources("ops", "ops/venue/VenueFile.java"));
-        for (final Path reader : List.of(LAUNCHER, sources("ops", "ops"), sources("server-support", "monitoring")))
+        scan(list, "venue", KEY, sources("ops/admin", "ops/venue/VenueFile.java"));
+        for (final Path reader : Stream.concat(Stream.of(LAUNCHER, sources("server-support", "monitoring")),
+            OPS_MODULES.stream().map(module -> sources(module, "ops"))).toList())
         {
             scan(list, "environment", VARIABLE, reader);
         }
@@ -50,14 +53,14 @@ class ReleasedNamesTest
         scan(list, "launcher", PRINTED_FIELD, LAUNCHER);
         scan(list, "launcher", PRINTED_FIELD, Path.of("deploy/pack"));
         scan(list, "drill", WRITTEN_FIELD, sources("chaos-tests", "chaos/drill"));
-        for (final String module : List.of("ops", "benchmarks"))
+        for (final String module : Stream.concat(OPS_MODULES.stream(), Stream.of("benchmarks")).toList())
         {
-            try (Stream<Path> parts = Files.list(sources(module, module)))
+            final String area = module.split("/")[0];
+            try (Stream<Path> parts = Files.list(sources(module, area)))
             {
                 for (final Path part : parts.toList())
                 {
-                    scan(list, Files.isDirectory(part) ? module + "." + part.getFileName() : module,
-                        WRITTEN_FIELD, part);
+                    scan(list, Files.isDirectory(part) ? area + "." + part.getFileName() : area, WRITTEN_FIELD, part);
                 }
             }
         }

@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.gavel</groupId>
+    <artifactId>gavel</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>replay</artifactId>
+  <description>Replays recorded markets, and matches files of orders.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>supervisor</artifactId>
+    </dependency>
+    <!-- The random runs of match hold the engine against the naive one. -->
+    <dependency>
+      <groupId>io.gavel</groupId>
+      <artifactId>test-support</artifactId>
+    </dependency>
+  </dependencies>
+</project>
