@@ -1,33 +1,25 @@
 package io.gavel.broker.web;
 
-import static io.gavel.broker.web.Route.Caller.CUSTOMER;
-import static io.gavel.broker.web.Route.Caller.STAFF;
-
+import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.http.JavalinServer;
 import io.gavel.monitoring.Meters;
-import io.javalin.Javalin;
-import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
-import io.javalin.http.HttpResponseException;
 import io.javalin.http.HttpStatus;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.handler.EagerContentHandler;
+
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import java.util.stream.IntStream;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.server.handler.EagerContentHandler;
-import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+import static io.gavel.broker.web.Route.Caller.CUSTOMER;
+import static io.gavel.broker.web.Route.Caller.STAFF;
 
 /** Serves the routes and the page. It checks who calls before a route sees the request. */
 final class WebServer implements AutoCloseable
@@ -36,16 +28,11 @@ final class WebServer implements AutoCloseable
     private static final int BODY_BYTES_MAX = 4_096;
     private static final String JSON = "application/json";
     private static final String PROBLEM = "application/problem+json";
-    // They tell of each start, and forget their level where nobody holds them.
-    private static final List<Logger> TALKATIVE =
-        List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
 
-    private final QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
-    private final AtomicLongArray responses = new AtomicLongArray(6);
+    private final JavalinServer server = new JavalinServer("broker-http", THREADS);
     private final ServerSettings settings;
     private final Logons logons;
     private final Throttle requests;
-    private final Javalin server;
 
     WebServer(
         final ServerSettings settings, final ServerSocketChannel port, final Logons logons, final List<Route> routes)
@@ -54,10 +41,11 @@ final class WebServer implements AutoCloseable
         this.logons = logons;
         requests = new Throttle("requests", 10L * settings.requestsPerSecond,
             Duration.ofSeconds(1).dividedBy(settings.requestsPerSecond), settings);
-        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
-        server = Javalin.create(config ->
+        server.start(config ->
         {
-            configure(config);
+            // A request gets a thread once its body is there, so no thread waits for a slow client.
+            config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
+                new EagerContentHandler.RetainedContentLoaderFactory(BODY_BYTES_MAX, 0, true))));
             config.jetty.addConnector((jetty, http) -> new Port(jetty, http, settings, port));
             addFile(config, "/", "index.html", "text/html; charset=utf-8");
             addFile(config, "/page.css", "page.css", "text/css");
@@ -68,26 +56,7 @@ final class WebServer implements AutoCloseable
             // Javalin would answer HEAD with 200 and not ask the route, so a broker would always seem healthy.
             routes.stream().filter(route -> route.method() == HandlerType.GET)
                 .forEach(route -> config.routes.head(route.path(), context -> serve(route, context)));
-        }).start();
-    }
-
-    private void configure(final JavalinConfig config)
-    {
-        config.startup.showJavalinBanner = false;
-        config.startup.showOldJavalinVersionWarning = false;
-        config.startup.startupWatcherEnabled = false;
-        config.http.prefer405over404 = true;
-        config.http.compressionStrategy = CompressionStrategy.NONE;
-        config.requestLogger.http((context, ms) -> responses.incrementAndGet(context.statusCode() / 100));
-        threads.setName("broker-http");
-        threads.setReservedThreads(0);
-        config.jetty.threadPool = threads;
-        // A request gets a thread once its body is there, so no thread waits for a slow client.
-        config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
-            new EagerContentHandler.RetainedContentLoaderFactory(BODY_BYTES_MAX, 0, true))));
-        config.jetty.modifyServer(jetty -> jetty.setErrorHandler(WebServer::refuseEarly));
-        config.routes.exception(HttpResponseException.class, WebServer::refuse);
-        config.routes.exception(Exception.class, WebServer::refuse);
+        }, WebServer::refuse, WebServer::refuseEarly);
     }
 
     private static void addFile(final JavalinConfig config, final String path, final String name, final String type)
@@ -112,7 +81,8 @@ final class WebServer implements AutoCloseable
         if (answer instanceof CompletableFuture<?> later)
         {
             // The thread that completes it writes to the database, and must not wait for a client.
-            context.future(() -> later.whenCompleteAsync((document, failure) -> send(context, document), threads));
+            context.future(
+                () -> later.whenCompleteAsync((document, failure) -> send(context, document), server.threads()));
         }
         else
         {
@@ -148,7 +118,7 @@ final class WebServer implements AutoCloseable
         try
         {
             // What stands in brackets is never looked up.
-            return address.contains(":") ? Port.client(InetAddress.getByName("[" + address + "]")) : address;
+            return address.contains(":") ? ClientLimits.client(InetAddress.getByName("[" + address + "]")) : address;
         }
         catch (final UnknownHostException hasPort)
         {
@@ -171,14 +141,10 @@ final class WebServer implements AutoCloseable
         typed(context, PROBLEM).status(problem.status()).result(Json.bytes(problem));
     }
 
-    /** Answers what reaches no route. Jetty closes the connection, and a client must not send into it. */
-    private static boolean refuseEarly(final Request request, final Response response, final Callback callback)
+    private static byte[] refuseEarly(final Response response)
     {
-        final Problem problem = new Problem(response.getStatus(), "INVALID",
-            "expected HTTP/1.1 with a path in UTF-8, and a body of at most " + BODY_BYTES_MAX + " bytes");
-        response.getHeaders().put("Content-Type", PROBLEM).put("Connection", "close");
-        response.write(true, ByteBuffer.wrap(Json.bytes(problem.document())), callback);
-        return true;
+        return Json.bytes(new Problem(response.getStatus(), "INVALID",
+            "expected HTTP/1.1 with a path in UTF-8, and a body of at most " + BODY_BYTES_MAX + " bytes").document());
     }
 
     private static Context typed(final Context context, final String type)
@@ -189,8 +155,7 @@ final class WebServer implements AutoCloseable
 
     void register(final Meters meters)
     {
-        IntStream.rangeClosed(2, 5).forEach(digit -> meters.counter("gavel_http_responses_total",
-            "Responses by class of status.", () -> responses.get(digit), "status", digit + "xx"));
+        server.register(meters);
     }
 
     String url()
@@ -202,6 +167,6 @@ final class WebServer implements AutoCloseable
     @Override
     public void close()
     {
-        server.stop();
+        server.close();
     }
 }

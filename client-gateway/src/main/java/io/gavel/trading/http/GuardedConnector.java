@@ -1,22 +1,16 @@
 package io.gavel.trading.http;
 
 import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.http.LimitedConnector;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.ConnectionMetaData;
-import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.SslConnectionFactory;
-import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,14 +18,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The port: it bounds the connections of an address, and closes those that trickle. */
-final class GuardedConnector extends ServerConnector
+final class GuardedConnector extends LimitedConnector
 {
     private static final int CONNECTIONS_MAX = 32_768;
     private static final int BACKLOG = 4_096;
 
     private final WebServer.Settings settings;
-    private final ClientLimits limits;
-    private final Map<EndPoint, String> clients = new ConcurrentHashMap<>();
     // Of connections that speak HTTP: one that becomes a WebSocket leaves.
     private final Map<Connection, Progress> progress = new ConcurrentHashMap<>();
 
@@ -42,9 +34,11 @@ final class GuardedConnector extends ServerConnector
     GuardedConnector(
         final Server server, final HttpConfiguration http, final WebServer.Settings settings, final ClientLimits limits)
     {
-        super(server, protocols(http, settings));
+        super(server, http, settings.tls, settings.isPlainToo, limits, settings.trustedProxies::test);
         this.settings = settings;
-        this.limits = limits;
+        http.addCustomizer((request, headers) -> "https".equals(request.getHeaders().get("X-Forwarded-Proto")) &&
+            request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from &&
+            settings.trustedProxies.test(from.getAddress()) ? secure(request) : request);
         http.addCustomizer((request, headers) -> countForwarded(request));
         setHost(settings.host);
         setPort(settings.port);
@@ -70,23 +64,6 @@ final class GuardedConnector extends ServerConnector
         });
     }
 
-    private static ConnectionFactory[] protocols(final HttpConfiguration http, final WebServer.Settings settings)
-    {
-        http.addCustomizer((request, headers) -> "https".equals(request.getHeaders().get("X-Forwarded-Proto")) &&
-            request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from &&
-            settings.trustedProxies.test(from.getAddress()) ? secure(request) : request);
-        final HttpConnectionFactory plain = new HttpConnectionFactory(http);
-        if (settings.tls == null)
-        {
-            return new ConnectionFactory[]{ plain };
-        }
-        http.addCustomizer(new SecureRequestCustomizer(false));
-        final SslContextFactory.Server context = new SslContextFactory.Server();
-        context.setSslContext(settings.tls);
-        final SslConnectionFactory tls = new SslConnectionFactory(context, plain.getProtocol());
-        return new ConnectionFactory[]{ settings.isPlainToo ? new DetectorConnectionFactory(tls) : tls, plain };
-    }
-
     private static Request secure(final Request request)
     {
         return new Request.Wrapper(request)
@@ -97,22 +74,6 @@ final class GuardedConnector extends ServerConnector
                 return true;
             }
         };
-    }
-
-    @Override
-    protected void onEndPointOpened(final EndPoint endPoint)
-    {
-        super.onEndPointOpened(endPoint);
-        if (endPoint.getRemoteSocketAddress() instanceof InetSocketAddress from &&
-            !settings.trustedProxies.test(from.getAddress()))
-        {
-            final String client = ClientLimits.client(from.getAddress());
-            clients.put(endPoint, client);
-            if (!limits.connect(client))
-            {
-                endPoint.close();
-            }
-        }
     }
 
     /** A proxy's connection counts against the client whose request it brought last. */
@@ -131,10 +92,8 @@ final class GuardedConnector extends ServerConnector
                 request.getHeaders().getValuesList(ForwardedFor.HEADER), settings.trustedProxies::test);
             if (address != null && !settings.trustedProxies.test(address))
             {
-                final boolean hasRoom = limits.connect(ClientLimits.client(address));
-                clients.put(endPoint, ClientLimits.client(address));
                 // One that closed meanwhile would count for ever.
-                if (!hasRoom || !endPoint.isOpen())
+                if (!count(endPoint, address) || !endPoint.isOpen())
                 {
                     release(endPoint);
                     throw new HttpException.RuntimeException(HttpStatus.TOO_MANY_REQUESTS_429);
@@ -142,22 +101,6 @@ final class GuardedConnector extends ServerConnector
             }
         }
         return request;
-    }
-
-    @Override
-    protected void onEndPointClosed(final EndPoint endPoint)
-    {
-        release(endPoint);
-        super.onEndPointClosed(endPoint);
-    }
-
-    private void release(final EndPoint endPoint)
-    {
-        final String client = clients.remove(endPoint);
-        if (client != null)
-        {
-            limits.onDisconnect(client);
-        }
     }
 
     /** Frees the port. The connections stay. */

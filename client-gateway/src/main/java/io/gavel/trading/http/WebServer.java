@@ -2,46 +2,37 @@ package io.gavel.trading.http;
 
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
+import io.gavel.gateway.http.JavalinServer;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.monitoring.Meters;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Networks;
 import io.gavel.trading.market.MarketDataProxy;
-import io.javalin.Javalin;
-import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
-import io.javalin.http.HttpResponseException;
 import io.javalin.util.JavalinException;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
-import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 
 /** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
 public final class WebServer implements AutoCloseable
@@ -56,25 +47,13 @@ public final class WebServer implements AutoCloseable
     private static final int CUT_OFF = 499;
     private static final int HEADERS_BYTES_MAX = 16 * 1024;
 
-    // They tell of each start, and forget their level where nobody holds them.
-    private static final List<Logger> TALKATIVE =
-        List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
-
-    static
-    {
-        TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
-    }
-
-    // By the first digit of the status.
-    private final AtomicLongArray responses = new AtomicLongArray(10);
     private final Settings settings;
-    private final QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
+    private final JavalinServer server = new JavalinServer("http", THREADS);
     private final ScheduledExecutorService clock =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("http-clock", true));
     private final ClientLimits limits;
     private final Requests requests;
     private final List<Dialect> dialects;
-    private final Javalin server;
     private GuardedConnector connector;
 
     /** How a server listens, and what it lets a client take. */
@@ -116,16 +95,13 @@ public final class WebServer implements AutoCloseable
         final Function<Requests, List<Dialect>> dialects) throws IOException
     {
         this.settings = settings;
-        threads.setName("http");
-        threads.setReservedThreads(0);
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
-        requests = new Requests(settings, keys, limits, threads);
+        requests = new Requests(settings, keys, limits, server.threads());
         this.dialects = dialects.apply(requests);
-        server = Javalin.create(this::configure);
         try
         {
-            server.start();
+            server.start(this::configure, this::refuse, this::refuseEarly);
         }
         catch (final JavalinException e)
         {
@@ -139,31 +115,17 @@ public final class WebServer implements AutoCloseable
 
     private void configure(final JavalinConfig config)
     {
-        config.startup.showJavalinBanner = false;
-        config.startup.showOldJavalinVersionWarning = false;
-        // Its thread would keep a server that has ended, and the JVM, for five seconds.
-        config.startup.startupWatcherEnabled = false;
-        config.http.prefer405over404 = true;
-        config.http.asyncTimeout = 0;
-        config.http.compressionStrategy = CompressionStrategy.NONE;
-        config.jetty.threadPool = threads;
         config.jetty.addConnector((jetty, http) ->
         {
-            http.setSendServerVersion(false);
             http.setRequestHeaderSize(HEADERS_BYTES_MAX);
             connector = new GuardedConnector(jetty, http, settings, limits);
             clock.scheduleWithFixedDelay(connector::closeStalled, 1, 1, TimeUnit.SECONDS);
             return connector;
         });
-        config.jetty.modifyServer(jetty ->
-        {
-            // A request is looked at once its body is there, or more than a body may have.
-            jetty.setHandler(new EagerContentHandler(
-                new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
-                new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
-            jetty.setRequestLog((request, response) -> responses.incrementAndGet(response.getStatus() / 100));
-            jetty.setErrorHandler(this::refuseEarly);
-        });
+        // A request is looked at once its body is there, or more than a body may have.
+        config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
+            new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
+            new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false))));
         config.jetty.modifyWebSocketServletFactory(sockets ->
         {
             sockets.setMaxTextMessageSize(Requests.BODY_BYTES_MAX);
@@ -180,9 +142,6 @@ public final class WebServer implements AutoCloseable
             }
         });
         dialects.forEach(dialect -> dialect.addTo(config.routes));
-        // Javalin handles its own unless there is a handler for them.
-        config.routes.exception(HttpResponseException.class, this::refuse);
-        config.routes.exception(Exception.class, this::refuse);
     }
 
     private Handler withMarketData(final Handler own)
@@ -207,19 +166,15 @@ public final class WebServer implements AutoCloseable
             .refuse(context.header("Cache-Control", "no-store"), error);
     }
 
-    private boolean refuseEarly(final Request request, final Response response, final Callback callback)
+    private byte[] refuseEarly(final Response response)
     {
-        response.getHeaders().put("Content-Type", ApiException.PROBLEM_TYPE);
-        // Jetty closes the connection. A client that is not told so sends its next request into it.
-        response.getHeaders().put("Connection", "close");
         final ApiException error = response.getStatus() == 429 ? limits.tooManyConnections() :
             response.getStatus() == CUT_OFF ? Errors.unavailable("CLOSING", "the request was cut off, and a command " +
             "may be done: ask for an order by your id of it") :
             new ApiException(response.getStatus(), "MALFORMED_REQUEST",
             "expected HTTP/1.1 with at most " + HEADERS_BYTES_MAX + " bytes of path and headers");
         response.setStatus(error.httpStatus());
-        Content.Sink.write(response, true, error.problem(), callback);
-        return true;
+        return error.problem().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Adds the metrics of its clients. */
@@ -229,8 +184,7 @@ public final class WebServer implements AutoCloseable
             () -> connector.getConnectedEndPoints().size());
         meters.gauge("gavel_stream_clients", "Open WebSockets.", requests::webSockets);
         meters.badInput("websocket", requests::badMessages);
-        IntStream.rangeClosed(2, 5).forEach(digit -> meters.counter("gavel_http_responses_total",
-            "Responses by class of status.", () -> responses.get(digit), "status", digit + "xx"));
+        server.register(meters);
     }
 
     /** Cuts every WebSocket without a closing handshake. */
@@ -259,7 +213,7 @@ public final class WebServer implements AutoCloseable
     public void close()
     {
         clock.shutdownNow();
-        server.stop();
+        server.close();
         CloseHelper.closeAll(dialects);
     }
 }
