@@ -10,6 +10,11 @@
   <artifactId>schema</artifactId>
   <description>The SBE schemas and the codecs generated from them.</description>
 
+  <properties>
+    <!-- The launcher sets it where the codecs are newer than their schemas. -->
+    <codecs.skip>false</codecs.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.agrona</groupId>
@@ -59,6 +64,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
+              <skip>${codecs.skip}</skip>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>

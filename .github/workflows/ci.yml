@@ -37,4 +37,4 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-reports-jdk-${{ matrix.jdk }}
-          path: '*/target/surefire-reports'
+          path: '**/target/surefire-reports'

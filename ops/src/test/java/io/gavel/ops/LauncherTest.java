@@ -251,6 +251,37 @@ class LauncherTest
     }
 
     @Test
+    void shouldTestOneShareOfTheLongTestsAndRefuseAShareThatDoesNotExist() throws Exception
+    {
+        script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n");
+        final String call = run(root.resolve("gavel"), path(), "test", "--share=3/16", "-fae").out.get(0);
+        assertTrue(call.contains(" -Dgroups=long -Dtests.share=3/16 ") && call.endsWith(" -fae"), call);
+        for (final String wrong : List.of("0/16", "17/16", "3", "3/x", ""))
+        {
+            final Ended ended = run(root.resolve("gavel"), path(), "test", "--share", wrong);
+            assertEquals(2, ended.status, wrong);
+            assertTrue(ended.err.get(0).contains("expected K/N"), ended.err.toString());
+        }
+    }
+
+    @Test
+    void shouldGenerateTheCodecsOnlyAfterAChangeOfTheirSchemas() throws Exception
+    {
+        script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n");
+        final Path schema = Files.createFile(
+            Files.createDirectories(root.resolve("schema/src/main/resources")).resolve("events.xml"));
+        assertFalse(run(root.resolve("gavel"), path(), "test").out.get(0).contains("-Dcodecs.skip"));
+
+        Files.createDirectories(root.resolve("schema/target/generated-sources/sbe"));
+        Files.createFile(
+            Files.createDirectories(root.resolve("schema/target/classes/io/gavel/schema")).resolve("Side.class"));
+        assertTrue(run(root.resolve("gavel"), path(), "test").out.get(0).contains("-Dcodecs.skip"));
+
+        Files.setLastModifiedTime(schema, FileTime.fromMillis(System.currentTimeMillis() + 60_000));
+        assertFalse(run(root.resolve("gavel"), path(), "test").out.get(0).contains("-Dcodecs.skip"));
+    }
+
+    @Test
     void shouldSayInOneLineThatThereIsNoMavenAndNoWrapper() throws Exception
     {
         final Ended ended = run(root.resolve("gavel"), pathWithoutMaven(), "status");

@@ -13,6 +13,9 @@ public final class TestCommand extends GavelCommand
     @Option(names = "--all", description = "Also what takes long, with more seeds.")
     private boolean all;
 
+    @Option(names = "--share", paramLabel = "K/N", description = "Only the K-th of N shares of what takes long.")
+    private String share;
+
     @Override
     public Integer call()
     {

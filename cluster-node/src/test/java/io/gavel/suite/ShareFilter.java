@@ -1,0 +1,58 @@
+package io.gavel.suite;
+
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps one share of the tests tagged {@code long}, where the property {@code tests.share} is K/N. Each test lies in
+ * exactly one of the N shares. JUnit finds this class as a service, in every module that has this module's tests on
+ * its class path.
+ */
+public final class ShareFilter implements PostDiscoveryFilter
+{
+    private static final TestTag LONG = TestTag.create("long");
+
+    private final String share;
+    // JUnit removes each test that is left out at once, so a class's list is taken before the first goes.
+    private final Map<UniqueId, List<String>> longTestsByClass = new HashMap<>();
+
+    public ShareFilter()
+    {
+        this(System.getProperty("tests.share"));
+    }
+
+    ShareFilter(final String share)
+    {
+        this.share = share;
+    }
+
+    @Override
+    public FilterResult apply(final TestDescriptor test)
+    {
+        if (share == null || !isLong(test) || !(test.getSource().orElse(null) instanceof MethodSource method))
+        {
+            return FilterResult.included("not shared out");
+        }
+        final TestDescriptor type = test.getParent().orElseThrow();
+        final List<String> siblings = longTestsByClass.computeIfAbsent(type.getUniqueId(), id -> type.getChildren()
+            .stream().filter(ShareFilter::isLong).map(each -> each.getUniqueId().toString()).sorted().toList());
+        // A class's tests are dealt out in turn, so that no share gets many of the drills.
+        final long place = (long)method.getClassName().hashCode() + siblings.indexOf(test.getUniqueId().toString());
+        final String[] parts = share.split("/");
+        return FilterResult.includedIf(
+            Math.floorMod(place, Integer.parseInt(parts[1])) + 1 == Integer.parseInt(parts[0]));
+    }
+
+    private static boolean isLong(final TestDescriptor test)
+    {
+        return test.getTags().contains(LONG);
+    }
+}

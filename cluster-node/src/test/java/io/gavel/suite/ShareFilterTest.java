@@ -1,0 +1,79 @@
+package io.gavel.suite;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
+
+class ShareFilterTest
+{
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5})
+    void shouldPutEachLongTestIntoOneShareAndSpreadThemEvenly(final int shares)
+    {
+        final List<String> all = new ArrayList<>();
+        for (int share = 1; share <= shares; share++)
+        {
+            final List<String> tests = testsOf(share + "/" + shares);
+            assertTrue(tests.size() <= (3 + shares - 1) / shares, tests::toString);
+            all.addAll(tests);
+        }
+        assertEquals(List.of("first()", "second()", "third(int)"), all.stream().sorted().toList());
+    }
+
+    private static List<String> testsOf(final String share)
+    {
+        final TestPlan plan = LauncherFactory
+            .create(LauncherConfig.builder().enablePostDiscoveryFilterAutoRegistration(false).build())
+            .discover(request().selectors(selectClass(Example.class))
+            .filters(TagFilter.includeTags("long"), new ShareFilter(share)).build());
+        return plan.getRoots().stream().flatMap(root -> plan.getDescendants(root).stream())
+            .map(TestIdentifier::getDisplayName).filter(name -> name.endsWith(")")).toList();
+    }
+
+    /** Is only discovered: Maven runs no nested class that is static. */
+    static class Example
+    {
+        @Test
+        @Tag("long")
+        void first()
+        {
+            fail();
+        }
+
+        @Test
+        void quick()
+        {
+            fail();
+        }
+
+        @Test
+        @Tag("long")
+        void second()
+        {
+            fail();
+        }
+
+        @ParameterizedTest
+        @ValueSource(ints = {1, 2})
+        @Tag("long")
+        void third(final int value)
+        {
+            fail();
+        }
+    }
+}
