@@ -58,6 +58,7 @@
     <javalin.version>7.3.0</javalin.version>
     <!-- The one that Javalin brings. -->
     <jetty.version>12.1.15</jetty.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -328,6 +329,11 @@
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars</groupId>
+        <artifactId>swagger-ui</artifactId>
+        <version>${swagger-ui.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty</groupId>

@@ -3,6 +3,8 @@ package io.gavel.broker.web;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.JavalinServer;
 import io.gavel.monitoring.Meters;
+import io.gavel.openapi.ApiPage;
+import io.gavel.openapi.ApiPageRoutes;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -51,6 +53,7 @@ final class WebServer implements AutoCloseable
             addFile(config, "/page.css", "page.css", "text/css");
             addFile(config, "/page.js", "page.js", "text/javascript");
             addFile(config, "/v1/openapi.json", "openapi.json", JSON);
+            ApiPageRoutes.add(config.routes, new ApiPage("/docs/broker", "/v1/openapi.json"));
             routes.forEach(route ->
                 config.routes.addHttpHandler(route.method(), route.path(), context -> serve(route, context)));
             // Javalin would answer HEAD with 200 and not ask the route, so a broker would always seem healthy.

@@ -2,6 +2,8 @@ package io.gavel.trading.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.openapi.ApiPage;
+import io.gavel.openapi.ApiPageRoutes;
 import io.gavel.schema.KeyRights;
 import io.gavel.trading.OrderChange;
 import io.gavel.trading.OrderId;
@@ -50,6 +52,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** The REST API {@code /v1}: it translates between JSON and the trading service. */
 public final class TradingRoutes implements Dialect
 {
+    private static final ApiPage PAGE = new ApiPage("/docs/trading", "/v1/trading-openapi.json");
     private static final String PAGED = "accountId startTime endTime limit cursor";
     private static final String REPORT = "/v1/reports/{kind}";
 
@@ -176,7 +179,8 @@ public final class TradingRoutes implements Dialect
     @Override
     public boolean serves(final String path)
     {
-        return PrivateStream.PATH.equals(path) || routes.stream().anyMatch(route -> path.startsWith(route.path));
+        return PrivateStream.PATH.equals(path) || PAGE.paths().contains(path) ||
+            routes.stream().anyMatch(route -> path.startsWith(route.path));
     }
 
     @Override
@@ -201,6 +205,7 @@ public final class TradingRoutes implements Dialect
                 requests.answer(context, answer);
             }
         }));
+        ApiPageRoutes.add(server, PAGE);
         requests.webSocket(server, PrivateStream.PATH, peer -> new PrivateStream(service, signed, peer));
     }
 

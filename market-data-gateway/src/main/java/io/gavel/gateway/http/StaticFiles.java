@@ -1,5 +1,7 @@
 package io.gavel.gateway.http;
 
+import io.gavel.openapi.ApiPage;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -10,11 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The files of the market page, from the class path's folder {@code static}. A path names a file by plain segments
- * only: there is no way up, no hidden file and no directory listing.
+ * The files of the market page, from the class path's folder {@code static}, and those of the API's page. A path names
+ * a file by plain segments only: there is no way up, no hidden file and no directory listing.
  */
 final class StaticFiles
 {
+    private static final ApiPage API_PAGE = new ApiPage("/docs/market-data", "/v1/openapi.json");
     private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9_][A-Za-z0-9._-]*)+");
     private static final Map<String, String> CONTENT_TYPES = Map.ofEntries(
         Map.entry("html", "text/html; charset=utf-8"),
@@ -55,6 +58,10 @@ final class StaticFiles
         {
             return known;
         }
+        if (API_PAGE.paths().contains(name))
+        {
+            return keep(name, API_PAGE.bytes(name), API_PAGE.contentType(name));
+        }
         if (name.length() > 200 || !PATH.matcher(name).matches())
         {
             return null;
@@ -68,16 +75,16 @@ final class StaticFiles
     {
         try (InputStream in = StaticFiles.class.getResourceAsStream("/static" + name))
         {
-            if (null == in)
-            {
-                return null;
-            }
-            final byte[] bytes = in.readAllBytes();
-            final StaticFile file = new StaticFile(bytes, contentType, '"' + sha256(bytes) + '"',
-                name.startsWith("/vendor/") ? "public, max-age=86400" : "no-cache");
-            files.put(name, file);
-            return file;
+            return null == in ? null : keep(name, in.readAllBytes(), contentType);
         }
+    }
+
+    private StaticFile keep(final String name, final byte[] bytes, final String contentType)
+    {
+        final StaticFile file = new StaticFile(bytes, contentType, '"' + sha256(bytes) + '"',
+            name.startsWith("/vendor/") ? "public, max-age=86400" : "no-cache");
+        files.put(name, file);
+        return file;
     }
 
     private static String extension(final String name)

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -68,6 +69,14 @@ class ChartPageTest extends BrowserFixture
     {
         leavePage();
         rig.close();
+    }
+
+    @Test
+    void shouldShowTheApisPage()
+    {
+        browser().get(rig.uri("/docs/market-data").toString());
+        until(true, () -> texts(".opblock-summary-path").contains("/v1/instruments"));
+        assertEquals(List.of(), browser().manage().logs().get(LogType.BROWSER).getAll());
     }
 
     private void openReal(final String hash)

@@ -1,0 +1,2 @@
+/** Shows an OpenAPI document as a page. */
+package io.gavel.openapi;
