@@ -14,6 +14,7 @@ import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.relay.SdkRelay;
+import io.gavel.trading.service.TradingService;
 import io.gavel.trading.v1.TraderReports;
 import io.gavel.trading.v1.TradingRoutes;
 import io.gavel.venue.Members;
@@ -30,7 +31,7 @@ import java.util.concurrent.CompletionStage;
 /** A running client gateway: one trading service, and its dialects on one port. */
 public final class ClientGateway implements Monitored, AutoCloseable
 {
-    private final TradingService service;
+    private final VenueSession session;
     private final WebServer server;
     private final FixAcceptor fix;
     private final SdkRelay relay;
@@ -71,13 +72,13 @@ public final class ClientGateway implements Monitored, AutoCloseable
     }
 
     private ClientGateway(
-        final Path directory, final TradingService service, final FixAcceptor fix, final SdkRelay relay,
+        final Path directory, final VenueSession session, final FixAcceptor fix, final SdkRelay relay,
         final WebServer server)
     {
         this.relay = relay;
         this.fix = fix;
         this.directory = directory;
-        this.service = service;
+        this.session = session;
         this.server = server;
     }
 
@@ -105,7 +106,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
             settings.fix.directory = Objects.requireNonNullElse(settings.fix.directory, directory.resolve("fix"));
             FixAcceptor.inspect(settings.fix.directory);
         }
-        final TradingService service = new TradingService(settings);
+        final VenueSession session = new VenueSession(settings);
+        final TradingService service = session.service();
         FixAcceptor fix = null;
         SdkRelay relay = null;
         try
@@ -131,11 +133,11 @@ public final class ClientGateway implements Monitored, AutoCloseable
                 }
                 return dialects;
             });
-            return new ClientGateway(directory, service, fix, relay, server);
+            return new ClientGateway(directory, session, fix, relay, server);
         }
         catch (final IOException | RuntimeException e)
         {
-            CloseHelper.closeAll(relay, fix, service);
+            CloseHelper.closeAll(relay, fix, session);
             throw e;
         }
     }
@@ -161,7 +163,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
     /** Completes once a newer build has locked this one out of shared records. The process should end then. */
     public CompletionStage<UnknownFormatException> refusal()
     {
-        return service.refusal();
+        return session.refusal();
     }
 
     /** Cuts every WebSocket and FIX connection without a goodbye, as a failing network does. */
@@ -182,24 +184,24 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public void closeExcept(final SocketAddress client)
     {
         server.closeExcept(client);
-        CloseHelper.closeAll(relay, fix, service);
+        CloseHelper.closeAll(relay, fix, session);
     }
 
     public TradingService service()
     {
-        return service;
+        return session.service();
     }
 
     @Override
     public boolean isReady()
     {
-        return service.isReady();
+        return session.isReady();
     }
 
     @Override
     public void register(final Meters meters)
     {
-        service.register(meters);
+        session.register(meters);
         server.register(meters);
         if (fix != null)
         {
@@ -215,6 +217,6 @@ public final class ClientGateway implements Monitored, AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(relay, fix, server, service);
+        CloseHelper.closeAll(relay, fix, server, session);
     }
 }

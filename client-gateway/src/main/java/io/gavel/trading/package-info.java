@@ -1,2 +1,2 @@
-/** Trades for the participants of a venue: orders and accounts, whatever protocol a client speaks. */
+/** Puts a client gateway together: its session with the venue, its dialects and its ports. */
 package io.gavel.trading;

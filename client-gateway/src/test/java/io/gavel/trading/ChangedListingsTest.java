@@ -76,7 +76,7 @@ class ChangedListingsTest extends TwoTradersOnANode
         done(actions.payDividend("FB", new Payment(payer, new BigDecimal("0.5"), null), LedgerDesk.NO_KEY));
         assertEquals("FB", ok(client.v1("GET", "/v1/transfers", "")).at("/transfers/2/asset").asText());
         done(actions.changeSymbol("FB", "META", LedgerDesk.NO_KEY));
-        venue.gateway().service().eventSeq().join();
+        venue.gateway().service().subscriptions().eventSeq().join();
 
         assertEquals(List.of("DEPOSIT CASH_DIVIDEND 3.5000 USD", "DEPOSIT SPLIT 10.0000 USD", "DEPOSIT SPLIT 2 META"),
             rows(ok(client.v1("GET", "/v1/transfers?limit=3", "")).get("transfers")).stream()
@@ -124,7 +124,7 @@ class ChangedListingsTest extends TwoTradersOnANode
 
         done(venue.operator().instruments().setTickAndLot("AAPL", new BigDecimal("0.05"), BigDecimal.TEN));
         // The answer comes behind the venue's word to each session.
-        venue.gateway().service().eventSeq().join();
+        venue.gateway().service().subscriptions().eventSeq().join();
         trader.sdk().self().join();
         assertEquals(List.of("AAPLUSD", "BTCUSD"), info("").findValuesAsText("symbol").stream().sorted().toList());
         assertEquals("0.05000000", info(AAPL).at("/0/filters/0/tickSize").asText());

@@ -1,14 +1,16 @@
 package io.gavel.trading;
 
 import io.gavel.client.Account;
+import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.trading.SigningClient.Answer;
-import io.gavel.client.ExecutionReport;
 import io.gavel.trading.records.Execution;
+import io.gavel.trading.service.OrderRequest;
+import io.gavel.trading.service.TradingService;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -75,10 +77,10 @@ class OutageTest extends TwoTradersOnANode
         order.ordType = OrdType.MARKET;
         order.orderQty = BigDecimal.ONE;
         final TradingService service = venue.gateway().service();
-        service.place(trader.participantId(), order);
+        service.trading().place(trader.participantId(), order);
         final CompletableFuture<Answer> account = client.binanceLater("GET", "account", "");
         final CompletableFuture<Answer> position = client.alpacaLater("GET", "positions/AAPL", "");
-        final CompletableFuture<Account> own = service.account(trader.participantId(), 0);
+        final CompletableFuture<Account> own = service.lookups().account(trader.participantId(), 0);
         venue.cluster().startAll();
 
         assertEquals(new BigDecimal(10_001), own.join().balance("AAPL").balance());
@@ -102,7 +104,7 @@ class OutageTest extends TwoTradersOnANode
             order.ordType = OrdType.LIMIT;
             order.orderQty = BigDecimal.ONE;
             order.price = new BigDecimal(100);
-            return venue.gateway().service().placeAndFollow(trader.participantId(), order);
+            return venue.gateway().service().trading().placeAndFollow(trader.participantId(), order);
         }).toList();
         venue.cluster().startAll();
 

@@ -1,16 +1,17 @@
 package io.gavel.benchmarks.rest;
 
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.trading.v1.SignedRequests;
 import io.javalin.config.RoutesConfig;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -78,8 +78,8 @@ final class Activities
 
     static CompletableFuture<List<ObjectNode>> list(final Caller caller, final Parameters url)
     {
-        return MarketCalendar.dayEnd(caller.service()).thenCompose(dayEnd ->
-            caller.read(history -> new Activities(history, url, Assets.currency(caller.service()), dayEnd).page()));
+        return MarketCalendar.dayEnd(caller.listings()).thenCompose(dayEnd ->
+            caller.read(history -> new Activities(history, url, Assets.currency(caller.listings()), dayEnd).page()));
     }
 
     private List<ObjectNode> page()

@@ -3,11 +3,11 @@ package io.gavel.trading.alpaca;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.service.TradingService;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.ContentType;
 import io.javalin.http.Context;
@@ -72,10 +72,11 @@ public final class AlpacaDialect implements Dialect
         routes.get("/v2/assets", get(Assets::list, "status", "asset_class", "exchange", "attributes"));
         routes.get("/v2/assets/<symbol>", get(Assets::get));
         routes.get("/v2/clock",
-            get((caller, url) -> MarketCalendar.of(service)
-                .thenApply(calendar -> calendar.clock(service.marketClock().instant()))));
+            get((caller, url) -> MarketCalendar.of(service.listings())
+                .thenApply(calendar -> calendar.clock(service.listings().clock().instant()))));
         routes.get("/v2/calendar", get((caller, url) ->
-            MarketCalendar.of(service).thenApplyAsync(calendar -> calendar.days(url, service.marketClock().instant())),
+            MarketCalendar.of(service.listings())
+                .thenApplyAsync(calendar -> calendar.days(url, service.listings().clock().instant())),
             "start", "end", "date_type"));
     }
 
@@ -130,8 +131,9 @@ public final class AlpacaDialect implements Dialect
 
     private void answer(final Context context, final Key key, final Parameters parameters, final Endpoint endpoint)
     {
-        requests.answer(context, service.turns().take(key.participantId(), HandlerType.GET != context.method(),
-            () -> Caller.of(service, key).thenCompose(caller -> endpoint.call(caller, parameters))));
+        requests.answer(context,
+            service.trading().turns().take(key.participantId(), HandlerType.GET != context.method(),
+                () -> Caller.of(service, key).thenCompose(caller -> endpoint.call(caller, parameters))));
     }
 
     private Key admit(final Context context, final KeyRights needed)

@@ -2,8 +2,8 @@ package io.gavel.trading.alpaca;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Errors;
+import io.gavel.trading.http.TradingJson;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

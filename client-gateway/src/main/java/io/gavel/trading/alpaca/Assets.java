@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.symbols.Pair;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
+import io.gavel.trading.service.Listings;
 import io.gavel.venue.Listing;
 
 import java.util.List;
@@ -28,7 +28,7 @@ final class Assets
 
     static CompletableFuture<List<ObjectNode>> list(final Caller caller, final Parameters url)
     {
-        return caller.service().tradingStates().thenApply(states -> all(caller.service(), states, any -> true)
+        return caller.listings().tradingStates().thenApply(states -> all(caller.listings(), states, any -> true)
             .filter(asset -> !url.has("attributes") && fits(url.text("status"), asset.get("status")) &&
                 fits(url.text("asset_class"), asset.get("class")) && fits(url.text("exchange"), asset.get("exchange")))
             .toList());
@@ -36,36 +36,36 @@ final class Assets
 
     static CompletableFuture<ObjectNode> get(final Caller caller, final Parameters url)
     {
-        return caller.service().tradingStates().thenApply(states -> find(caller.service(), url.text("symbol"))
-            .flatMap(wanted -> all(caller.service(), states, wanted.symbol()::equals).findAny())
+        return caller.listings().tradingStates().thenApply(states -> find(caller.listings(), url.text("symbol"))
+            .flatMap(wanted -> all(caller.listings(), states, wanted.symbol()::equals).findAny())
             .orElseThrow(() -> notFound("asset not found: GET /v2/assets lists them")));
     }
 
     private static Stream<ObjectNode> all(
-        final TradingService service, final TradingStates states, final Predicate<String> isWanted)
+        final Listings listings, final TradingStates states, final Predicate<String> isWanted)
     {
         final Predicate<TradingState> fits = each -> isWanted.test(each.instrument().symbol());
         return Stream.concat(states.instruments().stream().filter(fits).map(Assets::json),
-            service.delisted(states).stream().filter(fits)
+            listings.delisted(states).stream().filter(fits)
                 .map(each -> json(each).put("status", "inactive").put("tradable", false)));
     }
 
     /** The newest instrument of a symbol: by that, by the id of any of them, or by a pair's without the slash. */
-    static Optional<Listing> find(final TradingService service, final String name)
+    static Optional<Listing> find(final Listings listings, final String name)
     {
         // It has the venue asked for new ones.
-        service.instruments();
-        final List<Listing> all = service.everListed();
+        listings.instruments();
+        final List<Listing> all = listings.everListed();
         final AlpacaId id = AlpacaId.parse(name).orElse(null);
         return all.stream().filter(each -> name.equals(each.symbol())).findAny().or(() -> all.stream()
             .filter(each -> name.equals(compact(each)) || idOf(each).equals(id)).findFirst())
-            .map(each -> service.instrument(each.symbol()));
+            .map(each -> listings.instrument(each.symbol()));
     }
 
     /** The asset that counts as cash: USD, or the first instrument's quote asset where nothing trades for USD. */
-    static String currency(final TradingService service)
+    static String currency(final Listings listings)
     {
-        return service.instruments().stream().map(each -> each.quote().symbol())
+        return listings.instruments().stream().map(each -> each.quote().symbol())
             .reduce((first, other) -> "USD".equals(other) ? other : first).orElse("USD");
     }
 

@@ -6,7 +6,7 @@ import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
 import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.TradingPhase;
-import io.gavel.trading.TradingService;
+import io.gavel.trading.service.Listings;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -40,25 +40,25 @@ record MarketCalendar(boolean isOpen, TradingHours hours, DayEnd dayEnd)
     }
 
     /** That of the group of the first stock; that of group 0 where there are only pairs. */
-    static CompletableFuture<MarketCalendar> of(final TradingService service)
+    static CompletableFuture<MarketCalendar> of(final Listings listings)
     {
-        return service.tradingStates().thenCompose(states ->
+        return listings.tradingStates().thenCompose(states ->
         {
             final int groupId = groupId(states);
-            return service.groups().thenCompose(groups ->
+            return listings.groups().thenCompose(groups ->
             {
                 final boolean isOpen = !states.isMarketHalted() && groups.stream()
                     .noneMatch(group -> groupId == group.groupId() && TradingPhase.CONTINUOUS != group.phase());
-                return service.tradingHours(groupId).thenCombine(service.dayEnd(groupId),
+                return listings.tradingHours(groupId).thenCombine(listings.dayEnd(groupId),
                     (hours, dayEnd) -> new MarketCalendar(isOpen, hours.orElse(null), dayEnd));
             });
         });
     }
 
     /** When the dates of that group change. */
-    static CompletableFuture<DayEnd> dayEnd(final TradingService service)
+    static CompletableFuture<DayEnd> dayEnd(final Listings listings)
     {
-        return service.tradingStates().thenCompose(states -> service.dayEnd(groupId(states)));
+        return listings.tradingStates().thenCompose(states -> listings.dayEnd(groupId(states)));
     }
 
     private static int groupId(final TradingStates states)

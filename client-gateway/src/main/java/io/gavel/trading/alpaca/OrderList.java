@@ -46,7 +46,7 @@ final class OrderList
         final String side = url.choice("side", "all", "buy", "sell");
         final List<String> classes = url.list("asset_class");
         final List<Listing> instruments = url.list("symbols").stream().distinct()
-            .flatMap(symbol -> Assets.find(caller.service(), symbol).stream()).toList();
+            .flatMap(symbol -> Assets.find(caller.listings(), symbol).stream()).toList();
         final List<String> symbols = instruments.stream().map(Listing::symbol).toList();
         fits = order ->
             ("all".equals(status) || "open".equals(status) == order.isOpen()) &&
@@ -54,7 +54,7 @@ final class OrderList
             (!url.has("symbols") || symbols.contains(order.record.last().symbol())) &&
             (classes.isEmpty() || classes.contains("all") ||
                 classes.contains(Assets.classOf(order.record.last().instrument())));
-        instrumentIds = 1 == instruments.size() ? caller.service().idsOf(instruments.get(0)) : new int[0];
+        instrumentIds = 1 == instruments.size() ? caller.listings().idsOf(instruments.get(0)) : new int[0];
         isOpenOnly = "open".equals(status);
         isNested = url.flag("nested");
         limit = url.count("limit", 50, 500);

@@ -6,12 +6,12 @@ import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import io.gavel.trading.Convention;
-import io.gavel.trading.OrderChange;
-import io.gavel.trading.OrderId;
-import io.gavel.trading.OrderRequest;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.http.Errors;
+import io.gavel.trading.service.Convention;
+import io.gavel.trading.service.OrderChange;
+import io.gavel.trading.service.OrderId;
+import io.gavel.trading.service.OrderRequest;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -44,7 +44,7 @@ final class Orders
         final OrderRequest request = new OrderRequest();
         request.clOrdId = clientOrderId(body);
         request.symbol =
-            Assets.find(caller.service(), body.text("symbol")).map(Listing::symbol).orElse(body.text("symbol"));
+            Assets.find(caller.listings(), body.text("symbol")).map(Listing::symbol).orElse(body.text("symbol"));
         request.side = "buy".equals(body.choice("side", "buy", "sell")) ? Side.BUY : Side.SELL;
         request.orderQty = body.positive("qty");
         final String timeInForce = body.choice("time_in_force", "day", "gtc", "opg", "cls", "ioc", "fok");
@@ -77,7 +77,7 @@ final class Orders
         request.accountId = caller.accountId();
         request.deadline = caller.deadline();
         request.following(Convention.AMOUNT_BEFORE_FEE, Convention.FUNDS_REQUIRED, Convention.STOP_MUST_WAIT);
-        return caller.service().placed(caller.participantId(), request).thenCompose(placed -> placed.isRepeat() ?
+        return caller.trading().place(caller.participantId(), request).thenCompose(placed -> placed.isRepeat() ?
             caller.read(history ->
             {
                 final AlpacaOrder order = history.orderOfClient(request.clOrdId);
@@ -88,7 +88,7 @@ final class Orders
                 }
                 return history.json(order, true);
             }) :
-            caller.service().outcome(caller.participantId(), placed.acceptance()).thenApply(executions ->
+            caller.trading().outcome(caller.participantId(), placed.acceptance()).thenApply(executions ->
             {
                 final OrderGroup group = new OrderGroup();
                 group.apply(executions.get(0));
@@ -132,7 +132,7 @@ final class Orders
             }
             final String name = old.record.last().clOrdId();
             final OrderId asRead = name.isEmpty() ? OrderId.of(old.record.orderId()) : OrderId.ofClient(name);
-            return caller.service()
+            return caller.trading()
                 .change(caller.participantId(), asRead, change, caller.deadline(), Convention.STOP_MUST_WAIT)
                 .thenCompose(replaced -> caller.readAsOf(replaced.eventSeq(),
                     history -> history.json(history.group(old.id.number()).newest(old.id.kind()), true)))
@@ -144,7 +144,7 @@ final class Orders
     static CompletableFuture<Void> cancel(final Caller caller, final Parameters url)
     {
         return caller.read(history -> open(history.order(url.text("id"))).record.orderId())
-            .thenCompose(orderId -> caller.service().cancel(caller.participantId(), OrderId.of(orderId)))
+            .thenCompose(orderId -> caller.trading().cancel(caller.participantId(), OrderId.of(orderId)))
             .thenApply(cancelled -> null);
     }
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import io.javalin.http.Context;
 
 import java.io.IOException;

@@ -9,12 +9,11 @@ import io.gavel.schema.AccountStatus;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import io.gavel.trading.OrderRequest;
-import io.gavel.trading.TradingJson;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.http.Errors;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.records.Position;
+import io.gavel.trading.service.OrderRequest;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
@@ -62,7 +61,7 @@ final class Portfolio
 
     static CompletableFuture<ObjectNode> account(final Caller caller)
     {
-        final String currency = Assets.currency(caller.service());
+        final String currency = Assets.currency(caller.listings());
         return read(caller, (account, holdings) ->
         {
             final Account.Balance cash = account.balance(currency);
@@ -159,13 +158,13 @@ final class Portfolio
 
     private static CompletableFuture<List<Position>> bought(final Caller caller)
     {
-        return caller.service().read(
+        return caller.lookups().read(
             caller.participantId(), records -> records.positions(caller.participantId(), caller.accountId()));
     }
 
     private static CompletableFuture<Holding> holding(final Caller caller, final Parameters url)
     {
-        final Listing wanted = Assets.find(caller.service(), url.text("symbol")).orElse(null);
+        final Listing wanted = Assets.find(caller.listings(), url.text("symbol")).orElse(null);
         return holdings(caller).thenApply(holdings -> holdings.stream()
             .filter(each -> each.state().instrument().equals(wanted)).findAny()
             .orElseThrow(() -> notFound("position does not exist")));
@@ -179,10 +178,9 @@ final class Portfolio
     /** An asset that trades in several instruments is one holding, in that for the currency where there is one. */
     private static <T> CompletableFuture<T> read(final Caller caller, final BiFunction<Account, List<Holding>, T> view)
     {
-        final TradingService service = caller.service();
-        final String currency = Assets.currency(service);
-        return service.account(caller.participantId(), caller.accountId())
-            .thenCombine(service.tradingStates(), (account, states) ->
+        final String currency = Assets.currency(caller.listings());
+        return caller.lookups().account(caller.participantId(), caller.accountId())
+            .thenCombine(caller.listings().tradingStates(), (account, states) ->
             {
                 final Map<Asset, TradingState> markets = states.instruments().stream().collect(Collectors.toMap(
                     state -> state.instrument().base(), state -> state,

@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.ExecutionReport;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.ExecType;
-import io.gavel.trading.AccountListener;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.alpaca.AlpacaId.Kind;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Update;
+import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Subscriptions;
+import io.gavel.trading.service.TradingService;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -145,7 +146,7 @@ final class TradeUpdates implements AccountListener
             orFail(Caller.of(service, key).thenCompose(found ->
             {
                 caller = found;
-                return service.follow(found.participantId(), TradingService.FROM_NOW, this);
+                return service.subscriptions().follow(found.participantId(), Subscriptions.FROM_NOW, this);
             }).thenAccept(peer::onClose));
         }
     }

@@ -3,8 +3,6 @@ package io.gavel.trading.binance;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.Account;
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.AccountListener;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.binance.Endpoints.Endpoint;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Peer;
@@ -12,6 +10,9 @@ import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Update;
+import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Subscriptions;
+import io.gavel.trading.service.TradingService;
 
 import java.util.List;
 import java.util.Map;
@@ -95,10 +96,10 @@ final class ApiSession implements Consumer<String>
         }
         peer.bind(key);
         answer.onRefusal = stream::end;
-        return service.mainAccountId(key.participantId()).thenCompose(accountId ->
+        return service.lookups().mainAccountId(key.participantId()).thenCompose(accountId ->
         {
             stream.accountId = accountId;
-            return service.follow(key.participantId(), TradingService.FROM_NOW, stream);
+            return service.subscriptions().follow(key.participantId(), Subscriptions.FROM_NOW, stream);
         }).thenApply(subscription ->
         {
             stream.ended.thenRun(subscription::close);
@@ -177,7 +178,7 @@ final class ApiSession implements Consumer<String>
             {
                 if (update instanceof Execution execution && accountId == execution.report().accountId())
                 {
-                    endpoints.answers.executionReport(execution, service.marketClock().millis())
+                    endpoints.answers.executionReport(execution, service.listings().clock().millis())
                         .ifPresent(this::send);
                 }
             }
@@ -194,7 +195,7 @@ final class ApiSession implements Consumer<String>
         {
             if (accountId == account.accountId())
             {
-                send(TradingAnswers.accountPosition(account, service.marketClock().millis()));
+                send(TradingAnswers.accountPosition(account, service.listings().clock().millis()));
             }
         }
 

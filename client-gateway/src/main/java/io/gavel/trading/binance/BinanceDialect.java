@@ -1,12 +1,12 @@
 package io.gavel.trading.binance;
 
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.TradingJson;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.binance.Endpoints.Endpoint;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Peer;
 import io.gavel.trading.http.Requests;
+import io.gavel.trading.http.TradingJson;
+import io.gavel.trading.service.TradingService;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -53,8 +53,8 @@ public final class BinanceDialect implements Dialect
         this.service = service;
         this.requests = requests;
         this.alpacaStream = alpacaStream;
-        final Symbols symbols = new Symbols(service);
-        final MarketQueries market = new MarketQueries(marketData, symbols, service.marketClock());
+        final Symbols symbols = new Symbols(service.listings());
+        final MarketQueries market = new MarketQueries(marketData, symbols, service.listings().clock());
         endpoints = new Endpoints(service, requests, symbols, market);
         streams = new MarketStreams(market, symbols, marketData);
     }

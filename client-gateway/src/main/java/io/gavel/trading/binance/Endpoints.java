@@ -3,9 +3,11 @@ package io.gavel.trading.binance;
 import io.gavel.client.TradingState;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Requests;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.service.Listings;
+import io.gavel.trading.service.Trading;
+import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Listing;
 import io.javalin.http.HandlerType;
 
@@ -46,7 +48,8 @@ final class Endpoints
     final List<Endpoint> ofWallet;
     final TradingAnswers answers;
 
-    private final TradingService service;
+    private final Trading trading;
+    private final Listings listings;
     private final Requests requests;
     private final Symbols symbols;
 
@@ -58,17 +61,18 @@ final class Endpoints
 
     Endpoints(final TradingService service, final Requests requests, final Symbols symbols, final MarketQueries market)
     {
-        this.service = service;
+        trading = service.trading();
+        listings = service.listings();
         this.requests = requests;
         this.symbols = symbols;
         answers = new TradingAnswers(symbols);
         weights = new Weights(requests.requestsPerSecond());
-        final OrderQueries queries = new OrderQueries(service, symbols);
-        final Wallet wallet = new Wallet(service, symbols);
-        final Orders orders = new Orders(service, symbols, queries, wallet);
+        final OrderQueries queries = new OrderQueries(service.lookups(), listings, symbols);
+        final Wallet wallet = new Wallet(service.lookups(), listings, symbols);
+        final Orders orders = new Orders(trading, service.lookups(), symbols, queries, wallet);
 
         open("ping", "ping", any -> 1, any -> completedFuture(object()));
-        open("time", "time", any -> 1, any -> completedFuture(object("serverTime", service.clock().millis())));
+        open("time", "time", any -> 1, any -> completedFuture(object("serverTime", trading.clock().millis())));
         open("exchangeInfo", "exchangeInfo", any -> 20, this::exchangeInfo);
         open("depth", "depth", request -> Math.max(5, request.limit(100) / 20), market::depth);
         open("trades", "trades.recent", any -> 25, request -> market.trades(request, MarketAnswers::trade));
@@ -134,7 +138,7 @@ final class Endpoints
     CompletableFuture<?> call(final Endpoint endpoint, final Parameters request, final String keyId,
         final InetAddress from, final LongConsumer onWeight)
     {
-        final long nowMs = service.clock().millis();
+        final long nowMs = trading.clock().millis();
         final long usedWeight = weights.add(from, endpoint.weight.applyAsInt(request), nowMs);
         onWeight.accept(usedWeight);
         weights.requireWithinLimit(usedWeight, nowMs);
@@ -144,7 +148,7 @@ final class Endpoints
             return allRead(request, endpoint.handler.apply(null, request));
         }
         final Key key = admit(request, keyId, from, endpoint.rights);
-        return allRead(request, service.turns().take(key.participantId(), KeyRights.TRADE == endpoint.rights,
+        return allRead(request, trading.turns().take(key.participantId(), KeyRights.TRADE == endpoint.rights,
             () -> endpoint.handler.apply(key, request)));
     }
 
@@ -168,12 +172,12 @@ final class Endpoints
         final long timestamp = request.number("timestamp", 0, Long.MAX_VALUE);
         final long timeMs = timestamp < MICROSECONDS_MIN ? timestamp : timestamp / 1_000;
         final long windowMs = request.has("recvWindow") ? windowMs(request.decimal("recvWindow")) : WINDOW_MS_DEFAULT;
-        final long ageMs = service.clock().millis() - timeMs;
+        final long ageMs = trading.clock().millis() - timeMs;
         if (ageMs > windowMs || ageMs < -AHEAD_MS_MAX)
         {
             throw Refusal.error(-1021, "Timestamp for this request is outside of the recvWindow.");
         }
-        request.deadline = service.deadline(Instant.ofEpochMilli(timeMs + windowMs));
+        request.deadline = trading.deadline(Instant.ofEpochMilli(timeMs + windowMs));
         final byte[] text = request.signedText();
         final Key key = requests.admit(keyId, each -> each.isSigned(text, signature), from, rights);
         try
@@ -207,15 +211,15 @@ final class Endpoints
         final boolean showsSets = "true".equals(request.option("showPermissionSets", "true", "false"));
         final String status =
             request.has("symbolStatus") ? request.choice("symbolStatus", -1122, "TRADING", "HALT", "BREAK") : null;
-        return service.tradingStates().thenApply(states ->
+        return listings.tradingStates().thenApply(states ->
         {
             final boolean isAll = !request.has("symbol") && !request.has("symbols");
             final Set<String> wanted =
                 symbols.selected(request).stream().map(Listing::symbol).collect(Collectors.toSet());
             // Binance keeps a delisted symbol, with the status BREAK.
             final Stream<TradingState> all =
-                Stream.concat(states.instruments().stream(), service.delisted(states).stream());
-            return object("timezone", "UTC", "serverTime", service.clock().millis(), "rateLimits", weights.json(),
+                Stream.concat(states.instruments().stream(), listings.delisted(states).stream());
+            return object("timezone", "UTC", "serverTime", trading.clock().millis(), "rateLimits", weights.json(),
                 "exchangeFilters", List.of(), "symbols", all.filter(state -> isSpot &&
                 (isAll || wanted.contains(state.instrument().symbol())))
                 .map(answers::symbol)

@@ -1,7 +1,7 @@
 package io.gavel.trading.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.market.Upstream;
 import io.gavel.venue.Listing;
 

@@ -6,9 +6,9 @@ import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.SelfTradeScope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import io.gavel.trading.Convention;
-import io.gavel.trading.OrderRequest;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.service.Convention;
+import io.gavel.trading.service.OrderRequest;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;

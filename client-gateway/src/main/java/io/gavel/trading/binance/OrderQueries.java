@@ -4,7 +4,6 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdType;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
@@ -12,6 +11,8 @@ import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.trading.records.RecordsReader;
 import io.gavel.trading.records.RecordsReader.Page;
+import io.gavel.trading.service.Listings;
+import io.gavel.trading.service.Lookups;
 import io.gavel.venue.Listing;
 
 import java.util.Collections;
@@ -32,7 +33,8 @@ final class OrderQueries
 {
     private static final int PAGE_ENDS_MAX = 10_000;
 
-    private final TradingService service;
+    private final Lookups lookups;
+    private final Listings listings;
     private final Symbols symbols;
     private final TradingAnswers answers;
     /** The last order of recent pages, by the id that a client sends to go on behind them. */
@@ -51,9 +53,10 @@ final class OrderQueries
     {
     }
 
-    OrderQueries(final TradingService service, final Symbols symbols)
+    OrderQueries(final Lookups lookups, final Listings listings, final Symbols symbols)
     {
-        this.service = service;
+        this.lookups = lookups;
+        this.listings = listings;
         this.symbols = symbols;
         answers = new TradingAnswers(symbols);
     }
@@ -156,9 +159,9 @@ final class OrderQueries
         final Key key, final Listing instrument, final BiFunction<RecordsReader, RecordsQuery, T> question)
     {
         final int participantId = key.participantId();
-        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
+        return lookups.mainAccountId(participantId).thenCompose(accountId -> lookups.read(participantId, records ->
             question.apply(records, new RecordsQuery(participantId, accountId)
-            .instruments(null == instrument ? new int[0] : service.idsOf(instrument)))));
+            .instruments(null == instrument ? new int[0] : listings.idsOf(instrument)))));
     }
 
     /** All rows of a query. Behind the first so many, a page is read when the stream gets to it. */
@@ -187,7 +190,7 @@ final class OrderQueries
     CompletableFuture<Optional<OrderRecord>> find(final Key key, final Listing instrument, final OrderIds ids)
     {
         final int participantId = key.participantId();
-        return service.mainAccountId(participantId).thenCompose(accountId -> service.read(participantId, records ->
+        return lookups.mainAccountId(participantId).thenCompose(accountId -> lookups.read(participantId, records ->
             (0 == ids.orderId() ?
             records.order(participantId, ids.clOrdId()) : records.order(participantId, ids.orderId()))
             .filter(order -> order.orderId() > 0 && order.last().accountId() == accountId &&
@@ -197,7 +200,7 @@ final class OrderQueries
 
     CompletableFuture<ExecutionReport> firstOfList(final Key key, final OrderRecord order)
     {
-        return service.read(records -> records.executions(key.participantId(), order.orderId(), 0, 1))
+        return lookups.read(records -> records.executions(key.participantId(), order.orderId(), 0, 1))
             .thenApply(first -> first.stream().map(Execution::report)
             .filter(report -> OrdType.ONE_CANCELS_OTHER == report.ordType()).findFirst()
             .orElseThrow(() -> Refusal.error(-2011, "Order list does not exist.")));

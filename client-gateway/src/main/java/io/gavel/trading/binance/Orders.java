@@ -2,12 +2,13 @@ package io.gavel.trading.binance;
 
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.OrdStatus;
-import io.gavel.trading.OrderId;
-import io.gavel.trading.OrderRequest;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.service.Lookups;
+import io.gavel.trading.service.OrderId;
+import io.gavel.trading.service.OrderRequest;
+import io.gavel.trading.service.Trading;
 import io.gavel.venue.Listing;
 
 import java.util.Map;
@@ -20,15 +21,18 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 /** Binance's commands about orders, put to the trading service. All are about the key's main account. */
 final class Orders
 {
-    private final TradingService service;
+    private final Trading trading;
+    private final Lookups lookups;
     private final Symbols symbols;
     private final TradingAnswers answers;
     private final OrderQueries queries;
     private final Wallet wallet;
 
-    Orders(final TradingService service, final Symbols symbols, final OrderQueries queries, final Wallet wallet)
+    Orders(final Trading trading, final Lookups lookups, final Symbols symbols, final OrderQueries queries,
+        final Wallet wallet)
     {
-        this.service = service;
+        this.trading = trading;
+        this.lookups = lookups;
         this.symbols = symbols;
         answers = new TradingAnswers(symbols);
         this.queries = queries;
@@ -46,9 +50,10 @@ final class Orders
     {
         if ("ACK".equals(responseType))
         {
-            return service.place(key.participantId(), order).thenApply(answers::acknowledgement);
+            return trading.place(key.participantId(), order)
+                .thenApply(placed -> answers.acknowledgement(placed.acceptance()));
         }
-        return service.placeAndFollow(key.participantId(), order).thenApply(outcome ->
+        return trading.placeAndFollow(key.participantId(), order).thenApply(outcome ->
         {
             final Map<String, Object> result = with(answers.order(outcome.get(outcome.size() - 1).order()),
                 "transactTime", Wire.millis(outcome.get(0).report().timeNs()));
@@ -60,7 +65,7 @@ final class Orders
     {
         final boolean wantsRates = "true".equals(request.option("computeCommissionRates", "false", "true"));
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
-        service.check(form.single());
+        trading.check(form.single());
         return wantsRates ? wallet.commissionOfOrder(key, form.instrument) : completedFuture(object());
     }
 
@@ -68,7 +73,7 @@ final class Orders
     {
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         final OrderRequest order = request.has("aboveType") ? form.aboveAndBelow() : form.pair();
-        return service.placeAndFollow(key.participantId(), order).thenApply(outcome ->
+        return trading.placeAndFollow(key.participantId(), order).thenApply(outcome ->
             answers.orderList(outcome.get(0).report(), outcome.get(outcome.size() - 1).order()));
     }
 
@@ -92,8 +97,8 @@ final class Orders
     {
         final String symbol = symbols.of(request).symbol();
         request.requireAllRead();
-        return service.mainAccountId(key.participantId())
-            .thenCompose(accountId -> service.cancelAll(key.participantId(), accountId, symbol, request.deadline))
+        return lookups.mainAccountId(key.participantId())
+            .thenCompose(accountId -> trading.cancelAll(key.participantId(), accountId, symbol, request.deadline))
             .thenApply(orders -> orders.stream().map(order -> answers.cancelled(order, null)).toList());
     }
 
@@ -106,7 +111,7 @@ final class Orders
         final String cancelId = cancelId(request, "cancelNewClientOrderId");
         final OrderForm form = new OrderForm(key, request, symbols.of(request));
         final OrderRequest order = form.single();
-        service.check(order);
+        trading.check(order);
         return queries.find(key, form.instrument, new OrderIds(0, order.clOrdId))
             .thenCompose(holder -> queries.find(key, form.instrument, oldIds)
             .thenApply(old -> old.orElseThrow(Orders::unknown))
@@ -121,7 +126,7 @@ final class Orders
     /** Whether an earlier try did both halves. The holder is the order that has the new client id, or null. */
     private boolean isReplacedBy(final OrderRecord old, final OrderRecord holder)
     {
-        if (null != holder && holder.orderId() == old.orderId() && !service.knowsConditions())
+        if (null != holder && holder.orderId() == old.orderId() && !lookups.knowsConditions())
         {
             throw Refusal.error(-2010, "Duplicate order sent.");
         }
@@ -179,7 +184,7 @@ final class Orders
 
     private CompletableFuture<OrderRecord> cancel(final Key key, final Parameters request, final OrderRecord order)
     {
-        return service.cancel(key.participantId(), OrderId.of(order.orderId()), request.deadline)
+        return trading.cancel(key.participantId(), OrderId.of(order.orderId()), request.deadline)
             .thenApply(Execution::order);
     }
 

@@ -1,7 +1,7 @@
 package io.gavel.trading.binance;
 
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.TradingService;
+import io.gavel.trading.service.Listings;
 import io.gavel.venue.Listing;
 
 import java.util.Comparator;
@@ -17,21 +17,21 @@ import static io.gavel.trading.binance.Wire.rows;
 /** Binance's names of the instruments: BTC/USD is BTCUSD, and AAPL, quoted in USD, is AAPLUSD. */
 final class Symbols
 {
-    private final TradingService service;
+    private final Listings listings;
     // The venue's symbols, delisted ones too: their orders and trades can still be asked for.
     private volatile Map<String, String> byName = Map.of();
     // By the venue's symbol, for those whose usual name another has: the share BTC beside BTC/USD.
     private volatile Map<String, String> otherNames = Map.of();
     private volatile List<Listing> named;
 
-    Symbols(final TradingService service)
+    Symbols(final Listings listings)
     {
-        this.service = service;
+        this.listings = listings;
     }
 
     String name(final Listing instrument)
     {
-        if (service.everListed() != named)
+        if (listings.everListed() != named)
         {
             refresh();
         }
@@ -53,11 +53,11 @@ final class Symbols
 
     Listing get(final String name)
     {
-        if (!byName.containsKey(name) || service.everListed() != named)
+        if (!byName.containsKey(name) || listings.everListed() != named)
         {
             refresh();
         }
-        return Optional.ofNullable(byName.get(name)).map(service::instrument).orElseThrow(Symbols::invalid);
+        return Optional.ofNullable(byName.get(name)).map(listings::instrument).orElseThrow(Symbols::invalid);
     }
 
     static ApiException invalid()
@@ -83,15 +83,15 @@ final class Symbols
             return rows(Wire.parse(request.text("symbols"))).map(name -> get(name.asText())).distinct().toList();
         }
         refresh();
-        return service.instruments().stream().sorted(Comparator.comparing(this::name)).toList();
+        return listings.instruments().stream().sorted(Comparator.comparing(this::name)).toList();
     }
 
     /** Of two symbols with the same name, the one whose assets spell it keeps it, and else the older one. */
     private synchronized void refresh()
     {
         // It has the venue asked for new ones.
-        service.instruments();
-        final List<Listing> all = service.everListed();
+        listings.instruments();
+        final List<Listing> all = listings.everListed();
         if (all == named)
         {
             return;

@@ -4,8 +4,9 @@ import io.gavel.client.Account;
 import io.gavel.client.FeeRates;
 import io.gavel.client.TradingState;
 import io.gavel.schema.AccountStatus;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.service.Listings;
+import io.gavel.trading.service.Lookups;
 import io.gavel.venue.Listing;
 
 import java.math.BigDecimal;
@@ -29,12 +30,14 @@ final class Wallet
     private static final Object NO_DISCOUNT =
         object("enabledForAccount", false, "enabledForSymbol", false, "discountAsset", "", "discount", rate(0));
 
-    private final TradingService service;
+    private final Lookups lookups;
+    private final Listings listings;
     private final Symbols symbols;
 
-    Wallet(final TradingService service, final Symbols symbols)
+    Wallet(final Lookups lookups, final Listings listings, final Symbols symbols)
     {
-        this.service = service;
+        this.lookups = lookups;
+        this.listings = listings;
         this.symbols = symbols;
     }
 
@@ -42,7 +45,7 @@ final class Wallet
     CompletableFuture<?> account(final Key key, final Parameters request)
     {
         final boolean omitsZeros = "true".equals(request.option("omitZeroBalances", "false", "true"));
-        final CompletableFuture<Map<String, Object>> fees = !service.knowsConditions() ? completedFuture(object()) :
+        final CompletableFuture<Map<String, Object>> fees = !lookups.knowsConditions() ? completedFuture(object()) :
             rates(key).thenApply(all ->
             {
                 final int maker = highest(all, FeeRates::makerRate);
@@ -50,9 +53,9 @@ final class Wallet
                 return object("makerCommission", basisPoints(maker), "takerCommission", basisPoints(taker),
                     "buyerCommission", 0, "sellerCommission", 0, "commissionRates", bySide(maker, taker));
             });
-        return service.account(key.participantId(), 0).thenCombine(fees, (account, json) -> with(json,
+        return lookups.account(key.participantId(), 0).thenCombine(fees, (account, json) -> with(json,
             "canTrade", AccountStatus.VERIFIED == account.status() && !account.isKilled(),
-            "canWithdraw", false, "canDeposit", false, "updateTime", service.marketClock().millis(),
+            "canWithdraw", false, "canDeposit", false, "updateTime", listings.clock().millis(),
             "accountType", "SPOT",
             "balances", account.balances().stream().filter(each -> !omitsZeros || 0 != each.balance().signum())
                 .map(each -> object("asset", each.asset().symbol(), "free", each.available(), "locked", each.held()))
@@ -86,7 +89,7 @@ final class Wallet
     CompletableFuture<?> assetDetails(final Key key, final Parameters request)
     {
         final String wanted = request.has("asset") ? request.text("asset") : null;
-        return service.assets().thenApply(assets ->
+        return listings.assets().thenApply(assets ->
         {
             final Map<String, Object> details = object();
             assets.stream().filter(each -> null == wanted || wanted.equals(each.symbol())).forEach(each -> details.put(
@@ -98,7 +101,7 @@ final class Wallet
 
     CompletableFuture<?> coins(final Key key, final Parameters request)
     {
-        return service.assets().thenCombine(service.account(key.participantId(), 0), (assets, account) ->
+        return listings.assets().thenCombine(lookups.account(key.participantId(), 0), (assets, account) ->
             assets.stream().map(asset ->
             {
                 final Account.Balance balance = account.balance(asset.symbol());
@@ -112,7 +115,7 @@ final class Wallet
     /** The venue is in maintenance while the market is halted, and while it does not answer. */
     CompletableFuture<?> status()
     {
-        return service.tradingStates().thenApply(states -> !states.isMarketHalted() && !states.isMarketKilled())
+        return listings.tradingStates().thenApply(states -> !states.isMarketHalted() && !states.isMarketKilled())
             .completeOnTimeout(false, STATUS_PATIENCE_SECONDS, TimeUnit.SECONDS)
             .thenApply(isUp -> object("status", isUp ? 0 : 1, "msg", isUp ? "normal" : "system_maintenance"));
     }
@@ -124,7 +127,7 @@ final class Wallet
 
     private CompletableFuture<Map<Listing, FeeRates>> rates(final Key key)
     {
-        return service.fees(key.participantId()).thenCombine(service.tradingStates(), (byClass, states) ->
+        return lookups.fees(key.participantId()).thenCombine(listings.tradingStates(), (byClass, states) ->
         {
             final Map<Listing, FeeRates> rates = new LinkedHashMap<>();
             for (final TradingState state : states.instruments())

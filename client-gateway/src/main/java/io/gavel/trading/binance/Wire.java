@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.venue.Asset;
 
 import java.io.IOException;

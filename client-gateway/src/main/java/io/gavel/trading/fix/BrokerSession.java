@@ -1,11 +1,12 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.GavelException;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.market.Upstream;
+import io.gavel.trading.service.Subscriptions;
+import io.gavel.trading.service.TradingService;
 import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
@@ -58,10 +59,10 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         this.proof = proof;
         this.service = service;
         this.commands = commands;
-        reports = new Reports(link.version(), service.marketClock());
-        status = new TradingStatus(link, service);
-        marketData = new MarketData(service, upstream, link::publish);
-        owner = new OwnerWatch(service, link.definition().participantId);
+        reports = new Reports(link.version(), service.listings().clock());
+        status = new TradingStatus(link, service.listings());
+        marketData = new MarketData(service.listings(), upstream, link::publish);
+        owner = new OwnerWatch(service.lookups(), service.subscriptions(), link.definition().participantId);
     }
 
     @Override
@@ -95,7 +96,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             try
             {
                 orders.onClock(message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC));
-                orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, TradingService.FROM_NOW));
+                orders.begin(Request.number(message, UserTags.LAST_EXEC_ID, Subscriptions.FROM_NOW));
             }
             catch (final IllegalArgumentException | CompletionException | GavelException e)
             {
@@ -152,8 +153,9 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         {
             case MsgType.TRADING_SESSION_STATUS_REQUEST -> status.onRequest(question);
             case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(question);
-            case MsgType.SECURITY_LIST_REQUEST -> Securities.list(question, service.instruments(), link::send);
-            default -> Securities.define(question, service.instruments(), link::send);
+            case MsgType.SECURITY_LIST_REQUEST ->
+                Securities.list(question, service.listings().instruments(), link::send);
+            default -> Securities.define(question, service.listings().instruments(), link::send);
         }
     }
 
@@ -204,7 +206,7 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
         {
             renewNs = nowNs + timeout.toNanos() / RENEWALS_PER_TIMEOUT;
             renewal = completedFuture(link.definition().participantId)
-                .thenCompose(participantId -> service.deadMansTimer(participantId, timeout));
+                .thenCompose(participantId -> service.trading().deadMansTimer(participantId, timeout));
         }
     }
 

@@ -4,8 +4,8 @@ import io.gavel.gateway.Certificates;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.text.PemFile;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.market.Upstream;
+import io.gavel.trading.service.TradingService;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -28,7 +28,6 @@ import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.Message;
 
-import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -47,6 +46,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import javax.net.ssl.SSLContext;
 
 /** Serves the sessions of a {@link SessionRegistry}, in all versions on one port. */
 public final class FixAcceptor implements AutoCloseable

@@ -1,9 +1,9 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.UnknownSymbolException;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.market.Upstream;
+import io.gavel.trading.service.Listings;
 import io.gavel.venue.Listing;
 import quickfix.FieldNotFound;
 import quickfix.Group;
@@ -39,7 +39,7 @@ final class MarketData implements AutoCloseable
     private static final int FEEDS_OF_SYMBOL_MAX = 16;
     private static final int WAITING_REQUESTS_MAX = 1_000;
 
-    private final TradingService service;
+    private final Listings listings;
     private final Upstream upstream;
     private final Consumer<Message> out;
     private final Semaphore room = new Semaphore(WAITING_REQUESTS_MAX);
@@ -60,9 +60,9 @@ final class MarketData implements AutoCloseable
     }
 
     /** Both threads send by {@code out}, which must not block. */
-    MarketData(final TradingService service, final Upstream upstream, final Consumer<Message> out)
+    MarketData(final Listings listings, final Upstream upstream, final Consumer<Message> out)
     {
-        this.service = service;
+        this.listings = listings;
         this.upstream = upstream;
         this.out = out;
     }
@@ -130,7 +130,7 @@ final class MarketData implements AutoCloseable
         {
             try
             {
-                instruments.add(service.instrument(entry.getString(Symbol.FIELD)));
+                instruments.add(listings.instrument(entry.getString(Symbol.FIELD)));
             }
             catch (final UnknownSymbolException unknown)
             {
@@ -180,7 +180,7 @@ final class MarketData implements AutoCloseable
         else if (feeds.values().stream().flatMap(List::stream)
             .collect(Collectors.groupingBy(MarketFeed::symbol, Collectors.counting())).entrySet().stream()
             .anyMatch(each -> each.getValue() >= FEEDS_OF_SYMBOL_MAX &&
-                instruments.contains(service.instrument(each.getKey()))))
+                instruments.contains(listings.instrument(each.getKey()))))
         {
             reject(id, MDReqRejReason.INSUFFICIENT_BANDWIDTH,
                 "a session has at most " + FEEDS_OF_SYMBOL_MAX + " subscriptions to one symbol");

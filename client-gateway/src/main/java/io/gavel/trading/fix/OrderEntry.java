@@ -4,7 +4,6 @@ import io.gavel.client.BackPressureException;
 import io.gavel.client.CancelOrder;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
-import io.gavel.client.GavelClient;
 import io.gavel.client.MassCancel;
 import io.gavel.client.NewOrder;
 import io.gavel.client.QueryRejectedException;
@@ -15,13 +14,16 @@ import io.gavel.client.UnknownSymbolException;
 import io.gavel.client.VersionMismatchException;
 import io.gavel.gateway.history.DayEnd;
 import io.gavel.schema.RejectReason;
-import io.gavel.trading.OrderId;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.fix.Reports.Refusal;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.service.Listings;
+import io.gavel.trading.service.Lookups;
+import io.gavel.trading.service.OrderId;
+import io.gavel.trading.service.Trading;
+import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Listing;
 import quickfix.Message;
 import quickfix.field.BusinessRejectReason;
@@ -45,7 +47,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,7 +67,9 @@ final class OrderEntry
     /** Whether the records lack events that may have answered the requests in doubt. */
     boolean isPastMissing;
 
-    private final TradingService service;
+    private final Trading trading;
+    private final Lookups lookups;
+    private final Listings listings;
     private final int participantId;
     private final Reports reports;
     // The open orders that this connection has reported, by ClOrdID. Their replaces need no look-up.
@@ -88,7 +91,9 @@ final class OrderEntry
 
     OrderEntry(final TradingService service, final int participantId, final Reports reports)
     {
-        this.service = service;
+        trading = service.trading();
+        lookups = service.lookups();
+        listings = service.listings();
         this.participantId = participantId;
         this.reports = reports;
     }
@@ -130,40 +135,34 @@ final class OrderEntry
 
     private CompletableFuture<Outcome> command(final Request request, final long afterSeq)
     {
-        final Instant deadline = request.deadline(service.patience()).map(time -> time.plus(brokerLag)).orElse(null);
-        if (deadline != null && deadline.isBefore(service.clock().instant()))
+        final Instant deadline = request.deadline(trading.patience()).map(time -> time.plus(brokerLag)).orElse(null);
+        if (deadline != null && deadline.isBefore(trading.clock().instant()))
         {
             return refuse(request, new Refusal(
                 request.isInDoubt() ? RejectReason.CLIENT_SEQ_TOO_OLD : RejectReason.DEADLINE_PASSED,
                 "it was sent too long ago: send it anew if you still mean it", 0), afterSeq);
         }
-        final Function<GavelClient, CompletableFuture<Report>> command = switch (request.type())
+        final CompletableFuture<? extends Report> sent = switch (request.type())
         {
-            case MsgType.ORDER_SINGLE -> send(GavelClient::placeOrder, newOrder(request));
-            case MsgType.ORDER_CANCEL_REQUEST -> cancel(request);
-            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> send(GavelClient::replaceOrder, replace(request));
-            default -> send(GavelClient::massCancel, MassCancel.all()
-                .symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()));
+            case MsgType.ORDER_SINGLE -> trading.send(participantId, newOrder(request), deadline);
+            case MsgType.ORDER_CANCEL_REQUEST -> cancel(request, deadline);
+            case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> trading.send(participantId, replace(request), deadline);
+            default -> trading.send(participantId,
+                MassCancel.all().symbol(request.scope(MassCancelRequestType.FIELD)).side(request.side()), deadline);
         };
-        return service.command(participantId, deadline, command).thenCompose(service::delivered)
-            .handle((answer, failure) -> outcome(request, answer, failure, afterSeq)).thenCompose(outcome -> outcome);
-    }
-
-    private static <T> Function<GavelClient, CompletableFuture<Report>> send(
-        final BiFunction<GavelClient, T, CompletableFuture<? extends Report>> method, final T argument)
-    {
-        return trader -> method.apply(trader, argument).thenApply(Report.class::cast);
+        return sent.handle((answer, failure) -> outcome(request, answer, failure, afterSeq))
+            .thenCompose(outcome -> outcome);
     }
 
     private NewOrder newOrder(final Request request)
     {
-        final NewOrder order = terms(request).newOrder(service.knowsConditions());
+        final NewOrder order = terms(request).newOrder(lookups.knowsConditions());
         final long accountId = request.accountId();
-        return order.account(accountId != 0 ? accountId : OrderFlow.await(service.mainAccountId(participantId)));
+        return order.account(accountId != 0 ? accountId : OrderFlow.await(lookups.mainAccountId(participantId)));
     }
 
     /** A venue with older rules takes one id alone. */
-    private Function<GavelClient, CompletableFuture<Report>> cancel(final Request request)
+    private CompletableFuture<? extends Report> cancel(final Request request, final Instant deadline)
     {
         final OrderId id = request.target();
         final OrderRecord namesake = open.get(request.text(ClOrdID.FIELD));
@@ -171,17 +170,16 @@ final class OrderEntry
         {
             throw new CommandRejectedException("another order has this ClOrdID", RejectReason.DUPLICATE_CL_ORD_ID);
         }
-        if (!service.knowsConditions())
+        if (!lookups.knowsConditions())
         {
-            return trader -> (id.clOrdId() == null ? trader.cancelOrder(id.orderId()) :
-                trader.cancelOrderByClOrdId(id.clOrdId())).thenApply(Report.class::cast);
+            return trading.send(participantId, id, deadline);
         }
         final CancelOrder cancel =
             id.clOrdId() == null ? CancelOrder.of(id.orderId()) : CancelOrder.ofClOrdId(id.clOrdId());
         request.given(OrigClOrdID.FIELD).ifPresent(cancel::clOrdId);
         request.given(Symbol.FIELD).ifPresent(symbol -> cancel.symbol(instrument(symbol).symbol()));
         cancel.side(request.side()).account(request.accountId());
-        return send(GavelClient::cancelOrder, cancel);
+        return trading.send(participantId, cancel, deadline);
     }
 
     private ReplaceOrder replace(final Request request)
@@ -189,13 +187,13 @@ final class OrderEntry
         final OrderId id = request.target();
         final OrderRecord known = open.get(request.text(OrigClOrdID.FIELD));
         final OrderRecord order = known != null && (id.clOrdId() != null || id.orderId() == known.orderId()) ? known :
-            OrderFlow.await(service.order(participantId, id));
+            OrderFlow.await(lookups.order(participantId, id));
         final String name = request.given(OrigClOrdID.FIELD).orElse(null);
         if (id.clOrdId() == null && name != null && !name.equals(order.last().clOrdId()))
         {
             throw new CommandRejectedException("the two ids do not fit", RejectReason.ORDER_MISMATCH);
         }
-        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order, service.knowsConditions());
+        return terms(request).replace(name == null ? id : OrderId.ofClient(name), order, lookups.knowsConditions());
     }
 
     private OrderTerms terms(final Request request)
@@ -205,22 +203,22 @@ final class OrderEntry
 
     private DayEnd dayEnd(final Listing instrument)
     {
-        final int groupId = OrderFlow.await(service.tradingStates()).instruments().stream()
+        final int groupId = OrderFlow.await(listings.tradingStates()).instruments().stream()
             .filter(state -> instrument.equals(state.instrument())).findAny().map(TradingState::groupId).orElse(0);
-        return OrderFlow.await(service.dayEnd(groupId));
+        return OrderFlow.await(listings.dayEnd(groupId));
     }
 
     private Listing instrument(final String symbol)
     {
         try
         {
-            return service.instrument(symbol);
+            return listings.instrument(symbol);
         }
         catch (final UnknownSymbolException e)
         {
             // It may have been listed a moment ago.
-            OrderFlow.await(service.tradingStates());
-            return service.instrument(symbol);
+            OrderFlow.await(listings.tradingStates());
+            return listings.instrument(symbol);
         }
     }
 
@@ -235,7 +233,7 @@ final class OrderEntry
         if (cause instanceof IllegalArgumentException || cause instanceof ArithmeticException)
         {
             final RejectReason reason = cause instanceof UnknownSymbolException ? RejectReason.UNKNOWN_INSTRUMENT :
-                new OrderTerms(request, service::instrument, null).fault();
+                new OrderTerms(request, listings::instrument, null).fault();
             return refuse(request, new Refusal(reason, cause.getMessage(), 0), afterSeq);
         }
         if (cause instanceof CommandRejectedException e && e.reason() != RejectReason.CLIENT_SEQ_TOO_OLD)
@@ -364,7 +362,7 @@ final class OrderEntry
 
     private <T> CompletableFuture<T> read(final Function<RecordsReader, T> question, final int tries)
     {
-        final CompletableFuture<T> answer = service.read(participantId, question);
+        final CompletableFuture<T> answer = lookups.read(participantId, question);
         return tries == 1 ? answer : answer.exceptionallyComposeAsync(failure -> read(question, tries - 1), LATER);
     }
 }

@@ -5,8 +5,6 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
 import io.gavel.schema.RejectReason;
-import io.gavel.trading.AccountListener;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.fix.OrderEntry.Outcome;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.gavel.trading.records.Execution;
@@ -15,6 +13,9 @@ import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.Update;
 import io.gavel.trading.records.Updates;
 import io.gavel.trading.records.VenueRestoredException;
+import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Subscriptions;
+import io.gavel.trading.service.TradingService;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 import quickfix.InvalidMessage;
@@ -25,6 +26,7 @@ import quickfix.field.ExecRefID;
 import quickfix.field.MsgType;
 import quickfix.field.PossResend;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -63,7 +65,8 @@ final class OrderFlow implements AccountListener, AutoCloseable
 
     private final Link link;
     private final SessionStore store;
-    private final TradingService service;
+    private final Subscriptions subscriptions;
+    private final Clock clock;
     private final Reports reports;
     private final OrderEntry entry;
     private final Semaphore sharedCommands;
@@ -100,7 +103,8 @@ final class OrderFlow implements AccountListener, AutoCloseable
     OrderFlow(final Link link, final TradingService service, final Reports reports, final Semaphore sharedCommands)
     {
         this.link = link;
-        this.service = service;
+        subscriptions = service.subscriptions();
+        clock = service.trading().clock();
         this.reports = reports;
         this.sharedCommands = sharedCommands;
         store = link.store();
@@ -115,26 +119,26 @@ final class OrderFlow implements AccountListener, AutoCloseable
     /** Takes the time that the broker's clock shows now. */
     void onClock(final Instant time)
     {
-        entry.brokerLag = Duration.between(time, service.clock().instant());
+        entry.brokerLag = Duration.between(time, clock.instant());
     }
 
     /** Goes on where the store ends, or replays from behind an ExecID unless that is {@code FROM_NOW}. */
     void begin(final long lastExecId)
     {
         final int participantId = link.definition().participantId;
-        final long newestSeq = await(service.eventSeq());
-        final Epochs epochs = service.epochs();
+        final long newestSeq = await(subscriptions.eventSeq());
+        final Epochs epochs = subscriptions.epochs();
         SessionDefinition.expect(
             lastExecId <= epochs.id(newestSeq), "LastExecID: expected at most " + epochs.id(newestSeq));
         // Nothing is changed before the records have this epoch.
-        await(service.keptAfter(participantId, newestSeq));
+        await(subscriptions.keptAfter(participantId, newestSeq));
         enter(epochs, lastExecId);
         final boolean isBlank = !store.has(Mark.REPORTED_SEQ);
         final long reportedSeq = isBlank ? newestSeq : reportedSeq();
         recover(reportedSeq);
-        entry.isPastMissing = inDoubt > 0 && await(service.keptAfter(participantId, reportedSeq)) > reportedSeq;
+        entry.isPastMissing = inDoubt > 0 && await(subscriptions.keptAfter(participantId, reportedSeq)) > reportedSeq;
         long afterSeq = isBlank ? newestSeq : store.get(Mark.REPORTED_SEQ);
-        if (lastExecId != TradingService.FROM_NOW)
+        if (lastExecId != Subscriptions.FROM_NOW)
         {
             // No event is skipped that may answer a request.
             final long lastSeq = epochs.seq(lastExecId);
@@ -147,7 +151,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
             }
         }
         afterSeq = kept(participantId, afterSeq);
-        subscription = await(service.follow(participantId, epochs.id(afterSeq), this));
+        subscription = await(subscriptions.follow(participantId, epochs.id(afterSeq), this));
         store.set(Mark.REPLAYED_SEQ, Math.min(reportedSeq, newestSeq));
         store.set(Mark.REPORTED_SEQ, afterSeq);
     }
@@ -186,11 +190,11 @@ final class OrderFlow implements AccountListener, AutoCloseable
 
     private long kept(final int participantId, final long afterSeq)
     {
-        final long keptSeq = await(service.keptAfter(participantId, afterSeq));
+        final long keptSeq = await(subscriptions.keptAfter(participantId, afterSeq));
         if (keptSeq > afterSeq)
         {
             link.publish(Reports.news("Reports are not kept", "If you had reports from ExecID " +
-                service.epochs().id(afterSeq + 1) + " to " + service.epochs().id(keptSeq) +
+                subscriptions.epochs().id(afterSeq + 1) + " to " + subscriptions.epochs().id(keptSeq) +
                 ", they are no longer kept: ask for the status of your orders"));
             accepted.keySet().stream().filter(eventSeq -> eventSeq <= keptSeq).toList()
                 .forEach(eventSeq -> onAnswerNotKept(accepted.remove(eventSeq)));
@@ -322,7 +326,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
     /** Sends what is due. An event waits until it is known whether it answers a request. */
     void report()
     {
-        if (hasBegun() && service.epochs().current() != sessionEpochs.current())
+        if (hasBegun() && subscriptions.epochs().current() != sessionEpochs.current())
         {
             // Answers that wait here may be of lost events. The next logon finds out.
             onFailure(new VenueRestoredException());
@@ -423,7 +427,7 @@ final class OrderFlow implements AccountListener, AutoCloseable
         }
         if (!order.isOpen())
         {
-            store.endOrder(execution.eventSeq(), order.orderId(), service.clock().millis());
+            store.endOrder(execution.eventSeq(), order.orderId(), clock.millis());
         }
         else if (order.terms().parentOrderId() != 0)
         {

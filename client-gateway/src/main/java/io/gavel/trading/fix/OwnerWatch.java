@@ -1,7 +1,8 @@
 package io.gavel.trading.fix;
 
 import io.gavel.client.QueryRejectedException;
-import io.gavel.trading.TradingService;
+import io.gavel.trading.service.Lookups;
+import io.gavel.trading.service.Subscriptions;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,15 +17,17 @@ final class OwnerWatch
 
     private static final long LOGON_PATIENCE_SECONDS = 2;
 
-    private final TradingService service;
+    private final Lookups lookups;
+    private final Subscriptions subscriptions;
     private final int participantId;
     private long askedAt = -1;
     // Null as its value where the venue gave no answer.
     private CompletableFuture<Boolean> isRefused = CompletableFuture.completedFuture(null);
 
-    OwnerWatch(final TradingService service, final int participantId)
+    OwnerWatch(final Lookups lookups, final Subscriptions subscriptions, final int participantId)
     {
-        this.service = service;
+        this.lookups = lookups;
+        this.subscriptions = subscriptions;
         this.participantId = participantId;
     }
 
@@ -47,11 +50,11 @@ final class OwnerWatch
         {
             return true;
         }
-        final long changes = service.accessChanges(participantId);
+        final long changes = subscriptions.accessChanges(participantId);
         if (answer == null || changes != askedAt)
         {
             askedAt = changes;
-            isRefused = CompletableFuture.completedFuture(participantId).thenCompose(service::identityNow)
+            isRefused = CompletableFuture.completedFuture(participantId).thenCompose(lookups::identityNow)
                 .handle((identity, failure) -> failure == null ? Boolean.FALSE :
                     failure.getCause() instanceof QueryRejectedException ? Boolean.TRUE : null);
         }

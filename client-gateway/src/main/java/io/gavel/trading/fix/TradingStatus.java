@@ -2,7 +2,7 @@ package io.gavel.trading.fix;
 
 import io.gavel.client.InstrumentGroup;
 import io.gavel.schema.TradingPhase;
-import io.gavel.trading.TradingService;
+import io.gavel.trading.service.Listings;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.BusinessRejectReason;
@@ -24,15 +24,15 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 final class TradingStatus
 {
     private final Link link;
-    private final TradingService service;
+    private final Listings listings;
     private CompletableFuture<Map<Integer, TradingPhase>> asked;
     private Map<Integer, TradingPhase> told = Map.of();
     private String subscriptionId;
 
-    TradingStatus(final Link link, final TradingService service)
+    TradingStatus(final Link link, final Listings listings)
     {
         this.link = link;
-        this.service = service;
+        this.listings = listings;
     }
 
     void onRequest(final Message request) throws FieldNotFound
@@ -57,7 +57,7 @@ final class TradingStatus
         }
         catch (final CompletionException e)
         {
-            link.send(new Reports(link.version(), service.marketClock()).businessReject(
+            link.send(new Reports(link.version(), listings.clock()).businessReject(
                 request, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, "the venue does not answer"));
         }
     }
@@ -77,7 +77,7 @@ final class TradingStatus
 
     private CompletableFuture<Map<Integer, TradingPhase>> ask()
     {
-        return service.groups().thenCombine(service.tradingStates(), (groups, market) -> groups.stream().collect(
+        return listings.groups().thenCombine(listings.tradingStates(), (groups, market) -> groups.stream().collect(
             Collectors.toMap(InstrumentGroup::groupId,
                 group -> market.isMarketHalted() || market.isMarketKilled() ? TradingPhase.HALTED : group.phase())));
     }

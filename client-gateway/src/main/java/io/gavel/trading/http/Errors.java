@@ -15,9 +15,10 @@ import io.gavel.client.VersionMismatchException;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.RejectReason;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.records.RecordsBehindException;
 import io.gavel.trading.records.VenueRestoredException;
+import io.gavel.trading.service.Lookups;
+import io.gavel.trading.service.Trading;
 import io.javalin.http.HttpResponseException;
 
 import java.io.UncheckedIOException;
@@ -68,8 +69,8 @@ public final class Errors
         if (failure instanceof CommandRejectedException e)
         {
             final ApiException usual = rejected(e.reason());
-            final boolean isNotKept = TradingService.FIRST_ANSWER_NOT_KEPT.equals(e.getMessage()) ||
-                String.valueOf(e.getMessage()).startsWith(TradingService.ORDER_NOT_KEPT);
+            final boolean isNotKept = Trading.FIRST_ANSWER_NOT_KEPT.equals(e.getMessage()) ||
+                String.valueOf(e.getMessage()).startsWith(Lookups.ORDER_NOT_KEPT);
             return isNotKept ? new ApiException(usual.httpStatus(), usual.code(), e.getMessage()) : usual;
         }
         if (failure instanceof QueryRejectedException e)

@@ -3,7 +3,6 @@ package io.gavel.trading.http;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;

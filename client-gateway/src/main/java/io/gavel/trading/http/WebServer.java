@@ -7,7 +7,6 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.monitoring.Meters;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Networks;
-import io.gavel.trading.market.MarketDataProxy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;

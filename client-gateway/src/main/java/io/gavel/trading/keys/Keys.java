@@ -5,7 +5,7 @@ import io.gavel.client.ApiKey;
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelClient;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.Coalesced;
+import io.gavel.trading.link.Coalesced;
 
 import java.time.Clock;
 import java.util.List;

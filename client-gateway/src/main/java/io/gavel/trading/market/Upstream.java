@@ -3,8 +3,8 @@ package io.gavel.trading.market;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.text.MessageParts;
-import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Errors;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 

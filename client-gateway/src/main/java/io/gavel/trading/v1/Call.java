@@ -1,9 +1,9 @@
 package io.gavel.trading.v1;
 
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.OrderId;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
+import io.gavel.trading.service.OrderId;
 import io.javalin.http.Context;
 
 import java.time.DateTimeException;

@@ -3,15 +3,16 @@ package io.gavel.trading.v1;
 import io.gavel.client.Account;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.AccountListener;
-import io.gavel.trading.TradingJson;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.Peer;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.Movement;
 import io.gavel.trading.records.Update;
+import io.gavel.trading.service.AccountListener;
+import io.gavel.trading.service.Subscriptions;
+import io.gavel.trading.service.Trading;
 import org.eclipse.jetty.websocket.api.StatusCode;
 
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,8 @@ final class PrivateStream implements Consumer<String>, AccountListener
     private static final long CANCEL_MS_MIN = 5_000;
     private static final long CANCEL_MS_MAX = 3_600_000;
 
-    private final TradingService service;
+    private final Trading trading;
+    private final Subscriptions subscriptions;
     private final SignedRequests signed;
     private final Peer peer;
     private Logon logon;
@@ -41,9 +43,11 @@ final class PrivateStream implements Consumer<String>, AccountListener
     {
     }
 
-    PrivateStream(final TradingService service, final SignedRequests signed, final Peer peer)
+    PrivateStream(
+        final Trading trading, final Subscriptions subscriptions, final SignedRequests signed, final Peer peer)
     {
-        this.service = service;
+        this.trading = trading;
+        this.subscriptions = subscriptions;
         this.signed = signed;
         this.peer = peer;
         peer.expectLogon();
@@ -68,8 +72,8 @@ final class PrivateStream implements Consumer<String>, AccountListener
             "GET\n" + PATH + "\n", new byte[0], peer.address(),
             asked.cancelOnDisconnectMs == null ? KeyRights.READ : KeyRights.TRADE);
         peer.bind(key);
-        return cancelOnDisconnect(key.participantId()).thenCompose(armed -> service.follow(key.participantId(),
-            asked.afterSeq == null ? TradingService.FROM_NOW : asked.afterSeq, this)).thenAccept(peer::onClose);
+        return cancelOnDisconnect(key.participantId()).thenCompose(armed -> subscriptions.follow(key.participantId(),
+            asked.afterSeq == null ? Subscriptions.FROM_NOW : asked.afterSeq, this)).thenAccept(peer::onClose);
     }
 
     // The timer is the venue's: it also runs out where this gateway dies.
@@ -85,8 +89,8 @@ final class PrivateStream implements Consumer<String>, AccountListener
                 "cancelOnDisconnectMs: expected " + CANCEL_MS_MIN + " to " + CANCEL_MS_MAX);
         }
         final Duration timeout = Duration.ofMillis(logon.cancelOnDisconnectMs);
-        peer.whileAlive(timeout.dividedBy(5), () -> orFail(service.deadMansTimer(participantId, timeout)));
-        return service.deadMansTimer(participantId, timeout);
+        peer.whileAlive(timeout.dividedBy(5), () -> orFail(trading.deadMansTimer(participantId, timeout)));
+        return trading.deadMansTimer(participantId, timeout);
     }
 
     private void orFail(final CompletableFuture<?> step)
@@ -102,7 +106,7 @@ final class PrivateStream implements Consumer<String>, AccountListener
     public void onBegin(final long afterSeq)
     {
         seq = afterSeq;
-        peer.send(Documents.of("type", "logon", "seq", afterSeq, "epoch", service.epochs().current()));
+        peer.send(Documents.of("type", "logon", "seq", afterSeq, "epoch", subscriptions.epochs().current()));
     }
 
     @Override
@@ -156,7 +160,8 @@ final class PrivateStream implements Consumer<String>, AccountListener
             return;
         }
         // The records may know of the restore before the gateway's session does.
-        orFail(service.eventSeq().thenRun(() -> end(error, service.epochs().id(service.epochs().seq(seq)))));
+        orFail(subscriptions.eventSeq()
+            .thenRun(() -> end(error, subscriptions.epochs().id(subscriptions.epochs().seq(seq)))));
     }
 
     /** Tells of an error, and after a restore of the last message that still holds. */

@@ -5,20 +5,20 @@ import io.gavel.gateway.republish.ApiException;
 import io.gavel.openapi.ApiPage;
 import io.gavel.openapi.ApiPageRoutes;
 import io.gavel.schema.KeyRights;
-import io.gavel.trading.OrderChange;
-import io.gavel.trading.OrderId;
-import io.gavel.trading.OrderRequest;
-import io.gavel.trading.TradingJson;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.http.Dialect;
 import io.gavel.trading.http.Download;
 import io.gavel.trading.http.Post;
 import io.gavel.trading.http.Requests;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.records.RecordsQuery;
 import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.service.OrderChange;
+import io.gavel.trading.service.OrderId;
+import io.gavel.trading.service.OrderRequest;
+import io.gavel.trading.service.TradingService;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -106,21 +106,21 @@ public final class TradingRoutes implements Dialect
         add(POST, "/v1/order", TRADE, "", call -> place(call.participantId(), call.body()));
         Map.of("/v1/order", "clOrdId", "/v1/order/{orderId}", "").forEach((path, id) ->
         {
-            add(GET, path, READ, id, call -> service.order(call.participantId(), call.orderId())
+            add(GET, path, READ, id, call -> service.lookups().order(call.participantId(), call.orderId())
                 .thenApply(Documents::order));
-            add(PATCH, path, TRADE, id, call -> service.change(call.participantId(), call.orderId(),
+            add(PATCH, path, TRADE, id, call -> service.trading().change(call.participantId(), call.orderId(),
                 call.body(OrderChange.class)).thenApply(changed -> Documents.order(changed.order())));
-            add(DELETE, path, TRADE, id, call -> service.cancel(call.participantId(), call.orderId())
+            add(DELETE, path, TRADE, id, call -> service.trading().cancel(call.participantId(), call.orderId())
                 .thenApply(cancelled -> Documents.order(cancelled.order())));
         });
         add(GET, "/v1/orders", READ, PAGED + " symbol status assetIds", this::orders);
         add(DELETE, "/v1/orders", TRADE, "accountId symbol", call -> list("orders", Documents::order,
-            service.cancelAll(call.participantId(), call.number("accountId", 0), call.text("symbol"))));
+            service.trading().cancelAll(call.participantId(), call.number("accountId", 0), call.text("symbol"))));
         add(GET, "/v1/executions", READ, PAGED + " symbol orderId assetIds",
             call -> page("executions", query(call), RecordsReader::trades,
             withAssetIds(call, Documents::execution, execution -> Documents.assetId(execution.report()))));
         add(GET, "/v1/accounts", READ, "",
-            call -> list("accounts", Documents::account, service.accounts(call.participantId())));
+            call -> list("accounts", Documents::account, service.lookups().accounts(call.participantId())));
         add(GET, "/v1/transfers", READ, PAGED + " assetIds",
             call -> page("transfers", query(call), RecordsReader::movements,
             withAssetIds(call, Documents::transfer, movement -> movement.asset().assetId())));
@@ -134,20 +134,19 @@ public final class TradingRoutes implements Dialect
         add(DELETE, "/v1/keys/{keyId}", TRADE, "", call -> service.keys()
             .revoke(call.participantId(), call.context().pathParam("keyId")).thenApply(revoked -> Map.of()));
         add(GET, "/v1/kill-switch", READ, "",
-            call -> service.identity(call.participantId()).thenApply(self -> Map.of("engaged", self.isKilled())));
+            call -> service.lookups().identity(call.participantId())
+                .thenApply(self -> Map.of("engaged", self.isKilled())));
         add(PUT, "/v1/kill-switch", TRADE, "", this::killSwitch);
-        add(PUT, "/v1/dead-mans-timer", TRADE, "", call -> service.deadMansTimer(call.participantId(),
+        add(PUT, "/v1/dead-mans-timer", TRADE, "", call -> service.trading().deadMansTimer(call.participantId(),
             Duration.ofMillis(required("timeoutMs", call.body(DeadMansTimer.class).timeoutMs)))
             .thenApply(untilNs -> Documents.of("untilNs", Documents.text(untilNs))));
 
         add(GET, "/v1/time", null, "",
             call -> completedFuture(
-                Map.of("timeUs", ChronoUnit.MICROS.between(Instant.EPOCH, service.clock().instant()))));
+                Map.of("timeUs", ChronoUnit.MICROS.between(Instant.EPOCH, requests.clock().instant()))));
         add(GET, "/v1/sealing-key", null, "",
             call -> completedFuture(Map.of("sealingKey", service.keys().sealingKey())));
-        add(GET, "/v1/health", null, "", call -> service.eventSeq().thenCompose(eventSeq -> service.read(
-            reader -> Documents.of("eventSeq", eventSeq, "recordsEventSeq", service.recordsEventSeq(),
-                "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened()))));
+        add(GET, "/v1/health", null, "", call -> service.subscriptions().eventSeq().thenCompose(this::health));
         final JsonNode openApi = openApi();
         add(GET, "/v1/trading-openapi.json", null, "", call -> completedFuture(openApi));
     }
@@ -206,7 +205,8 @@ public final class TradingRoutes implements Dialect
             }
         }));
         ApiPageRoutes.add(server, PAGE);
-        requests.webSocket(server, PrivateStream.PATH, peer -> new PrivateStream(service, signed, peer));
+        requests.webSocket(server, PrivateStream.PATH,
+            peer -> new PrivateStream(service.trading(), service.subscriptions(), signed, peer));
     }
 
     @Override
@@ -245,15 +245,22 @@ public final class TradingRoutes implements Dialect
             error.httpStatus() == 401 ? context.header("WWW-Authenticate", "Gavel-Signature") : context, error);
     }
 
+    private CompletableFuture<Object> health(final long eventSeq)
+    {
+        return service.lookups().read(reader -> Documents.of(
+            "eventSeq", eventSeq, "recordsEventSeq", service.lookups().recordsEventSeq(),
+            "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened()));
+    }
+
     private CompletableFuture<?> place(final int participantId, final byte[] body)
     {
         final OrderRequest request = TradingJson.read(body, OrderRequest.class);
-        return service.placed(participantId, request).thenCompose(placed ->
+        return service.trading().place(participantId, request).thenCompose(placed ->
         {
             final OrderRecord accepted = request.acceptedBy(placed.acceptance());
             // Who has cancelled it may mean a new order, and must not take this one for open.
             return !placed.isRepeat() ? CompletableFuture.completedFuture(accepted) :
-                service.order(participantId, OrderId.of(accepted.orderId()))
+                service.lookups().order(participantId, OrderId.of(accepted.orderId()))
                 .thenApply(now -> now.isWithdrawn() ? now : accepted);
         }).thenApply(Documents::order);
     }
@@ -275,7 +282,8 @@ public final class TradingRoutes implements Dialect
     {
         return new RecordsQuery(call.participantId(), call.number("accountId", 0))
             .instruments(
-                call.text("symbol") == null ? new int[0] : service.idsOf(service.instrument(call.text("symbol"))))
+                call.text("symbol") == null ? new int[0] :
+                service.listings().idsOf(service.listings().instrument(call.text("symbol"))))
             .order(call.number("orderId", 0))
             .between(call.timeNs("startTime", 0), call.timeNs("endTime", Long.MAX_VALUE))
             .limit((int)Math.min(call.number("limit", 100), Integer.MAX_VALUE))
@@ -302,7 +310,7 @@ public final class TradingRoutes implements Dialect
     private <T> CompletableFuture<?> page(final String name, final RecordsQuery query,
         final BiFunction<RecordsReader, RecordsQuery, RecordsReader.Page<T>> rows, final Function<T, ?> document)
     {
-        return service.read(query.participantId(), reader ->
+        return service.lookups().read(query.participantId(), reader ->
         {
             final RecordsReader.Page<T> page = rows.apply(reader, query);
             final Map<String, Object> answer = Documents.page(name, page, document);
@@ -333,7 +341,8 @@ public final class TradingRoutes implements Dialect
     {
         final Map<String, String> parameters = new HashMap<>();
         call.context().queryParamMap().forEach((name, values) -> parameters.put(name, String.join("", values)));
-        return reports().write(call.participantId(), service.epochs(), call.context().pathParam("kind"), parameters,
+        return reports().write(call.participantId(), service.subscriptions().epochs(),
+            call.context().pathParam("kind"), parameters,
             Download.takesGzip(call.context()));
     }
 
@@ -344,7 +353,7 @@ public final class TradingRoutes implements Dialect
         {
             throw ApiException.invalidParameter("requestKey: expected a number above 0, a new one for each transfer");
         }
-        return service.transfer(call.participantId(), required("fromAccountId", asked.fromAccountId),
+        return service.trading().transfer(call.participantId(), required("fromAccountId", asked.fromAccountId),
             required("toAccountId", asked.toAccountId), required("asset", asked.asset),
             required("amount", asked.amount), asked.requestKey).thenApply(balance -> Map.of("fromBalance", balance));
     }
@@ -360,15 +369,15 @@ public final class TradingRoutes implements Dialect
             .getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
         final NewKey made = asked.publicKey == null ?
             NewKey.hmac(keyId, service.keys().sealingKey(), call.participantId(), rights, expireTime, addresses,
-                service.clock()) :
-            NewKey.ed25519(asked.publicKey, call.participantId(), rights, expireTime, addresses, service.clock());
+                requests.clock()) :
+            NewKey.ed25519(asked.publicKey, call.participantId(), rights, expireTime, addresses, requests.clock());
         return service.keys().add(made.key(), call.key()).thenApply(key -> Documents.key(key, made.secret()));
     }
 
     private CompletableFuture<?> killSwitch(final Call call)
     {
         final KillSwitch asked = call.body(KillSwitch.class);
-        return service.killSwitch(call.participantId(), asked.accountId == null ? 0 : asked.accountId,
+        return service.trading().killSwitch(call.participantId(), asked.accountId == null ? 0 : asked.accountId,
             required("engaged", asked.engaged))
             .thenApply(done -> Documents.of("engaged", asked.engaged, "accountId", asked.accountId));
     }

@@ -2,7 +2,7 @@ package io.gavel.trading.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;

@@ -11,10 +11,10 @@ import io.gavel.schema.KeyRights;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
 import io.gavel.trading.ClientGateway;
-import io.gavel.trading.OrderId;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.service.OrderId;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -319,7 +319,7 @@ class BrokerSessionTest
         final OrderId id = OrderId.of(place("a").orderId());
         assertTrue(answer(connect(), key).contains("|35=A|"));
         await().atMost(Duration.ofSeconds(30)).until(() -> CancelReason.DEAD_MAN ==
-            venue.gateway().service().order(trader.participantId(), id).join().last().cancelReason());
+            venue.gateway().service().lookups().order(trader.participantId(), id).join().last().cancelReason());
     }
 
     @Test

@@ -6,13 +6,13 @@ import io.gavel.client.NewOrder;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.DialectClient;
-import io.gavel.trading.OrderId;
 import io.gavel.trading.SigningClient;
 import io.gavel.trading.TradedVenue;
 import io.gavel.trading.TradedVenue.Trader;
-import io.gavel.trading.TradingService;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.RecordsQuery;
+import io.gavel.trading.service.OrderId;
+import io.gavel.trading.service.Trading;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +93,7 @@ class SnapshotStartTest
         session.compId = "BROKER";
         session.participantId = trader.participantId();
         new SessionRegistry(directory).put(session);
-        final long eventSeq = venue.gateway().service().eventSeq().join();
+        final long eventSeq = venue.gateway().service().subscriptions().eventSeq().join();
         final String now = Broker.inSeconds(0);
         try (SessionStore store = new SessionStore(directory, session))
         {
@@ -163,7 +163,7 @@ class SnapshotStartTest
 
         final SigningClient.Answer closed =
             begun.v1("POST", "/v1/order", body("closed", "AAPL", "'ordType':'LIMIT','price':'101'"));
-        assertEquals("409 " + TradingService.FIRST_ANSWER_NOT_KEPT, closed.status() + " " + closed.text("detail"));
+        assertEquals("409 " + Trading.FIRST_ANSWER_NOT_KEPT, closed.status() + " " + closed.text("detail"));
     }
 
     @Test
@@ -194,14 +194,15 @@ class SnapshotStartTest
             }))
             {
                 final OrderId closed = OrderId.ofClient("closed");
-                assertFalse(replayed.service().order(trader.participantId(), closed).join().isOpen());
+                assertFalse(replayed.service().lookups().order(trader.participantId(), closed).join().isOpen());
             }
         }
     }
 
     private static Execution newestTrade(final ClientGateway of, final int participantId)
     {
-        return of.service().read(records -> records.trades(new RecordsQuery(participantId, 0))).join().rows().get(0);
+        return of.service().lookups().read(records -> records.trades(new RecordsQuery(participantId, 0)))
+            .join().rows().get(0);
     }
 
     private static List<JsonNode> openOrders(final DialectClient client)

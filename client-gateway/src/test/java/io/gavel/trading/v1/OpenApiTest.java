@@ -1,7 +1,7 @@
 package io.gavel.trading.v1;
 
-import io.gavel.trading.OrderChange;
-import io.gavel.trading.OrderRequest;
+import io.gavel.trading.service.OrderChange;
+import io.gavel.trading.service.OrderRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -235,7 +235,7 @@ class TradingViewsTest extends ConsoleFixture
 
     private static void awaitLedger()
     {
-        final long eventSeq = rig.venue.gateway().service().eventSeq().join();
+        final long eventSeq = rig.venue.gateway().service().subscriptions().eventSeq().join();
         until(true, () -> reporter.eventSeq() >= eventSeq);
     }
 

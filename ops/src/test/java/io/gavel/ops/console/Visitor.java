@@ -1,7 +1,7 @@
 package io.gavel.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 
 import java.net.URI;
 import java.net.http.HttpClient;

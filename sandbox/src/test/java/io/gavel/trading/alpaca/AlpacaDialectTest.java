@@ -7,13 +7,13 @@ import io.gavel.schema.KeyRights;
 import io.gavel.schema.Side;
 import io.gavel.trading.ClientGateway;
 import io.gavel.trading.NodeClients;
-import io.gavel.trading.OrderId;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
-import io.gavel.trading.TradingJson;
 import io.gavel.trading.http.Requests;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.Networks;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.trading.service.OrderId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,7 +90,8 @@ class AlpacaDialectTest
         final Frames stream = client.stream(client.auth(), LISTEN);
         stream.expect("listening");
         client.send(200, "POST", "orders", order());
-        final long matchId = venue.gateway().service().order(trader.participantId(), OrderId.ofClient("mine")).join()
+        final long matchId = venue.gateway().service().lookups()
+            .order(trader.participantId(), OrderId.ofClient("mine")).join()
             .last().matchId();
 
         TradedVenue.done(venue.operator().ledger().bustTrade(matchId));

@@ -7,7 +7,7 @@ import io.gavel.trading.ClientGateway;
 import io.gavel.trading.NodeClients;
 import io.gavel.trading.SandboxCore;
 import io.gavel.trading.TradedVenue;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.trading.keys.NewKey;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
@@ -81,7 +81,7 @@ class BinanceClientsTest
     @AfterEach
     void emptyTheBook()
     {
-        venue.gateway().service().cancelAll(other.participantId(), 0, null).join();
+        venue.gateway().service().trading().cancelAll(other.participantId(), 0, null).join();
     }
 
     @Test

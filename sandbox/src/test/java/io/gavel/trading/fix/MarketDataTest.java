@@ -77,7 +77,8 @@ class MarketDataTest
     @AfterEach
     void emptyTheBook()
     {
-        List.of(buyer, seller).forEach(trader -> gateway.service().cancelAll(trader.participantId(), 0, null).join());
+        List.of(buyer, seller)
+            .forEach(trader -> gateway.service().trading().cancelAll(trader.participantId(), 0, null).join());
     }
 
     @ParameterizedTest

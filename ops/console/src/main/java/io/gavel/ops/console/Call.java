@@ -8,7 +8,7 @@ import io.gavel.ops.action.Change;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Rejections;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -5,7 +5,7 @@ import io.gavel.format.VersionFile;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.schema.Role;
-import io.gavel.trading.TradingJson;
+import io.gavel.trading.http.TradingJson;
 import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.service;
 
 /** A rule of other venues that their clients rely on. An order that names it gets it, from behaviour 3 on. */
 public enum Convention

@@ -1,9 +1,10 @@
-package io.gavel.trading;
+package io.gavel.trading.service;
 
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.NewOrder;
 import io.gavel.schema.RejectReason;
+import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.OrderRecord;
 
@@ -11,13 +12,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import static io.gavel.trading.TradingService.accepted;
-import static io.gavel.trading.TradingService.rejected;
+import static io.gavel.trading.link.VenueLink.accepted;
+import static io.gavel.trading.link.VenueLink.rejected;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /** One order on its way to the venue. Where its id is taken, the records say whether by the same order. */
-record Placing(TradingService service, int participantId, long accountId, OrderRequest request, NewOrder order,
-    Instant deadline)
+record Placing(VenueLink link, Lookups lookups, int participantId, long accountId, OrderRequest request,
+    NewOrder order, Instant deadline)
 {
     /** The newest order that had the client's id: as it was accepted, and as it stands. */
     private record Holder(OrderRecord first, OrderRecord now)
@@ -26,7 +27,7 @@ record Placing(TradingService service, int participantId, long accountId, OrderR
 
     CompletableFuture<ExecutionReport> send()
     {
-        return service.command(participantId, deadline, trader -> trader.placeOrder(order.account(accountId)));
+        return link.send(participantId, deadline, trader -> trader.placeOrder(order.account(accountId)));
     }
 
     CompletableFuture<Placed> onAnswer(final ExecutionReport answer)
@@ -65,22 +66,22 @@ record Placing(TradingService service, int participantId, long accountId, OrderR
 
     private static CommandRejectedException notKept()
     {
-        return new CommandRejectedException(TradingService.FIRST_ANSWER_NOT_KEPT, RejectReason.DUPLICATE_CL_ORD_ID);
+        return new CommandRejectedException(Trading.FIRST_ANSWER_NOT_KEPT, RejectReason.DUPLICATE_CL_ORD_ID);
     }
 
     private CompletableFuture<Placed> reuseIdOf(final OrderRecord closed)
     {
-        if (!service.knowsConditions())
+        if (!link.knowsConditions())
         {
             throw rejected(RejectReason.DUPLICATE_CL_ORD_ID);
         }
         order.reuseClOrdIdOf(closed.orderId());
-        return send().thenCompose(service::delivered).thenCompose(answer -> onAnswer(answer, false));
+        return send().thenCompose(link::delivered).thenCompose(answer -> onAnswer(answer, false));
     }
 
     private CompletableFuture<Optional<Holder>> holder()
     {
-        return service.read(reader -> reader.order(participantId, request.clOrdId)
+        return lookups.read(reader -> reader.order(participantId, request.clOrdId)
             .flatMap(now -> reader.executions(participantId, now.orderId(), 0, 1).stream().findFirst()
                 .map(Execution::order).map(first -> new Holder(first, now))));
     }

@@ -1,11 +1,14 @@
-package io.gavel.trading;
+package io.gavel.trading.link;
 
+import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Identity;
 import io.gavel.client.Report;
+import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.SchemaVersion;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -16,26 +19,67 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
-final class VenueLink
+public final class VenueLink
 {
     private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
     private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
     private final VenueClock clock;
+    private final Clock timeOfDay;
+    private final Delivery embedded;
     private final GavelClient client;
     private final Duration patience;
     private final IntConsumer onEpoch;
     private volatile Epochs epochs = Epochs.NONE;
 
-    /** The consumer gets each new epoch before anybody gets an answer that depends on it. */
-    VenueLink(final GavelClient client, final Duration patience, final VenueClock clock, final IntConsumer onEpoch)
+    /** Stands between a client and an embedded venue's answer, which it may delay or lose. */
+    public interface Delivery
     {
-        this.clock = clock;
+        <T extends Report> CompletableFuture<T> onAnswer(T answer);
+    }
+
+    /**
+     * @param embedded null where the venue is a cluster.
+     * @param onEpoch  gets each new epoch before anybody gets an answer that depends on it.
+     */
+    public VenueLink(final GavelClient client, final Duration patience, final Clock timeOfDay, final Delivery embedded,
+        final IntConsumer onEpoch)
+    {
+        clock = new VenueClock(timeOfDay, embedded == null);
+        this.timeOfDay = timeOfDay;
+        this.embedded = embedded;
         this.onEpoch = onEpoch;
         this.client = client;
         this.patience = patience;
     }
 
-    boolean knowsConditions()
+    public boolean isEmbedded()
+    {
+        return embedded != null;
+    }
+
+    public Clock clock()
+    {
+        return timeOfDay;
+    }
+
+    public Duration patience()
+    {
+        return patience;
+    }
+
+    /** For what need not wait for the commands that are under way, and holds up no question. */
+    public GavelClient onBehalfOf(final int participantId)
+    {
+        return client.onBehalfOf(participantId);
+    }
+
+    /** The answer to every new order passes here, whatever its protocol, so that an embedded venue can step in. */
+    public <T extends Report> CompletableFuture<T> delivered(final T answer)
+    {
+        return embedded == null ? CompletableFuture.completedFuture(answer) : embedded.onAnswer(answer);
+    }
+
+    public boolean knowsConditions()
     {
         return SchemaVersion.numberOf(client.behaviourVersion()) >= SchemaVersion.CONDITIONS;
     }
@@ -45,7 +89,7 @@ final class VenueLink
      *
      * @param deadline by this machine's clock; null for none.
      */
-    <T> CompletableFuture<T> send(
+    public <T> CompletableFuture<T> send(
         final int participantId, final Instant deadline, final Function<GavelClient, CompletableFuture<T>> command)
     {
         final GavelClient trader = client.onBehalfOf(participantId);
@@ -63,26 +107,27 @@ final class VenueLink
     }
 
     /** Lets questions wait for a command, or for what leads to one: the client library's queries would overtake it. */
-    <T> CompletableFuture<T> underWay(final CompletableFuture<T> answer)
+    public <T> CompletableFuture<T> underWay(final CompletableFuture<T> answer)
     {
         unanswered.add(answer);
         return answer.whenComplete((value, failure) -> unanswered.remove(answer));
     }
 
-    int unansweredCount()
+    public int unansweredCount()
     {
         return unanswered.size();
     }
 
     /** Asks for a participant, once the commands that are under way are answered. */
-    <T> CompletableFuture<T> ask(final int participantId, final Function<GavelClient, CompletableFuture<T>> question)
+    public <T> CompletableFuture<T> ask(
+        final int participantId, final Function<GavelClient, CompletableFuture<T>> question)
     {
         final GavelClient trader = client.onBehalfOf(participantId);
         return unanswered.isEmpty() ? question.apply(trader) : newestSeq().thenCompose(seq -> question.apply(trader));
     }
 
     /** The venue's newest event, once it has answered the commands that are under way. */
-    CompletableFuture<Long> newestSeq()
+    public CompletableFuture<Long> newestSeq()
     {
         return newestSeq.ask();
     }
@@ -96,7 +141,7 @@ final class VenueLink
     }
 
     /** Who the gateway is. The answer also sets the clock and the epochs. */
-    CompletableFuture<Identity> self()
+    public CompletableFuture<Identity> self()
     {
         final long askedNs = System.nanoTime();
         return client.self().thenCompose(self ->
@@ -114,8 +159,22 @@ final class VenueLink
     }
 
     /** As of the last {@link #newestSeq()} at least. */
-    Epochs epochs()
+    public Epochs epochs()
     {
         return epochs;
+    }
+
+    public static <T extends Report> T accepted(final T answer)
+    {
+        if (answer.isRejected())
+        {
+            throw rejected(answer.rejectReason());
+        }
+        return answer;
+    }
+
+    public static CommandRejectedException rejected(final RejectReason reason)
+    {
+        return new CommandRejectedException("the venue refuses it: " + reason, reason);
     }
 }

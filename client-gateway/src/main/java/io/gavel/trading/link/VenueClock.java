@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.link;
 
 import java.time.Clock;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.service;
 
 import java.time.Duration;
 import java.util.Map;
@@ -17,12 +17,6 @@ public final class Turns
     private final Map<Integer, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
     // Null for as long as it takes.
     private final Duration turnMax;
-
-    /** A read waits for as long as the commands take. */
-    public Turns()
-    {
-        this(null);
-    }
 
     /** A command holds reads up for this long at most. */
     Turns(final Duration turnMax)

@@ -1,10 +1,6 @@
-package io.gavel.trading.market;
+package io.gavel.trading.http;
 
 import io.gavel.gateway.republish.ApiException;
-import java.io.IOException;
-import java.net.URI;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -15,6 +11,11 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Gives clients one address: forwards what the client gateway does not serve itself to a market data gateway. Only the

@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.service;
 
 import io.gavel.client.DayRoll;
 import io.gavel.client.GavelClient;
@@ -6,24 +6,30 @@ import io.gavel.client.InstrumentGroup;
 import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
+import io.gavel.client.UnknownSymbolException;
 import io.gavel.gateway.history.DayEnd;
+import io.gavel.schema.TradingPhase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import io.gavel.venue.SchemaVersion;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 /** What the venue lists, and when it trades. However many ask, the venue is asked about once a second. */
-final class Listings
+public final class Listings
 {
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int ID_MAX = 65_536;
@@ -31,6 +37,7 @@ final class Listings
     private final GavelClient client;
     private final Duration patience;
     private final boolean keepsAnswers;
+    private final Clock clock;
     private final Map<Integer, Recent<Optional<TradingHours>>> hours = new ConcurrentHashMap<>();
     private final Recent<TradingStates> states = new Recent<>(this::askStates);
     private final Recent<List<InstrumentGroup>> groups;
@@ -81,8 +88,9 @@ final class Listings
     }
 
     /** Waits for the first list. It must keep no answers of a venue whose clock may jump. */
-    Listings(final GavelClient client, final Duration patience, final boolean keepsAnswers)
+    public Listings(final GavelClient client, final Duration patience, final boolean keepsAnswers, final Clock clock)
     {
+        this.clock = clock;
         this.keepsAnswers = keepsAnswers;
         this.client = client;
         this.patience = patience;
@@ -91,7 +99,7 @@ final class Listings
     }
 
     /** A restore may have lost some, and their ids may be given out again. */
-    void forget()
+    public void forget()
     {
         instruments = null;
         assets = List.of();
@@ -112,7 +120,8 @@ final class Listings
         });
     }
 
-    CompletableFuture<TradingStates> tradingStates()
+    /** Up to a second old. */
+    public CompletableFuture<TradingStates> tradingStates()
     {
         final List<Listing> now = client.knownInstruments();
         if (now != known)
@@ -124,17 +133,20 @@ final class Listings
         return states.get();
     }
 
-    CompletableFuture<List<InstrumentGroup>> groups()
+    /** Up to a second old. */
+    public CompletableFuture<List<InstrumentGroup>> groups()
     {
         return groups.get();
     }
 
-    CompletableFuture<Optional<TradingHours>> tradingHours(final int groupId)
+    /** Up to a second old; empty for a group without a calendar. */
+    public CompletableFuture<Optional<TradingHours>> tradingHours(final int groupId)
     {
         return hours.computeIfAbsent(groupId, id -> new Recent<>(() -> client.tradingHours(id))).get();
     }
 
-    CompletableFuture<DayEnd> dayEnd(final int groupId)
+    /** When a group's dates change: at its calendar's midnight, else at the venue's roll, else at midnight UTC. */
+    public CompletableFuture<DayEnd> dayEnd(final int groupId)
     {
         return tradingHours(groupId).thenCombine(roll.get(), (calendar, rolling) -> calendar
             .map(each -> new DayEnd(each.zone(), LocalTime.MIDNIGHT))
@@ -148,14 +160,60 @@ final class Listings
     }
 
     /** Those that are known and not delisted. One that is new is among them a moment after somebody has looked. */
-    List<Listing> instruments()
+    public List<Listing> instruments()
     {
         tradingStates();
         return Objects.requireNonNullElse(instruments, List.of());
     }
 
+    /** Every instrument that is known here, by ascending id: delisted ones too, and a symbol may have several. */
+    public List<Listing> everListed()
+    {
+        return client.knownInstruments();
+    }
+
+    /** The ids of all instruments that have had a symbol. */
+    public int[] idsOf(final Listing instrument)
+    {
+        return everListed().stream().filter(each -> each.symbol().equals(instrument.symbol()))
+            .mapToInt(Listing::instrumentId).toArray();
+    }
+
+    /** The newest instrument of each symbol that is missing in an answer, as closed. */
+    public List<TradingState> delisted(final TradingStates listed)
+    {
+        final Map<String, Listing> gone = new TreeMap<>();
+        everListed().forEach(each -> gone.put(each.symbol(), each));
+        listed.instruments().forEach(each -> gone.remove(each.instrument().symbol()));
+        return gone.values().stream()
+            .map(each -> new TradingState(each, 0, 0, TradingPhase.CLOSED, 0, false, 0, 0, 0, 0, 0)).toList();
+    }
+
+    /**
+     * The newest of {@link #everListed} that has a symbol.
+     *
+     * @throws UnknownSymbolException where it is not among them.
+     */
+    public Listing instrument(final String symbol)
+    {
+        final Listing instrument = client.knownInstrument(symbol);
+        if (instrument == null)
+        {
+            tradingStates();
+            throw new UnknownSymbolException(symbol);
+        }
+        return instrument;
+    }
+
+    /** The same, after a question to the venue where the symbol is new. */
+    CompletableFuture<Listing> find(final String symbol)
+    {
+        return (client.knownInstrument(symbol) != null ? completedFuture(null) : tradingStates())
+            .thenApply(listed -> instrument(symbol));
+    }
+
     /** One that an event names; null where there is none. It waits for the venue where the id is new. */
-    Listing instrument(final int id)
+    public Listing instrument(final int id)
     {
         if (id > 0 && id <= ID_MAX && (instruments == null || client.knownInstrument(id) == null))
         {
@@ -165,8 +223,13 @@ final class Listings
         return client.knownInstrument(id);
     }
 
+    public CompletableFuture<List<Asset>> assets()
+    {
+        return client.assets();
+    }
+
     /** As {@link #instrument(int)}. */
-    Asset asset(final int id)
+    public Asset asset(final int id)
     {
         if (id > assets.size())
         {
@@ -175,6 +238,12 @@ final class Listings
         final List<Asset> all = assets;
         // The client hears of changes of symbol.
         return id < 1 || id > all.size() ? null : Objects.requireNonNullElse(client.knownAsset(id), all.get(id - 1));
+    }
+
+    /** The time of calendars, candles and reports. It is the gateway's, unless the venue is embedded. */
+    public Clock clock()
+    {
+        return clock;
     }
 
     private <T> CompletableFuture<T> patiently(final CompletableFuture<T> answer)

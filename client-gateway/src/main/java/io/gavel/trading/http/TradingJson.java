@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.http;
 
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;

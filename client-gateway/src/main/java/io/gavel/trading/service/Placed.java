@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.service;
 
 import io.gavel.client.ExecutionReport;
 

@@ -1,6 +1,10 @@
-package io.gavel.trading;
+package io.gavel.trading.service;
 
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
 import io.gavel.client.ReplaceOrder;
+
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Names an order by one of its two ids.
@@ -32,5 +36,10 @@ public record OrderId(long orderId, String clOrdId)
     public String toString()
     {
         return clOrdId == null ? "orderId " + orderId : "clOrdId " + clOrdId;
+    }
+
+    CompletableFuture<ExecutionReport> cancelBy(final GavelClient trader)
+    {
+        return clOrdId == null ? trader.cancelOrder(orderId) : trader.cancelOrderByClOrdId(clOrdId);
     }
 }

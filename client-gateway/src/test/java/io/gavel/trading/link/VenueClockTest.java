@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.link;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

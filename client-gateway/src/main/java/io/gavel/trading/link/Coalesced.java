@@ -1,4 +1,4 @@
-package io.gavel.trading;
+package io.gavel.trading.link;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,0 +1,157 @@
+package io.gavel.trading.service;
+
+import io.gavel.client.Account;
+import io.gavel.client.AccountSummary;
+import io.gavel.client.CommandRejectedException;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.FeeRates;
+import io.gavel.client.GavelClient;
+import io.gavel.client.Identity;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.link.VenueLink;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.Records;
+import io.gavel.trading.records.RecordsReader;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import static io.gavel.trading.link.VenueLink.rejected;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Answers what traders ask about their own accounts and orders. No call blocks. A read first asks the venue for its
+ * newest event, and waits until the records have it: so it knows all that any gateway has answered before.
+ */
+public final class Lookups
+{
+    /** Begins the message of an {@code UNKNOWN_ORDER} where the records have lost old orders. A time follows. */
+    public static final String ORDER_NOT_KEPT = "you have no such order, or it is not kept here as it ended before ";
+
+    private final Map<Integer, Long> mainAccountIds = new ConcurrentHashMap<>();
+    private final VenueLink link;
+    private final Records records;
+    private final long patienceNs;
+
+    public Lookups(final VenueLink link, final Records records)
+    {
+        this.link = link;
+        this.records = records;
+        patienceNs = link.patience().toNanos();
+    }
+
+    /** A restore may have lost accounts, and their ids may be given out again. */
+    public void forget()
+    {
+        mainAccountIds.clear();
+    }
+
+    /** Whether the venue has deadlines, fee queries and conventions. An upgraded one has them once it is activated. */
+    public boolean knowsConditions()
+    {
+        return link.knowsConditions();
+    }
+
+    /** The participant's oldest account: the one that is meant where none is named. */
+    public CompletableFuture<Long> mainAccountId(final int participantId)
+    {
+        final Long known = mainAccountIds.get(participantId);
+        return known != null ? completedFuture(known) : link.onBehalfOf(participantId).accounts().thenApply(all ->
+        {
+            if (all.isEmpty())
+            {
+                throw rejected(RejectReason.UNKNOWN_ACCOUNT);
+            }
+            mainAccountIds.put(participantId, all.get(0).accountId());
+            return all.get(0).accountId();
+        });
+    }
+
+    CompletableFuture<Long> accountId(final int participantId, final long accountId)
+    {
+        return accountId == 0 ? mainAccountId(participantId) : completedFuture(accountId);
+    }
+
+    /** An account with its balances; 0 for the main one. */
+    public CompletableFuture<Account> account(final int participantId, final long accountId)
+    {
+        return link.ask(participantId, trader -> accountId(participantId, accountId).thenCompose(trader::account));
+    }
+
+    /** The accounts with their balances, by ascending id. */
+    public CompletableFuture<List<Account>> accounts(final int participantId)
+    {
+        final GavelClient trader = link.onBehalfOf(participantId);
+        return link.ask(participantId, GavelClient::accounts).thenCompose(summaries ->
+        {
+            // One after the other, so that a trader with many leaves room for the questions of others.
+            final List<Account> accounts = new ArrayList<>();
+            CompletableFuture<?> last = completedFuture(null);
+            for (final AccountSummary summary : summaries)
+            {
+                last = last.thenCompose(before -> trader.account(summary.accountId())).thenAccept(accounts::add);
+            }
+            return last.thenApply(all -> accounts);
+        });
+    }
+
+    /** What the participant pays, by fee class. */
+    public CompletableFuture<List<FeeRates>> fees(final int participantId)
+    {
+        return link.onBehalfOf(participantId).fees();
+    }
+
+    /** Who the participant is, and whether a kill switch stops him. */
+    public CompletableFuture<Identity> identity(final int participantId)
+    {
+        return link.ask(participantId, GavelClient::self);
+    }
+
+    /** The same without waiting for commands that are under way. */
+    public CompletableFuture<Identity> identityNow(final int participantId)
+    {
+        return link.onBehalfOf(participantId).self();
+    }
+
+    /** How an order stands, open or closed. It fails with {@code UNKNOWN_ORDER} where the participant has none such. */
+    public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
+    {
+        return read(participantId, reader -> (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
+            reader.order(participantId, id.clOrdId())).orElseThrow(() -> reader.completeFrom()
+            .map(time -> new CommandRejectedException(ORDER_NOT_KEPT + time, RejectReason.UNKNOWN_ORDER))
+            .orElseGet(() -> rejected(RejectReason.UNKNOWN_ORDER))));
+    }
+
+    CompletableFuture<Execution> execution(final int participantId, final ExecutionReport report)
+    {
+        return records.askBehind(report.eventSeq(), patienceNs,
+            reader -> reader.executions(participantId, report.orderId(), report.eventSeq() - 1, 1).get(0));
+    }
+
+    /**
+     * Asks the records, once they have all that the venue has done or this gateway has taken before the call. A
+     * participant's questions are answered in turn, so that long lists of his hold up nobody else.
+     */
+    public <T> CompletableFuture<T> read(final int participantId, final Function<RecordsReader, T> question)
+    {
+        return link.newestSeq()
+            .thenCompose(eventSeq -> records.askBehind(participantId, eventSeq, patienceNs, question));
+    }
+
+    /** The same out of turn: for the answer to a command, and for what takes no time. */
+    public <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
+    {
+        return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));
+    }
+
+    /** The newest event that the records have. */
+    public long recordsEventSeq()
+    {
+        return records.eventSeq();
+    }
+}

@@ -1,0 +1,117 @@
+package io.gavel.trading.service;
+
+import io.gavel.client.AccountSummary;
+import io.gavel.client.GavelClient;
+import io.gavel.trading.keys.Keys;
+import io.gavel.trading.link.VenueLink;
+import io.gavel.trading.records.Records;
+import io.gavel.trading.records.RecordsReader;
+import io.gavel.trading.records.Update;
+import io.gavel.trading.records.Updates;
+import io.gavel.trading.records.VenueRestoredException;
+import io.gavel.venue.Epochs;
+import org.agrona.CloseHelper;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** Tells traders what happens to their orders and accounts, in one numbered sequence. No call blocks. */
+public final class Subscriptions implements AutoCloseable
+{
+    /** To follow nothing from before the call. */
+    public static final long FROM_NOW = -1;
+
+    final Updates updates;
+
+    private final Map<Integer, Long> accessChanges = new ConcurrentHashMap<>();
+    private final VenueLink link;
+    private final Records records;
+    private final long patienceNs;
+
+    /** Begins to follow the records. It has a participant's keys read anew whenever his access changes. */
+    public Subscriptions(final VenueLink link, final Records records, final Keys keys)
+    {
+        this.link = link;
+        this.records = records;
+        patienceNs = link.patience().toNanos();
+        updates = new Updates(records, participantId ->
+        {
+            accessChanges.merge(participantId, 1L, Long::sum);
+            keys.refresh(participantId);
+        });
+    }
+
+    /**
+     * Tells a listener of the participant's executions and transfers: each once, and in order.
+     *
+     * @param afterSeq the {@link Update#eventId()} of the last event that it knows, or {@link #FROM_NOW}. It fails
+     *                 with a {@link VenueRestoredException} where a restore has lost that event.
+     */
+    public CompletableFuture<Updates.Subscription> follow(
+        final int participantId, final long afterSeq, final AccountListener listener)
+    {
+        final GavelClient trader = link.onBehalfOf(participantId);
+        final CompletableFuture<List<AccountSummary>> watched =
+            listener.wantsBalances() ? trader.accounts() : completedFuture(List.of());
+        final CompletableFuture<Long> newest = link.newestSeq().thenCompose(eventSeq ->
+            records.epoch() == epochs().current() ? completedFuture(eventSeq) :
+            records.askBehind(0, patienceNs, reader -> eventSeq));
+        return newest.thenCombine(watched, (eventSeq, accounts) ->
+        {
+            final Epochs epochs = epochs();
+            if (afterSeq > epochs.id(eventSeq) || afterSeq < FROM_NOW)
+            {
+                throw new IllegalArgumentException("afterSeq " + afterSeq + ": expected 0 to " + epochs.id(eventSeq));
+            }
+            if (epochs.isLost(afterSeq))
+            {
+                throw new VenueRestoredException();
+            }
+            final long beginSeq = afterSeq == FROM_NOW ? eventSeq : epochs.seq(afterSeq);
+            listener.onBegin(epochs.id(beginSeq));
+            if (!listener.wantsBalances())
+            {
+                return updates.subscribe(participantId, epochs.current(), beginSeq, listener);
+            }
+            final BalanceWatch watch = new BalanceWatch(trader, listener);
+            final Updates.Subscription subscription =
+                updates.subscribe(participantId, epochs.current(), beginSeq, watch);
+            accounts.forEach(account -> watch.onChange(account.accountId()));
+            return () -> CloseHelper.closeAll(subscription, watch::close);
+        });
+    }
+
+    /** As {@link RecordsReader#keptAfter}, without waiting for records that are behind in this epoch. */
+    public CompletableFuture<Long> keptAfter(final int participantId, final long afterSeq)
+    {
+        return records.askBehind(0, patienceNs, reader -> reader.keptAfter(participantId, afterSeq));
+    }
+
+    /** The venue's newest event, once it has answered the commands that are under way here. */
+    public CompletableFuture<Long> eventSeq()
+    {
+        return link.newestSeq();
+    }
+
+    /** The venue's id and its restores, as of the last {@link #eventSeq()} at least. */
+    public Epochs epochs()
+    {
+        return link.epochs();
+    }
+
+    /** Grows whenever the participant may have lost the right to be served. {@link Lookups#identity} tells. */
+    public long accessChanges(final int participantId)
+    {
+        return accessChanges.getOrDefault(participantId, 0L);
+    }
+
+    @Override
+    public void close()
+    {
+        updates.close();
+    }
+}

@@ -1,0 +1,296 @@
+package io.gavel.trading.service;
+
+import io.gavel.client.CancelOrder;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.MassCancel;
+import io.gavel.client.NewOrder;
+import io.gavel.client.ReplaceOrder;
+import io.gavel.client.Report;
+import io.gavel.schema.Liquidity;
+import io.gavel.schema.RejectReason;
+import io.gavel.trading.link.VenueLink;
+import io.gavel.trading.records.Execution;
+import io.gavel.trading.records.OrderRecord;
+import io.gavel.trading.records.RecordsQuery;
+import io.gavel.trading.records.Updates;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Listing;
+
+import java.math.BigDecimal;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static io.gavel.trading.link.VenueLink.accepted;
+import static io.gavel.trading.link.VenueLink.rejected;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Sends traders' commands. No call blocks. The venue accepts a client's order id once per participant and day, and the
+ * records have the first answer for whoever sends it again.
+ */
+public final class Trading
+{
+    /** The message of a {@code DUPLICATE_CL_ORD_ID} where the records can't tell whether it is the same order. */
+    public static final String FIRST_ANSWER_NOT_KEPT = "an order with this id was placed, and its first answer is " +
+        "not kept here: it may be this order, so look at your orders and balances before you send it with a new id";
+
+    // An embedded venue has executed a command by then, also where it holds the answer back.
+    private static final Duration EMBEDDED_TURN_MAX = Duration.ofMillis(250);
+    // Every earlier deadline means the same.
+    private static final Instant LONG_AGO = Instant.parse("2000-01-01T00:00:00Z");
+
+    private final VenueLink link;
+    private final Listings listings;
+    private final Lookups lookups;
+    private final Updates updates;
+    private final Turns turns;
+
+    public Trading(
+        final VenueLink link, final Listings listings, final Lookups lookups, final Subscriptions subscriptions)
+    {
+        this.link = link;
+        this.listings = listings;
+        this.lookups = lookups;
+        updates = subscriptions.updates;
+        turns = new Turns(link.isEmbedded() ? EMBEDDED_TURN_MAX : null);
+    }
+
+    /** The gateway's time of day. Events have the log's. */
+    public Clock clock()
+    {
+        return link.clock();
+    }
+
+    /** How long a client waits for the venue. */
+    public Duration patience()
+    {
+        return link.patience();
+    }
+
+    /** The deadline of a request that comes now: the time at which its sender is told that there is no answer. */
+    public Instant deadline()
+    {
+        return clock().instant().plus(patience());
+    }
+
+    /** The earlier of that and a client's own deadline, which may be null. */
+    public Instant deadline(final Instant own)
+    {
+        final Instant latest = deadline();
+        return own == null || own.isAfter(latest) ? latest : own.isBefore(LONG_AGO) ? LONG_AGO : own;
+    }
+
+    public Turns turns()
+    {
+        return turns;
+    }
+
+    /**
+     * Checks what can be told of an order without the venue.
+     *
+     * @throws IllegalArgumentException where it can't be right.
+     */
+    public void check(final OrderRequest request)
+    {
+        final Listing instrument = listings.instrument(request.symbol);
+        request.toNewOrder(instrument, link.knowsConditions()).account(1).check(instrument);
+    }
+
+    /**
+     * Places an order, unless it was placed before. A rejected order uses up no id: sent again, it is looked at again.
+     *
+     * @return the report by which the venue accepted it, now or the first time. It fails with
+     *     {@code DUPLICATE_CL_ORD_ID} where the client's id is that of another order.
+     */
+    public CompletableFuture<Placed> place(final int participantId, final OrderRequest request)
+    {
+        // It names what is missing before anything is looked up.
+        request.toNewOrder();
+        final Instant deadline = deadline(request.deadline);
+        final CompletableFuture<Placing> placing = listings.find(request.symbol).thenCompose(instrument ->
+            lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups,
+                participantId, id, request, request.toNewOrder(instrument, link.knowsConditions()), deadline)));
+        final CompletableFuture<ExecutionReport> sent = placing.thenCompose(Placing::send);
+        return (placing.isDone() ? sent : link.underWay(sent)).thenCompose(link::delivered)
+            .thenCompose(answer -> placing.join().onAnswer(answer))
+            .thenCompose(placed -> updates.near(placed.acceptance().eventSeq()).thenApply(near -> placed));
+    }
+
+    /**
+     * Places an order as {@link #place} does, and tells what is true of it.
+     *
+     * @return its acceptance, and what the command did to it at once. Of an order that was placed before: all reports.
+     */
+    public CompletableFuture<List<Execution>> placeAndFollow(final int participantId, final OrderRequest request)
+    {
+        return place(participantId, request)
+            .thenCompose(placed -> reports(participantId, placed.acceptance(), placed.isRepeat()));
+    }
+
+    /** An answer, and what its command did to the order at once: fills, and a rest that was cancelled. */
+    public CompletableFuture<List<Execution>> outcome(final int participantId, final ExecutionReport answer)
+    {
+        return reports(participantId, answer, false);
+    }
+
+    private CompletableFuture<List<Execution>> reports(
+        final int participantId, final ExecutionReport first, final boolean wantsLaterOnes)
+    {
+        return lookups.read(reader -> reader.allExecutions(participantId, first.orderId(), first.eventSeq() - 1)
+            .takeWhile(each -> wantsLaterOnes || isOfSameCommand(first, each.report())).toList());
+    }
+
+    // The commands of a batch have one time. A later one answers for itself, or finds the order in the book.
+    private static boolean isOfSameCommand(final ExecutionReport first, final ExecutionReport report)
+    {
+        return report.eventSeq() == first.eventSeq() ||
+            report.timeNs() == first.timeNs() && 0 == report.clientSeq() && Liquidity.MAKER != report.liquidity();
+    }
+
+    /**
+     * Cancels an open order, however late the venue gets the command: that is safer than to leave the order open. It
+     * fails with {@code UNKNOWN_ORDER} where there is none.
+     */
+    public CompletableFuture<Execution> cancel(final int participantId, final OrderId id)
+    {
+        return cancel(participantId, id, null);
+    }
+
+    /** The same with a deadline that the client has asked for. */
+    public CompletableFuture<Execution> cancel(final int participantId, final OrderId id, final Instant deadline)
+    {
+        return link.send(participantId, deadline, id::cancelBy)
+            .thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    /** Gives an open order new terms. It keeps the venue's id. */
+    public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change)
+    {
+        return change(participantId, id, change, deadline());
+    }
+
+    /** The same for a request that came earlier. Of the conventions, {@code STOP_MUST_WAIT} applies to a change. */
+    public CompletableFuture<Execution> change(final int participantId, final OrderId id, final OrderChange change,
+        final Instant deadline, final Convention... conventions)
+    {
+        final boolean mustStopWait =
+            link.knowsConditions() && List.of(conventions).contains(Convention.STOP_MUST_WAIT);
+        return link.send(participantId, deadline, trader ->
+            (id.clOrdId() == null ? trader.order(id.orderId()) : trader.orderByClOrdId(id.clOrdId()))
+            .thenApply(order -> change.of(id, order))
+            .thenCompose(replace -> trader.replaceOrder(mustStopWait ? replace.requireStopToWait() : replace)))
+            .thenCompose(answer -> recorded(participantId, id, answer));
+    }
+
+    private CompletableFuture<Execution> recorded(
+        final int participantId, final OrderId id, final ExecutionReport answer)
+    {
+        return (accepted(answer).isReconstructed() ? lookups.order(participantId, id).thenApply(OrderRecord::last) :
+            completedFuture(answer)).thenCompose(report -> updates.executionOf(report).thenCompose(live ->
+            live.map(CompletableFuture::completedFuture).orElseGet(() -> lookups.execution(participantId, report))));
+    }
+
+    /**
+     * Cancels the participant's open orders, whoever entered them. The venue cancels them also where the records
+     * can't say which they were.
+     *
+     * @param accountId 0 for all accounts.
+     * @param symbol    null for all instruments.
+     * @return the orders that were cancelled at once, up to {@link RecordsQuery#LIMIT_MAX}.
+     */
+    public CompletableFuture<List<OrderRecord>> cancelAll(
+        final int participantId, final long accountId, final String symbol)
+    {
+        return cancelAll(participantId, accountId, symbol, deadline());
+    }
+
+    /** The same for a request that came earlier. */
+    public CompletableFuture<List<OrderRecord>> cancelAll(
+        final int participantId, final long accountId, final String symbol, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> trader.massCancel(
+            MassCancel.all().account(accountId).symbol(symbol == null ? null : listings.instrument(symbol).symbol())))
+            .thenApply(VenueLink::accepted)
+            .thenCompose(answer -> lookups.read(reader -> reader.massCancelled(participantId, answer.eventSeq())));
+    }
+
+    /**
+     * Moves what is not held between two accounts of the participant.
+     *
+     * @param requestKey above 0; a transfer that is sent again with the same one is not done again.
+     * @return the balance of the first account after it.
+     */
+    public CompletableFuture<BigDecimal> transfer(final int participantId, final long fromAccountId,
+        final long toAccountId, final String symbol, final BigDecimal amount, final long requestKey)
+    {
+        return link.send(participantId, deadline(), trader -> listings.assets().thenCompose(assets ->
+        {
+            final Asset asset = assets.stream().filter(each -> each.symbol().equals(symbol)).findFirst()
+                .orElseThrow(() -> rejected(RejectReason.UNKNOWN_ASSET));
+            return trader.transfer(fromAccountId, toAccountId, symbol, amount, requestKey)
+                .thenApply(answer -> asset.toDecimal(accepted(answer).resultId()));
+        }));
+    }
+
+    /** Engages or releases the participant's own kill switch of an account, or with 0 of all that he has. */
+    public CompletableFuture<?> killSwitch(final int participantId, final long accountId, final boolean isEngaged)
+    {
+        // To stop trading is never too late.
+        final Instant deadline = isEngaged ? null : deadline();
+        return link.send(participantId, deadline, trader -> trader.killSwitch(accountId, isEngaged))
+            .thenApply(answer -> answer.rejectReason() == RejectReason.ALREADY_SO ? answer : accepted(answer));
+    }
+
+    /**
+     * Has the venue cancel the participant's orders unless this is called again in time.
+     *
+     * @param timeout 1 second to 1 hour; zero stops the timer.
+     * @return the log time at which it runs out, nanoseconds since 1970.
+     */
+    public CompletableFuture<Long> deadMansTimer(final int participantId, final Duration timeout)
+    {
+        // To start the timer is never too late. Its renewals hold up no read.
+        return (timeout.isZero() ? link.send(participantId, deadline(), trader -> trader.deadMansTimer(timeout)) :
+            link.onBehalfOf(participantId).deadMansTimer(timeout)).thenApply(answer -> accepted(answer).resultId());
+    }
+
+    /**
+     * Sends an order during the call, and gives the venue's answer as it is. This and the other methods of its name
+     * are for a dialect that keeps its commands in order, and finds the first answer to a duplicate itself.
+     *
+     * @param deadline by this machine's clock; null for none.
+     */
+    public CompletableFuture<? extends Report> send(
+        final int participantId, final NewOrder order, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> trader.placeOrder(order)).thenCompose(link::delivered);
+    }
+
+    public CompletableFuture<? extends Report> send(
+        final int participantId, final ReplaceOrder replace, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> trader.replaceOrder(replace))
+            .thenCompose(link::delivered);
+    }
+
+    public CompletableFuture<? extends Report> send(
+        final int participantId, final CancelOrder cancel, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> trader.cancelOrder(cancel)).thenCompose(link::delivered);
+    }
+
+    public CompletableFuture<? extends Report> send(
+        final int participantId, final OrderId toCancel, final Instant deadline)
+    {
+        return link.send(participantId, deadline, toCancel::cancelBy).thenCompose(link::delivered);
+    }
+
+    public CompletableFuture<? extends Report> send(
+        final int participantId, final MassCancel cancel, final Instant deadline)
+    {
+        return link.send(participantId, deadline, trader -> trader.massCancel(cancel)).thenCompose(link::delivered);
+    }
+}
