@@ -2,7 +2,8 @@ package io.gavel.benchmarks;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.HugePages;
-import io.gavel.ops.venue.Jvm;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.List;
 public final class ServerJvm implements AutoCloseable
 {
     private final String name;
-    private final Process process;
+    private final Subprocess process;
     private final BufferedReader said;
 
     /**
@@ -24,12 +25,14 @@ public final class ServerJvm implements AutoCloseable
     public ServerJvm(final Class<?> main, final String heap, final boolean hasHugePages, final List<?> arguments)
         throws IOException
     {
-        final List<String> command = hasHugePages && HugePages.areThere() ?
-            Jvm.command(main, "-Xmx" + heap, HugePages.FLAG) : Jvm.command(main, "-Xmx" + heap);
-        arguments.forEach(argument -> command.add(argument.toString()));
+        final Jvm jvm = new Jvm(main, "-Xmx" + heap);
+        if (hasHugePages && HugePages.areThere())
+        {
+            jvm.flags(HugePages.FLAG);
+        }
         name = main.getSimpleName();
-        process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        said = process.inputReader();
+        process = jvm.process(arguments.toArray()).start();
+        said = process.process().inputReader();
     }
 
     public long pid()
@@ -51,13 +54,13 @@ public final class ServerJvm implements AutoCloseable
     /** Gives it a line, and reads its answer. */
     public String ask(final Object line) throws IOException
     {
-        process.outputWriter().append(line + "\n").flush();
+        process.process().outputWriter().append(line + "\n").flush();
         return readLine();
     }
 
     @Override
     public void close()
     {
-        process.destroyForcibly().onExit().join();
+        process.kill();
     }
 }

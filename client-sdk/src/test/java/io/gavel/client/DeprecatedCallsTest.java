@@ -1,5 +1,6 @@
 package io.gavel.client;
 
+import io.gavel.process.Jvm;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.LimitType;
 import io.gavel.schema.RejectReason;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,16 +60,11 @@ class DeprecatedCallsTest
     @Test
     void shouldCompileAndRunTheExampleOfItsReadme(@TempDir final Path dir) throws Exception
     {
-        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-            "src/test/resources/frozen/b0dbf227/FirstOrder.java",
-            venue.cluster().membersText(), "bob", new String(TradingVenue.PASSWORD), "" + venue.bobAccount()));
         final Path out = dir.resolve("out");
         final Path err = dir.resolve("err");
-        final Process example =
-            new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+        final Process example = new Jvm("src/test/resources/frozen/b0dbf227/FirstOrder.java")
+            .process(venue.cluster().membersText(), "bob", new String(TradingVenue.PASSWORD), venue.bobAccount())
+            .output(out, err).start().process();
         try
         {
             assertEquals(0, example.waitFor(), Files.readString(err));

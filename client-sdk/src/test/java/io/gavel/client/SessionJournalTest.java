@@ -1,32 +1,34 @@
 package io.gavel.client;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.client.journal.JournalHeader;
 import io.gavel.client.journal.JournalRing;
 import io.gavel.client.journal.JournalWord;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.transport.Message;
+import io.gavel.process.Jvm;
 import io.gavel.schema.OrderCancelRequestEncoder;
 import io.gavel.venue.Members;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a journal's file says after its process is gone, and when it is refused. */
 @Tag("slow")
@@ -297,13 +299,7 @@ class SessionJournalTest
 
     private String otherProcess() throws Exception
     {
-        final Process process = new ProcessBuilder(
-            ProcessHandle.current().info().command().orElseThrow(),
-            "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-            "-cp", System.getProperty("java.class.path"), SessionJournalOpener.class.getName(), file.toString())
-            .redirectErrorStream(true).start();
-        final String output = new String(process.getInputStream().readAllBytes());
-        assertTrue(process.waitFor(60, TimeUnit.SECONDS), "the other process did not end");
+        final String output = new Jvm(SessionJournalOpener.class).process(file).call(Duration.ofMinutes(2)).output();
         return output.lines().reduce((first, second) -> second).orElse("");
     }
 

@@ -1,14 +1,13 @@
 package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeSetting;
+import io.gavel.process.Jvm;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
+
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
@@ -80,19 +79,9 @@ public final class ProcessCluster implements AutoCloseable
         try
         {
             Files.writeString(file, configuration(nodeId));
-            final List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
             // It lives for seconds, so a warm-up would not pay.
-            command.add("-D" + NodeSetting.WARM_UP.key() + "=0ms");
-            command.add("-cp");
-            command.add(System.getProperty("java.class.path"));
-            command.add(NodeMain.class.getName());
-            command.add(file.toString());
-            processes[nodeId] = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output(nodeId).toFile()))
-                .start();
+            processes[nodeId] = new Jvm(NodeMain.class, "-Xmx1g", "-D" + NodeSetting.WARM_UP.key() + "=0ms").cached()
+                .process(file).log(output(nodeId)).start().process();
         }
         catch (final IOException e)
         {

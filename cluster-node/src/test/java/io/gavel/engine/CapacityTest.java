@@ -3,6 +3,7 @@ package io.gavel.engine;
 import io.gavel.engine.capacity.Capacity;
 import io.gavel.engine.capacity.NodeNotice;
 import io.gavel.engine.capacity.Table;
+import io.gavel.process.Jvm;
 import io.gavel.schema.OrdType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
@@ -10,11 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 import static io.gavel.engine.SmallVenue.OPERATOR;
@@ -214,15 +212,9 @@ class CapacityTest
     @Tag("slow")
     void shouldFillEachTableUnderACappedHeapAndRestartFromASnapshot(@TempDir final Path directory) throws Exception
     {
-        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter((flag) -> flag.startsWith("--"))
-            .forEach(command::add);
-        command.addAll(List.of("-Xmx" + FullVenue.HEAP_MIB + "m", "-Xmn4m", "-XX:+UseSerialGC", "-cp",
-            System.getProperty("java.class.path"), FullVenue.class.getName(), directory.toString()));
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        System.out.print(output);
-        assertEquals(0, process.waitFor(), output);
+        final String output = new Jvm(FullVenue.class, "-Xmx" + FullVenue.HEAP_MIB + "m", "-Xmn4m",
+            "-XX:TieredStopAtLevel=4").process(directory).run(Duration.ofHours(1));
+        System.out.println(output);
         assertEquals(Table.values().length + 1, output.lines().filter((line) -> line.endsWith("restarted")).count());
     }
 }

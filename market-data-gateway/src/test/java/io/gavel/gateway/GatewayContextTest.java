@@ -1,25 +1,26 @@
 package io.gavel.gateway;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What is said to an operator whose configuration is wrong. */
 @Timeout(120)
@@ -196,20 +197,22 @@ class GatewayContextTest
     @Test
     void shouldEndWithOneLineAndStatusTwo() throws Exception
     {
-        final Process process = run("-Dgavel.members=nowhere");
-        assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-        assertEquals(2, process.exitValue());
-        final String error = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        final Path out = directory.resolve("out");
+        final Subprocess process = new Jvm(GatewayMain.class, "-Dgavel.members=nowhere").process()
+            .output(out, directory.resolve("err")).start();
+        assertTrue(process.endsWithin(Duration.ofSeconds(60)));
+        assertEquals(2, process.status());
         assertEquals(List.of("gateway: gavel.members='nowhere': member 'nowhere': expected host:port; " +
-            "name every node of the venue"), error.lines().toList());
-        assertEquals("", new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            "name every node of the venue"), process.logged().lines().toList());
+        assertEquals("", Files.readString(out));
     }
 
     @Test
     void shouldSayWhereItListensAndEndWhenTold() throws Exception
     {
         final Path data = directory.resolve("data");
-        final Process process = run("-Dgavel.members=" + MEMBERS, "-Dgavel.gateway.data.dir=" + data);
+        final Process process = new Jvm(GatewayMain.class, "-Dgavel.members=" + MEMBERS,
+            "-Dgavel.gateway.data.dir=" + data).cached().process().start().process();
         try
         {
             final String line = process.inputReader().readLine();
@@ -223,15 +226,5 @@ class GatewayContextTest
         }
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
         assertFalse(Files.exists(data.resolve(Gateway.PORT_FILE_NAME)));
-    }
-
-    private static Process run(final String... properties) throws IOException
-    {
-        final List<String> command = new ArrayList<>();
-        command.add(ProcessHandle.current().info().command().orElse("java"));
-        command.addAll(java.lang.management.ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(Arrays.asList(properties));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), GatewayMain.class.getName()));
-        return new ProcessBuilder(command).start();
     }
 }

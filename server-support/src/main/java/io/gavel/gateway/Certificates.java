@@ -1,6 +1,8 @@
 package io.gavel.gateway;
 
 import io.gavel.format.SyncedFiles;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.text.PemFile;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -10,15 +12,14 @@ import io.netty.handler.ssl.SslProvider;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.Base64;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -125,22 +126,14 @@ public final class Certificates
     private static void make(final Path file, final String host) throws IOException, InterruptedException
     {
         final boolean isAddress = host.matches("[0-9.]+|.*:.*");
-        final Process keytool = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", "gateway",
+        final Subprocess.Result keytool = new Subprocess(Jvm.tool("keytool"), "-genkeypair", "-alias", "gateway",
             "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "825", "-dname", "CN=" + host + ",O=Gavel",
             "-ext", "san=dns:localhost,ip:127.0.0.1," + (isAddress ? "ip:" : "dns:") + host,
             "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", STORE_PASSWORD)
-            .redirectErrorStream(true).start();
-        keytool.getOutputStream().close();
-        if (!keytool.waitFor(KEYTOOL_TIMEOUT_SECONDS, TimeUnit.SECONDS))
+            .call(Duration.ofSeconds(KEYTOOL_TIMEOUT_SECONDS));
+        if (0 != keytool.status())
         {
-            keytool.destroyForcibly();
-            throw new IOException("keytool did not end in " + KEYTOOL_TIMEOUT_SECONDS + " s");
-        }
-        if (0 != keytool.exitValue())
-        {
-            throw new IOException("keytool: " +
-                new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+            throw new IOException("keytool: " + keytool.output());
         }
     }
 }

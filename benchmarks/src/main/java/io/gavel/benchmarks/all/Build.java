@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.process.Subprocess;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Runs the benchmarks of one build by its own launcher, and keeps what they print. */
@@ -122,16 +124,13 @@ final class Build
     private int execute(final List<String> arguments, final Path printed, final Path log)
         throws IOException, InterruptedException
     {
-        final List<String> command = new ArrayList<>(List.of(launcher.toString(), "bench"));
-        command.addAll(arguments);
-        command.add("--json");
-        final Process process =
-            new ProcessBuilder(command).redirectOutput(printed.toFile()).redirectError(log.toFile()).start();
+        final Subprocess process = new Subprocess(launcher.toString(), "bench").arguments(arguments)
+            .arguments(List.of("--json")).output(printed, log).start();
         final Thread onExit = new Thread(() -> end(process));
         Runtime.getRuntime().addShutdownHook(onExit);
         try
         {
-            if (!process.waitFor(STEP_MINUTES_MAX, TimeUnit.MINUTES))
+            if (!process.endsWithin(Duration.ofMinutes(STEP_MINUTES_MAX)))
             {
                 throw new CommandFailure("not done after " + STEP_MINUTES_MAX + " minutes");
             }
@@ -141,16 +140,16 @@ final class Build
             end(process);
             Runtime.getRuntime().removeShutdownHook(onExit);
         }
-        return process.exitValue();
+        return process.status();
     }
 
     // Nodes that were left behind would spoil every later figure.
-    private static void end(final Process process)
+    private static void end(final Subprocess process)
     {
         if (process.isAlive())
         {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroy();
+            process.process().descendants().forEach(ProcessHandle::destroyForcibly);
+            process.terminate();
         }
     }
 

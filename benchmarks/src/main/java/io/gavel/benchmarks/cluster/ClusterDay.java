@@ -7,12 +7,13 @@ import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,9 +65,9 @@ final class ClusterDay
             new LoadShape(List.of(0), 0, 0, 1, LANES, true, WINDOW, Map.of(), null, false, directory, "");
         try (LocalVenue venue = LocalVenue.start(context))
         {
-            final Process backup = startBackup(venue);
-            Runtime.getRuntime().addShutdownHook(new Thread(backup::destroyForcibly, "backup-end"));
-            try (OrderLoad load = new OrderLoad(venue, shape, new AnswerTimes(0)))
+            final Subprocess backup = startBackup(venue);
+            Runtime.getRuntime().addShutdownHook(new Thread(backup::kill, "backup-end"));
+            try (backup; OrderLoad load = new OrderLoad(venue, shape, new AnswerTimes(0)))
             {
                 for (int tenth = 0; tenth < DayFigures.TENTHS; tenth++)
                 {
@@ -75,21 +76,15 @@ final class ClusterDay
                 load.check();
                 return figures;
             }
-            finally
-            {
-                backup.destroyForcibly().waitFor();
-            }
         }
     }
 
-    private Process startBackup(final LocalVenue venue) throws IOException
+    private Subprocess startBackup(final LocalVenue venue) throws IOException
     {
-        final List<String> command = Jvm.command(Gavel.class, "-Xmx256m");
-        command.addAll(List.of("backup", "--venue", venue.venueFile().toString(), "--dir", backupDir(venue).toString(),
-            "--keep-log-size", NodePlan.setting(nodes.logBytes()),
-            "--keep-events-size", NodePlan.setting(nodes.eventBytes())));
-        return new ProcessBuilder(command).redirectErrorStream(true)
-            .redirectOutput(venue.directory().resolve("backup.log").toFile()).start();
+        return new Jvm(Gavel.class, "-Xmx256m").process("backup", "--venue", venue.venueFile(),
+            "--dir", backupDir(venue), "--keep-log-size", NodePlan.setting(nodes.logBytes()),
+            "--keep-events-size", NodePlan.setting(nodes.eventBytes()))
+            .log(venue.directory().resolve("backup.log")).start();
     }
 
     private static Path backupDir(final LocalVenue venue) throws IOException

@@ -1,11 +1,12 @@
 package io.gavel.benchmarks.cluster;
 
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,7 @@ final class LiveSizes
     // What the serial collector leaves in place of dead objects.
     private static final Pattern FILLER = Pattern.compile("(\\d+) +\\[Ljdk.internal.vm.FillerElement;");
     private static final Pattern DISK_TOTAL = Pattern.compile("(?m)^(\\d+)\\s");
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private LiveSizes()
     {
@@ -24,8 +26,7 @@ final class LiveSizes
     /** The objects that a JVM can reach. It stops that JVM for a full collection. */
     static long heapBytes(final long pid) throws IOException, InterruptedException
     {
-        final String histogram = run(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-            Long.toString(pid), "GC.class_histogram");
+        final String histogram = run(Jvm.tool("jcmd"), Long.toString(pid), "GC.class_histogram");
         final Matcher filler = FILLER.matcher(histogram);
         return number(HEAP_TOTAL, histogram) - (filler.find() ? Long.parseLong(filler.group(1)) : 0);
     }
@@ -38,17 +39,7 @@ final class LiveSizes
 
     private static String run(final String... command) throws IOException, InterruptedException
     {
-        // No pipe: a JVM that is asked for its own heap stands still, and would never read it.
-        final Path output = Files.createTempFile("gavel-size", ".txt");
-        try
-        {
-            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start().waitFor();
-            return Files.readString(output, StandardCharsets.ISO_8859_1);
-        }
-        finally
-        {
-            Files.delete(output);
-        }
+        return new Subprocess(command).call(TIMEOUT).output();
     }
 
     private static long number(final Pattern pattern, final String output)

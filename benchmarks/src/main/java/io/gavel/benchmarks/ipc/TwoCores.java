@@ -1,12 +1,14 @@
 package io.gavel.benchmarks.ipc;
 
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.process.Subprocess;
 
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
@@ -66,12 +68,14 @@ final class TwoCores implements AutoCloseable
 
     private static void pin(final String threadId, final BigInteger cpus) throws IOException
     {
-        final Process process =
-            new ProcessBuilder("taskset", "-p", cpus.toString(16), threadId).redirectErrorStream(true).start();
-        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (0 != process.onExit().join().exitValue())
+        try
         {
-            throw new CommandFailure("the threads cannot be pinned: " + said);
+            new Subprocess("taskset", "-p", cpus.toString(16), threadId).run(Duration.ofMinutes(1));
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure("interrupted while the threads were pinned");
         }
     }
 

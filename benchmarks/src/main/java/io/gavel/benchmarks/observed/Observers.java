@@ -4,11 +4,12 @@ import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
 import java.io.IOException;
 import java.net.CookieManager;
@@ -16,8 +17,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,26 +31,23 @@ final class Observers implements AutoCloseable
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(new CookieManager()).build();
     private final List<String> pages = new ArrayList<>();
     private final LocalVenue venue;
-    private final Process console;
+    private final Subprocess console;
     private final String url;
-    private final Path log;
 
     Observers(final LocalVenue venue) throws IOException
     {
         this.venue = venue;
         final int port = FreePorts.blocks(1);
         url = "http://127.0.0.1:" + port;
-        log = venue.directory().resolve("observer.log");
         pages.add(url + "/api/views/overview");
         pages.add("http://127.0.0.1:" + (port + 1) + "/metrics");
         venue.members().nodes().forEach(
             node -> pages.add("http://" + node.host() + ":" + node.statusPort() + "/metrics"));
-        final List<String> command = Jvm.command(Observers.class, "-XX:TieredStopAtLevel=1");
-        command.addAll(List.of("console", "--venue=" + venue.venueFile(), "--port=" + port,
-            "--metrics-port=" + (port + 1), "--data=" + venue.directory().resolve("observer")));
-        console = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        console = new Jvm(Observers.class, Jvm.SHORT_LIVED).process("console", "--venue=" + venue.venueFile(),
+            "--port=" + port, "--metrics-port=" + (port + 1), "--data=" + venue.directory().resolve("observer"))
+            .log(venue.directory().resolve("observer.log")).start();
         // A paused process would not notice that its parent is gone.
-        Runtime.getRuntime().addShutdownHook(new Thread(console::destroyForcibly));
+        Runtime.getRuntime().addShutdownHook(new Thread(console::kill));
     }
 
     /** The console's process. */
@@ -64,11 +60,11 @@ final class Observers implements AutoCloseable
     void logOn() throws IOException, InterruptedException
     {
         final Patience patience = new Patience(BOUND, 100);
-        while (!Files.readString(log).contains("listening on"))
+        while (!console.logged().contains("listening on"))
         {
             if (!console.isAlive() || patience.isOver())
             {
-                throw new CommandFailure("the console did not start: " + Files.readString(log).strip());
+                throw new CommandFailure("the console did not start: " + console.logged().strip());
             }
             patience.pause();
         }
@@ -98,11 +94,11 @@ final class Observers implements AutoCloseable
     /** Lets the console's process run, or stops it, so that not even its idle threads cost anything. */
     void run(final boolean isRunning) throws IOException, InterruptedException
     {
-        final String command = "kill -" + (isRunning ? "CONT " : "STOP ") + console.pid();
-        if (new ProcessBuilder("sh", "-c", command).start().waitFor() != 0)
+        if (!console.isAlive())
         {
-            throw new CommandFailure("the console has ended: " + Files.readString(log).strip());
+            throw new CommandFailure("the console " + console.fate());
         }
+        Subprocess.signal(isRunning ? "CONT" : "STOP", console.pid());
     }
 
     long pid()
@@ -113,6 +109,6 @@ final class Observers implements AutoCloseable
     @Override
     public void close()
     {
-        console.destroyForcibly().onExit().join();
+        console.kill();
     }
 }

@@ -8,16 +8,16 @@ import io.gavel.gateway.GatewayMain;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.HttpAnswer;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.Patience;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.venue.Members;
-import java.io.File;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /** A gateway in a process of its own, which can be killed. */
 final class GatewayProcess implements AutoCloseable
@@ -26,13 +26,14 @@ final class GatewayProcess implements AutoCloseable
     private static final Duration REQUEST = Duration.ofSeconds(30);
 
     private final Path directory;
-    private final Members members;
-    private Process process;
+    private final Subprocess process;
 
     GatewayProcess(final Path directory, final Members members) throws IOException
     {
         this.directory = Files.createDirectories(directory);
-        this.members = members;
+        process = new Jvm(GatewayMain.class, "-Xmx1g", "-D" + GatewayContext.MEMBERS + "=" + members,
+            "-D" + GatewayContext.DATA_DIR + "=" + directory, "-D" + GatewayContext.HTTP_PORT + "=0")
+            .process().log(Path.of(directory + ".log"));
         start();
     }
 
@@ -40,18 +41,13 @@ final class GatewayProcess implements AutoCloseable
     void start() throws IOException
     {
         Files.deleteIfExists(directory.resolve(Gateway.PORT_FILE_NAME));
-        final List<String> command = Jvm.command(GatewayMain.class, "-Xmx1g",
-            "-D" + GatewayContext.MEMBERS + "=" + members,
-            "-D" + GatewayContext.DATA_DIR + "=" + directory, "-D" + GatewayContext.HTTP_PORT + "=0");
-        final File log = directory.resolveSibling(directory.getFileName() + ".log").toFile();
-        process = new ProcessBuilder(command).redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log)).start();
+        process.start();
     }
 
     /** Kills it with signal 9. */
-    void kill() throws InterruptedException
+    void kill()
     {
-        process.destroyForcibly().waitFor();
+        process.kill();
     }
 
     /** For how long it has had a processor: seconds. */
@@ -79,7 +75,7 @@ final class GatewayProcess implements AutoCloseable
         final Path port = directory.resolve(Gateway.PORT_FILE_NAME);
         if (!process.isAlive())
         {
-            throw new CommandFailure("the gateway of " + directory + " has ended with status " + process.exitValue());
+            throw new CommandFailure("the gateway of " + directory + " " + process.fate());
         }
         if (!Files.exists(port))
         {
@@ -103,6 +99,6 @@ final class GatewayProcess implements AutoCloseable
     @Override
     public void close()
     {
-        process.destroyForcibly();
+        kill();
     }
 }

@@ -8,7 +8,9 @@ import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.process.Subprocess;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -160,7 +161,7 @@ public final class DrillVenue implements AutoCloseable
     void endNode(final int nodeId) throws IOException, InterruptedException
     {
         broken.add(nodeId);
-        signal("TERM", venue.nodePid(nodeId));
+        Subprocess.signal("TERM", venue.nodePid(nodeId));
         new Patience(END_PATIENCE, POLL_MS).await(() -> !venue.isNodeAlive(nodeId), () ->
             new IllegalStateException("node " + nodeId + " did not end within " + END_PATIENCE.toSeconds() +
                 " s of SIGTERM"));
@@ -182,7 +183,7 @@ public final class DrillVenue implements AutoCloseable
     void pauseNode(final int nodeId) throws IOException, InterruptedException
     {
         paused.add(nodeId);
-        signal("STOP", venue.nodePid(nodeId));
+        Subprocess.signal("STOP", venue.nodePid(nodeId));
     }
 
     /** SIGCONT. */
@@ -190,7 +191,7 @@ public final class DrillVenue implements AutoCloseable
     {
         if (paused.remove(nodeId))
         {
-            signal("CONT", venue.nodePid(nodeId));
+            Subprocess.signal("CONT", venue.nodePid(nodeId));
         }
     }
 
@@ -198,17 +199,6 @@ public final class DrillVenue implements AutoCloseable
     void expectEndOf(final int nodeId)
     {
         broken.add(nodeId);
-    }
-
-    /** Sends a process a signal, such as STOP. */
-    public static void signal(final String name, final long pid) throws IOException, InterruptedException
-    {
-        final Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid))
-            .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-        if (!kill.waitFor(5, TimeUnit.SECONDS) || kill.exitValue() != 0)
-        {
-            throw new IllegalStateException("kill -" + name + " " + pid + " failed: is the process there, and yours?");
-        }
     }
 
     /** Waits for a leader: that of the newest term, as those nodes say that can answer. */

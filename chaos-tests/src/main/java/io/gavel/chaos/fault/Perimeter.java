@@ -1,7 +1,9 @@
 package io.gavel.chaos.fault;
 
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -129,9 +131,8 @@ public final class Perimeter
                     .formatted(network.address(ROUTER), target.getHost(), target.getPort(), target)));
             load(machine, rules.toString());
         }
-        final List<String> probe = Jvm.command(PortProbe.class, "-Xmx32m", "-XX:TieredStopAtLevel=1");
-        probe.addAll(targets);
-        final List<String> reached = new ArrayList<>(run(BROKER, probe).lines().toList());
+        final Subprocess probe = new Jvm(PortProbe.class, "-Xmx32m", Jvm.SHORT_LIVED).process(targets.toArray());
+        final List<String> reached = new ArrayList<>(SystemCommand.run(probe.behind(prefix(BROKER))).lines().toList());
         for (int machine = 0; machine <= GATEWAY; machine++)
         {
             Pattern.compile("counter packets [1-9].* comment \"(.+)\"")

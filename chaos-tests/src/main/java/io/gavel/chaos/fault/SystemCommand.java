@@ -1,12 +1,13 @@
 package io.gavel.chaos.fault;
 
+import io.gavel.process.Subprocess;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /** Runs commands of the system, such as {@code ip} and {@code mount}, for at most a minute each. */
 final class SystemCommand
 {
-    private static final long TIMEOUT_S = 60;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final List<Path> PLACES = List.of(
         Path.of("/usr/sbin"), Path.of("/sbin"), Path.of("/usr/bin"), Path.of("/bin"));
 
@@ -25,40 +26,23 @@ final class SystemCommand
     /** Runs a command. */
     static String run(final String... words)
     {
+        return run(new Subprocess(words));
+    }
+
+    static String run(final Subprocess command)
+    {
         try
         {
-            final Path output = Files.createTempFile("gavel-command", ".out");
-            try
-            {
-                final Process process = new ProcessBuilder(words).redirectErrorStream(true)
-                    .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile()).start();
-                final boolean hasEnded = process.waitFor(TIMEOUT_S, TimeUnit.SECONDS);
-                final String text = Files.readString(output, StandardCharsets.UTF_8).strip();
-                if (!hasEnded)
-                {
-                    process.destroyForcibly();
-                    throw new FaultException("'" + String.join(" ", words) + "' did not end in " + TIMEOUT_S + " s");
-                }
-                if (process.exitValue() != 0)
-                {
-                    throw new FaultException("'" + String.join(" ", words) + "' ended with status " +
-                        process.exitValue() + ": " + text.replaceAll("\\s*\\R\\s*", "; "));
-                }
-                return text;
-            }
-            finally
-            {
-                Files.delete(output);
-            }
+            return command.run(TIMEOUT);
         }
         catch (final IOException e)
         {
-            throw new FaultException("'" + String.join(" ", words) + "' can't be run: " + e.getMessage(), e);
+            throw new FaultException(e.getMessage().replaceAll("\\s*\\R\\s*", "; "), e);
         }
         catch (final InterruptedException e)
         {
             Thread.currentThread().interrupt();
-            throw new FaultException("interrupted while '" + String.join(" ", words) + "' ran", e);
+            throw new FaultException("interrupted while " + command + " ran", e);
         }
     }
 

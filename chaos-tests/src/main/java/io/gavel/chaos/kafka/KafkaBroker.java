@@ -1,9 +1,10 @@
 package io.gavel.chaos.kafka;
 
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import kafka.Kafka;
 import kafka.tools.StorageTool;
 import org.apache.kafka.common.Uuid;
@@ -14,7 +15,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -50,10 +50,8 @@ public final class KafkaBroker implements AutoCloseable
         """;
 
     private final int port = FreePorts.blocks(1);
-    private final Path configuration;
-    private final Path log;
     private final String clusterId;
-    private Process process;
+    private final Subprocess process;
 
     /**
      * Starts a broker with its data and its log in a directory.
@@ -70,11 +68,12 @@ public final class KafkaBroker implements AutoCloseable
     {
         this.clusterId = clusterId;
         CLIENT_LOG.setLevel(Level.OFF);
-        log = Files.createDirectories(directory).resolve("broker.log");
-        configuration = Files.writeString(directory.resolve("broker.properties"),
+        final Path configuration = Files.writeString(Files.createDirectories(directory).resolve("broker.properties"),
             CONFIGURATION.formatted(directory.toAbsolutePath().resolve("data"), port, port + 1,
                 isSecure ? ",SASL_SSL://" + secureBootstrap() : "") +
             String.join("\n", lines).replace(PORT, Integer.toString(port)));
+        process = new Jvm(Main.class, "-Xmx512m").process(configuration, clusterId)
+            .log(directory.resolve("broker.log"));
         start();
     }
 
@@ -105,15 +104,11 @@ public final class KafkaBroker implements AutoCloseable
     /** Starts it with the data that it has, and returns when it listens. */
     public void start() throws IOException, InterruptedException
     {
-        final List<String> command = Jvm.command(Main.class, "-Xmx512m",
-            "-XX:TieredStopAtLevel=" + (Boolean.getBoolean("tests.quick.start") ? 1 : 4));
-        command.addAll(List.of(configuration.toString(), clusterId));
-        process = new ProcessBuilder(command).redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+        process.start();
         if (!new Patience(START_TIMEOUT, POLL_MS).await(() -> !process.isAlive() || listens()) || !process.isAlive())
         {
             kill();
-            throw new IllegalStateException("Kafka's broker did not start: " + Files.readString(log));
+            throw new IllegalStateException("Kafka's broker did not start: " + process.logged());
         }
     }
 
@@ -132,7 +127,7 @@ public final class KafkaBroker implements AutoCloseable
     /** SIGKILL. */
     public void kill()
     {
-        process.destroyForcibly().onExit().join();
+        process.kill();
     }
 
     @Override

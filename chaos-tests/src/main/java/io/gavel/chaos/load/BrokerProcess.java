@@ -2,15 +2,14 @@ package io.gavel.chaos.load;
 
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
-import java.io.File;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +31,7 @@ public final class BrokerProcess implements AutoCloseable
     private Build sdk = Build.own();
     private List<String> commandPrefix = List.of();
     private Path certificate;
-    private Process process;
+    private Subprocess process = new Subprocess();
     private int tokens;
 
     /** Describes a broker, and follows its journal. */
@@ -110,26 +109,16 @@ public final class BrokerProcess implements AutoCloseable
         {
             throw new IllegalStateException(name + " runs already, as process " + process.pid());
         }
-        final List<String> command = new ArrayList<>(commandPrefix);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        final String classPath =
-            String.join(File.pathSeparator, sdk.withDrills().classPath().stream().map(Path::toString).toList());
-        command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", LoadedClasses.JVM_FLAG,
-            "-cp", classPath, BrokerMain.class.getName(), config().toString()));
-        if (certificate != null)
-        {
-            command.add(certificate.toString());
-        }
-        process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(
-            ProcessBuilder.Redirect.appendTo(new File(directory.resolve(name + ".log").toString()))).start();
+        process = new Jvm(BrokerMain.class, "-Xmx128m", Jvm.SHORT_LIVED, LoadedClasses.JVM_FLAG)
+            .classPath(sdk.withDrills().classPath()).process(config())
+            .arguments(certificate == null ? List.of() : List.of(certificate))
+            .behind(commandPrefix).directory(directory).log(directory.resolve(name + ".log")).start();
     }
 
     /**
      * Waits until it is connected, and what an earlier process left is resolved.
      *
-     * @throws IllegalStateException where it ends, or is not up within 90 s; the message has the end of its log.
+     * @throws IllegalStateException where it ends, or is not up within 90 s.
      */
     public void awaitUp() throws InterruptedException
     {
@@ -138,31 +127,16 @@ public final class BrokerProcess implements AutoCloseable
         {
             if (!isAlive() || System.nanoTime() - deadlineNs > 0)
             {
-                throw new IllegalStateException(name + (isAlive() ? " is not up after " + UP_PATIENCE_S + " s" :
-                    " ended while it started") + ": " + lastLine());
+                throw new IllegalStateException(name + " is not up, and " + process.fate());
             }
             TimeUnit.NANOSECONDS.sleep(POLL_NS);
-        }
-    }
-
-    private String lastLine()
-    {
-        try
-        {
-            final List<String> lines = Files.readAllLines(directory.resolve(name + ".log")).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("\t")).toList();
-            return lines.isEmpty() ? "its log is empty" : lines.get(lines.size() - 1).strip();
-        }
-        catch (final IOException e)
-        {
-            return "it has no log: " + e.getMessage();
         }
     }
 
     /** Whether its process runs: false before it was started and after it ended. */
     public synchronized boolean isAlive()
     {
-        return process != null && process.isAlive();
+        return process.isAlive();
     }
 
     /** The system's number of its newest process. */
@@ -172,17 +146,9 @@ public final class BrokerProcess implements AutoCloseable
     }
 
     /** Kills it (SIGKILL), and returns when its process is gone. */
-    public synchronized void kill() throws InterruptedException
+    public synchronized void kill()
     {
-        if (process == null)
-        {
-            return;
-        }
-        process.destroyForcibly();
-        if (!process.waitFor(END_PATIENCE_S, TimeUnit.SECONDS))
-        {
-            throw new IllegalStateException(name + " did not end when it was killed");
-        }
+        process.kill();
     }
 
     /** Tells it to trade. */
@@ -205,8 +171,7 @@ public final class BrokerProcess implements AutoCloseable
         }
         try
         {
-            process.getOutputStream().write((order + "\n").getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
+            process.process().outputWriter().append(order + "\n").flush();
         }
         catch (final IOException e)
         {

@@ -1,10 +1,11 @@
 package io.gavel.chaos.retail;
 
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
 import java.io.IOException;
 import java.net.URI;
@@ -19,9 +20,8 @@ public final class RetailProcess implements AutoCloseable
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final URI uri = URI.create("http://127.0.0.1:" + FreePorts.blocks(1));
-    private final ProcessBuilder builder;
     private final Path log;
-    private Process process;
+    private final Subprocess process;
 
     /** Starts it, and returns at once. */
     public RetailProcess(final Omnibus omnibus, final String... jvmFlags) throws IOException
@@ -31,11 +31,7 @@ public final class RetailProcess implements AutoCloseable
         log = settings.resolveSibling(uri.getPort() + ".log");
         Files.writeString(settings, Files.readString(omnibus.settings()) + "port=" + uri.getPort());
         Files.write(arguments, List.of("broker", "serve", "--config=" + settings));
-        final List<String> command = Jvm.command(VenueChild.class, jvmFlags);
-        command.addAll(List.of("command", arguments.toString()));
-        builder = new ProcessBuilder(command).redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        start();
+        process = new Jvm(VenueChild.class, jvmFlags).cached().process("command", arguments).log(log).start();
     }
 
     public URI uri()
@@ -51,7 +47,7 @@ public final class RetailProcess implements AutoCloseable
     /** Returns at once. */
     public void start() throws IOException
     {
-        process = builder.start();
+        process.start();
     }
 
     /** Whether it holds the venue's session. */
@@ -76,6 +72,6 @@ public final class RetailProcess implements AutoCloseable
     @Override
     public void close()
     {
-        process.destroyForcibly().onExit().join();
+        process.kill();
     }
 }

@@ -1,17 +1,17 @@
 package io.gavel.chaos.fault;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Jvm;
+import io.gavel.process.Jvm;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,13 +25,15 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A venue that {@code init} wrote and {@code up} runs has all its files on one disk, and that disk loses power. */
 @Tag("long")
@@ -135,13 +137,10 @@ class FolderPowerCutTest
     private void up() throws IOException
     {
         final Path log = home.resolve("up.log");
-        final List<String> command = Jvm.command(Gavel.class, "-XX:TieredStopAtLevel=1", "-Dgavel.home=" + home);
-        command.addAll(List.of("up", disk.dataDir().toString(), "--for", "15m"));
-        final ProcessBuilder builder =
-            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));
-        builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        up = builder.start();
+        Files.deleteIfExists(log);
+        up = new Jvm(Gavel.class, "-Dgavel.home=" + home).cached().process("up", disk.dataDir(), "--for", "15m")
+            .without(name -> name.startsWith("GAVEL_")).environment(Map.of("XDG_CONFIG_HOME", home.toString()))
+            .log(log).start().process();
         await().atMost(PATIENCE).until(() -> !up.isAlive() || Files.readString(log).contains("It ends by itself"));
         final String told = Files.readString(log);
         assertTrue(told.contains("The venue is open."), told);

@@ -1,14 +1,15 @@
 package io.gavel.cluster.config;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.gavel.cluster.NodeMain;
 import io.gavel.cluster.TestCluster;
+import io.gavel.process.Jvm;
 import io.gavel.venue.ScramSha256;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,11 +17,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class CpuPinningTest
 {
@@ -75,10 +77,7 @@ class CpuPinningTest
             "gavel.operator.verifier=" +
             ScramSha256.verifier("secret".toCharArray(), new byte[ScramSha256.SALT_LENGTH], 4096).format()));
         final Path log = dir.resolve("node.log");
-        final Process node = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx256m",
-            "-XX:TieredStopAtLevel=1", "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-            "--add-opens=java.base/java.util.zip=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-            NodeMain.class.getName(), file.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        final Process node = new Jvm(NodeMain.class, "-Xmx256m").cached().process(file).log(log).start().process();
         try
         {
             await().atMost(Duration.ofMinutes(2)).until(() -> Files.readString(log),

@@ -1,11 +1,15 @@
 package io.gavel.gateway.projection;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.FrozenStores;
+import io.gavel.process.Jvm;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +23,10 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Migrations of an SQLite file, with steps that only tests have. */
 @Timeout(120)
@@ -155,9 +157,8 @@ class SchemaTest
     @Test
     void shouldGoOnAfterAKillInTheMiddleOfAStep() throws Exception
     {
-        final Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory, "-cp", System.getProperty("java.class.path"),
-            Killed.class.getName(), url).redirectErrorStream(true).start();
+        final Process process =
+            new Jvm(Killed.class, "-Djava.io.tmpdir=" + directory).process(url).start().process();
         try
         {
             assertTrue(process.inputReader().lines().anyMatch(Killed.READY::equals));

@@ -6,6 +6,8 @@ import com.paritytrading.nassau.soupbintcp.SoupBinTCP;
 import com.paritytrading.nassau.soupbintcp.SoupBinTCPClient;
 import com.paritytrading.nassau.soupbintcp.SoupBinTCPClientStatusListener;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.suite.Prerequisites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -76,24 +78,20 @@ class NassauTest
     {
         Prerequisites.requireProgram("unshare", "util-linux");
         Prerequisites.requireProgram("ip", "iproute2");
-        Prerequisites.require(0 == inNamespace("true").waitFor(), "a network namespace takes root or user namespaces");
+        Prerequisites.require(
+            0 == inNamespace(new Subprocess("true")).status(), "a network namespace takes root or user namespaces");
 
-        final Process process = inNamespace(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-XX:TieredStopAtLevel=1", "-Ditch.seed=" + SEED,
-            "-cp", System.getProperty("java.class.path"), NassauTest.class.getName());
+        final Subprocess.Result result = inNamespace(new Jvm(NassauTest.class, "-Ditch.seed=" + SEED).process());
 
-        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), output);
-        System.out.print(output);
+        assertEquals(0, result.status(), result.output());
+        System.out.println(result.output());
     }
 
-    private static Process inNamespace(final String... command) throws IOException
+    private static Subprocess.Result inNamespace(final Subprocess process) throws IOException, InterruptedException
     {
         final boolean isRoot = "root".equals(System.getProperty("user.name"));
-        final List<String> words = new ArrayList<>(List.of("timeout", "100", "unshare", isRoot ? "-n" : "-rn",
-            "sh", "-c", "ip link set lo up multicast on && exec \"$@\"", "sh"));
-        words.addAll(List.of(command));
-        return new ProcessBuilder(words).redirectErrorStream(true).start();
+        return process.behind(List.of("unshare", isRoot ? "-n" : "-rn",
+            "sh", "-c", "ip link set lo up multicast on && exec \"$@\"", "sh")).call(Duration.ofSeconds(100));
     }
 
     private static DatagramChannel channel(final String address) throws IOException

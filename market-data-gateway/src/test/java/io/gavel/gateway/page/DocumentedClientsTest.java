@@ -1,21 +1,10 @@
 package io.gavel.gateway.page;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.gateway.ServedMarkets;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.process.Jvm;
 import io.gavel.schema.Side;
 import io.gavel.suite.Prerequisites;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.zip.CRC32;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +14,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.chrome.ChromeDriver;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The clients of docs/market-data/stream.md, run as they are written but for the port, and its worked checksum. */
 @Tag("slow")
@@ -146,9 +148,7 @@ class DocumentedClientsTest
     {
         final Path source = Files.writeString(directory.resolve("BestPrices.java"),
             atServedPort(Files.readString(Path.of("src/test/resources/examples/BestPrices.java"))));
-        final Process client = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp", System.getProperty("java.class.path"), source.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        final Process client = new Jvm(source.toString()).process().start().process();
         try (BufferedReader printed = client.inputReader(StandardCharsets.UTF_8))
         {
             assertEquals("320.14 / 320.30", printed.readLine());

@@ -1,6 +1,7 @@
 package io.gavel.ops.doctor;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.gavel.process.Subprocess;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,8 +13,8 @@ import java.net.ServerSocket;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -128,23 +129,20 @@ record MachineChecks(Path root)
 
     Finding clock() throws InterruptedException
     {
+        final Path timedatectl = root.resolve("usr/bin/timedatectl");
         try
         {
-            final Process process = new ProcessBuilder(root.resolve("usr/bin/timedatectl").toString(),
-                "show", "--property=NTPSynchronized", "--value").start();
-            if (!process.waitFor(5, TimeUnit.SECONDS) || process.exitValue() != 0)
-            {
-                process.destroyForcibly();
-                return Finding.unknown("clock", "timedatectl does not answer: in a container, check the host");
-            }
-            final boolean isKept = "yes".equals(process.inputReader().readLine());
+            final boolean isKept = new Subprocess(timedatectl.toString(), "show", "--property=NTPSynchronized",
+                "--value").run(Duration.ofSeconds(5)).lines().anyMatch("yes"::equals);
             return Finding.ok("clock", (isKept ? "a" : "no") + " time service keeps it").warnIf(!isKept,
                 "the leader's clock opens the market and dates its trades",
                 "install chrony, or timedatectl set-ntp true");
         }
         catch (final IOException e)
         {
-            return Finding.unknown("clock", "there is no timedatectl to ask whether a time service keeps it");
+            return Finding.unknown("clock", Files.isExecutable(timedatectl) ?
+                "timedatectl does not answer: in a container, check the host" :
+                "there is no timedatectl to ask whether a time service keeps it");
         }
     }
 

@@ -1,9 +1,10 @@
 package io.gavel.ops.explain;
 
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ public final class FlightRecordings
 {
     private static final List<String> EVENTS = List.of("gavel.LogWritten", "gavel.LogCommitted", "gavel.Executed",
         "gavel.Machine", "jdk.GCPhasePause", "jdk.ExecuteVMOperation", "jdk.SafepointBegin", "jdk.Compilation");
+    private static final Duration JCMD_TIMEOUT = Duration.ofMinutes(10);
 
     private final String name = "name=gavel-" + UUID.randomUUID();
     private final Map<Path, Long> pids;
@@ -27,7 +29,8 @@ public final class FlightRecordings
      * @param pids    by the file that each process is to write.
      * @param longest after which they end by themselves, should the caller be gone.
      */
-    public FlightRecordings(final Map<Path, Long> pids, final Duration longest) throws IOException
+    public FlightRecordings(final Map<Path, Long> pids, final Duration longest)
+        throws IOException, InterruptedException
     {
         this.pids = pids;
         for (final Map.Entry<Path, Long> each : pids.entrySet())
@@ -41,7 +44,7 @@ public final class FlightRecordings
     }
 
     /** Ends them, and has their files written. */
-    public List<Path> stop() throws IOException
+    public List<Path> stop() throws IOException, InterruptedException
     {
         for (final long pid : pids.values())
         {
@@ -50,13 +53,11 @@ public final class FlightRecordings
         return List.copyOf(pids.keySet());
     }
 
-    private static void jcmd(final long pid, final String expected, final List<String> words) throws IOException
+    private static void jcmd(final long pid, final String expected, final List<String> words)
+        throws IOException, InterruptedException
     {
-        final List<String> command = new ArrayList<>(
-            List.of(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid)));
-        command.addAll(words);
-        final String said = new String(new ProcessBuilder(command).redirectErrorStream(true).start()
-            .getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        final String said =
+            new Subprocess(Jvm.tool("jcmd"), Long.toString(pid)).arguments(words).call(JCMD_TIMEOUT).output();
         if (!said.contains(expected))
         {
             throw new CommandFailure(words.get(0) + " failed in process " + pid + " (" +

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenuePointer;
+import io.gavel.process.Jvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,13 +64,11 @@ class DemoProcessTest
     private List<ProcessHandle> startDemo(final List<String> prefix, final int compilerLevel, final String... options)
         throws IOException
     {
-        final List<String> command = new ArrayList<>(prefix);
-        command.addAll(Jvm.command(Gavel.class, "-Xmx256m", "-XX:TieredStopAtLevel=" + compilerLevel,
-            "-Dgavel.home=" + temporary, "-Djava.io.tmpdir=" + temporary));
-        command.addAll(List.of("demo", "--symbols", "1", "--rate", "20"));
-        command.addAll(List.of(options));
-        process = new ProcessBuilder(command).redirectErrorStream(true)
-            .redirectOutput(temporary.resolve("demo.log").toFile()).start();
+        final Jvm jvm = new Jvm(Gavel.class, "-Xmx256m", "-XX:TieredStopAtLevel=" + compilerLevel,
+            "-Dgavel.home=" + temporary, "-Djava.io.tmpdir=" + temporary);
+        process = (QUICK == compilerLevel ? jvm.cached() : jvm)
+            .process("demo", "--symbols", "1", "--rate", "20").arguments(List.of(options)).behind(prefix)
+            .log(temporary.resolve("demo.log")).start().process();
         await().atMost(PATIENCE).until(() -> Files.exists(pointer()) || !process.isAlive());
         assertTrue(process.isAlive(), () -> "the demo ended: " + log());
         final List<ProcessHandle> children = process.children().toList();

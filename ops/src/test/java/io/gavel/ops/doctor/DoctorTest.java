@@ -5,6 +5,7 @@ import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.process.Jvm;
 import io.gavel.venue.ScramSha256;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,11 +47,9 @@ class DoctorTest
                 "gavel.data.space.min=999999g", "gavel.socket.buffer.length=1g", "gavel.log.term.length=3m",
                 "gavel.aeron.dir=" + Path.of("target", "no-driver").toAbsolutePath());
             Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-rw-rw-"));
-            final Process doctor = new ProcessBuilder("sh", "-c", "ulimit -n 512 && exec \"$@\"", "sh",
-                System.getProperty("java.home") + "/bin/java", "-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), Gavel.class.getName(),
-                "doctor", "--json", "--config", config.toString(), "--port", Integer.toString(web.getLocalPort()))
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            final Process doctor = new Jvm(Gavel.class, "-XX:ActiveProcessorCount=1")
+                .process("doctor", "--json", "--config", config, "--port", web.getLocalPort())
+                .behind(List.of("sh", "-c", "ulimit -n 512 && exec \"$@\"", "sh")).start().process();
             final Map<String, String> mends = mends(Output.JSON.readTree(doctor.getInputStream().readAllBytes()));
 
             assertEquals(1, doctor.waitFor());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.demo.DemoAccess;
+import io.gavel.process.Jvm;
 import io.gavel.reference.FlowCommand;
 import io.gavel.trading.NodeClients;
 import org.junit.jupiter.api.AfterEach;
@@ -13,13 +14,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -122,15 +121,9 @@ class SandboxProcessTest
 
     private void start(final String... options) throws IOException
     {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + temporary, "-cp",
-            System.getProperty("java.class.path"), Gavel.class.getName(), "sandbox"));
-        command.addAll(List.of(options));
-        process = new ProcessBuilder(command).directory(home.toFile())
-            .redirectOutput(home.resolve("out").toFile()).redirectError(home.resolve("err").toFile()).start();
+        process = new Jvm(Gavel.class, "-Xmx256m", "-Djava.io.tmpdir=" + temporary).cached().process("sandbox")
+            .arguments(List.of(options)).directory(home).output(home.resolve("out"), home.resolve("err"))
+            .start().process();
     }
 
     private String read(final String file) throws IOException

@@ -11,12 +11,13 @@ import io.gavel.itch.receiver.ItchCounters;
 import io.gavel.itch.receiver.ItchCounters.Counter;
 import io.gavel.itch.receiver.ItchReceiver;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 
@@ -72,8 +73,8 @@ final class ItchFeed
             }
             finally
             {
-                drill.first.kill();
-                drill.second.kill();
+                drill.first.process.kill();
+                drill.second.process.kill();
             }
         }
     }
@@ -86,8 +87,8 @@ final class ItchFeed
         readers.add("the receiver of line A", context(true, true, first), readers.lineA);
         readers.add("the receiver of line B", context(true, true, second), readers.lineB);
         stage.progress("starting two publishers");
-        first.start();
-        second.start();
+        first.process.start();
+        second.process.start();
         first.awaitCaughtUp();
         second.awaitCaughtUp();
         trade();
@@ -97,11 +98,11 @@ final class ItchFeed
     {
         final Publisher killed = stage.random().nextBoolean() ? first : second;
         stage.progress("kill -9 of the publisher of " + killed.name);
-        killed.kill();
+        killed.process.kill();
         trade();
         readers.add("the late receiver", context(true, true, killed, first == killed ? second : first),
             readers.lineA, readers.lineB);
-        killed.start();
+        killed.process.start();
         killed.awaitCaughtUp();
         stage.mended(killed.name + " is back");
         trade();
@@ -170,16 +171,15 @@ final class ItchFeed
     {
         private final String name;
         private final int httpPort;
-        private final Path config;
         private final Path log;
-        private Process process;
+        private final Subprocess process;
 
         Publisher(final String name, final int httpPort, final LossyRelay relay) throws IOException
         {
             this.name = name;
             this.httpPort = httpPort;
             final Path directory = stage.venue().directory();
-            config = directory.resolve(name + ".properties");
+            final Path config = directory.resolve(name + ".properties");
             log = directory.resolve(name + ".log");
             final Properties properties = new Properties();
             properties.putAll(Map.of(
@@ -191,6 +191,8 @@ final class ItchFeed
                 ItchSettings.SNAPSHOT_PORT, Integer.toString(snapshotPort()),
                 ItchSettings.SNAPSHOT_PASSWORD, PASSWORD));
             VenueFile.store(properties, config, name);
+            process = new Jvm(VenueChild.class, "-Xmx256m", Jvm.SHORT_LIVED).cached().process("gateway", config)
+                .environment(Map.of(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, stage.venue().followerKey())).log(log);
         }
 
         int requestPort()
@@ -201,16 +203,6 @@ final class ItchFeed
         int snapshotPort()
         {
             return httpPort + 2;
-        }
-
-        void start() throws IOException
-        {
-            final List<String> command = Jvm.command(VenueChild.class, "-Xmx256m", "-XX:TieredStopAtLevel=1");
-            command.addAll(List.of("gateway", config.toString()));
-            final ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-            builder.environment().put(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, stage.venue().followerKey());
-            process = builder.start();
         }
 
         /** Waits until it is live and has the events that the leader has now, and gives its directory. */
@@ -231,14 +223,6 @@ final class ItchFeed
         private static boolean has(final JsonNode directory, final long eventSeq)
         {
             return directory.path("live").asBoolean() && directory.path("eventSeq").asLong() >= eventSeq;
-        }
-
-        void kill()
-        {
-            if (null != process)
-            {
-                process.destroyForcibly().onExit().join();
-            }
         }
     }
 }

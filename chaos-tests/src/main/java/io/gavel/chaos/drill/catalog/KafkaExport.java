@@ -8,9 +8,10 @@ import io.gavel.chaos.kafka.KafkaBroker;
 import io.gavel.chaos.kafka.TopicReader;
 import io.gavel.events.VenueEvents;
 import io.gavel.gateway.feed.EventSearch;
-import io.gavel.ops.venue.Jvm;
 import io.gavel.ops.venue.VenueChild;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.venue.EventStream;
 
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Exporter, Kafka's broker and the leader are killed under load, and the venue is restored, while a consumer reads. */
 final class KafkaExport
@@ -33,7 +33,7 @@ final class KafkaExport
     private final KafkaBroker broker;
     private final TopicReader reader;
     private final ExportCheck check = new ExportCheck();
-    private final List<Process> exporters = new ArrayList<>();
+    private final List<Subprocess> exporters = new ArrayList<>();
 
     private KafkaExport(final DrillStage stage, final KafkaBroker broker, final TopicReader reader)
     {
@@ -64,23 +64,23 @@ final class KafkaExport
             }
             finally
             {
-                drill.exporters.forEach(exporter -> exporter.destroyForcibly().onExit().join());
+                drill.exporters.forEach(Subprocess::kill);
             }
         }
     }
 
     private void replaceExporter() throws IOException, InterruptedException
     {
-        final Process killed = startExporter();
+        final Subprocess killed = startExporter();
         tradeAndRead();
         stage.progress("kill -9 of the exporter");
-        killed.destroyForcibly().waitFor();
-        final Process fenced = startExporter();
+        killed.kill();
+        final Subprocess fenced = startExporter();
         tradeAndRead();
         stage.progress("a second exporter takes over");
         startExporter();
-        stage.check(fenced.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) && 1 == fenced.exitValue() &&
-            Files.readString(log(1)).contains("fenced: another exporter"), "the replaced exporter is not fenced");
+        stage.check(fenced.endsWithin(PATIENCE) && 1 == fenced.status() &&
+            fenced.logged().contains("fenced: another exporter"), "the replaced exporter is not fenced");
         tradeAndRead();
     }
 
@@ -123,10 +123,10 @@ final class KafkaExport
         stage.check(stage.load().rest(PATIENCE), "the brokers did not come to rest");
         final List<Event> kept = venueEvents();
         reader.readUntil(() -> check.newestSeq() >= kept.size(), check);
-        final Process last = exporters.get(exporters.size() - 1);
-        stage.check(last.isAlive(), "the exporter has ended by itself: see " + log(exporters.size() - 1));
-        last.destroy();
-        stage.check(last.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), "the exporter does not end on SIGTERM");
+        final Subprocess last = exporters.get(exporters.size() - 1);
+        stage.check(last.isAlive(), "the exporter " + last.fate());
+        last.terminate();
+        stage.check(last.endsWithin(PATIENCE), "the exporter does not end on SIGTERM");
         reader.readToEnd(check);
         final List<Event> lost = new ArrayList<>(before);
         lost.removeAll(new HashSet<>(kept));
@@ -158,21 +158,15 @@ final class KafkaExport
         return events;
     }
 
-    private Process startExporter() throws IOException
+    private Subprocess startExporter() throws IOException
     {
         final Path arguments = Files.write(stage.venue().directory().resolve("kafka-export.arguments"), List.of(
             "kafka-export", "--bootstrap=" + broker.bootstrap(), "--partitions=" + PARTITIONS,
             "--venue=" + stage.venue().venueFile()));
-        final List<String> command = Jvm.command(VenueChild.class, "-Xmx256m", "-XX:TieredStopAtLevel=1");
-        command.addAll(List.of("command", arguments.toString()));
-        final Process exporter = new ProcessBuilder(command)
-            .redirectErrorStream(true).redirectOutput(log(exporters.size()).toFile()).start();
+        final Subprocess exporter = new Jvm(VenueChild.class, "-Xmx256m", Jvm.SHORT_LIVED).cached()
+            .process("command", arguments)
+            .log(stage.venue().directory().resolve("kafka-export" + exporters.size() + ".log")).start();
         exporters.add(exporter);
         return exporter;
-    }
-
-    private Path log(final int exporter)
-    {
-        return stage.venue().directory().resolve("kafka-export" + exporter + ".log");
     }
 }

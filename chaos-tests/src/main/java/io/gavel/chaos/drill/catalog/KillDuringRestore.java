@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.Jvm;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -20,7 +23,7 @@ final class KillDuringRestore
 {
     private static final String CATALOG = "archive.catalog";
     private static final int KILLS = 4;
-    private static final long PATIENCE_S = 90;
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private KillDuringRestore()
     {
@@ -43,9 +46,9 @@ final class KillDuringRestore
         for (int i = 0; i < KILLS; i++)
         {
             final long afterMs = 1 + stage.random().nextLong(tookMs);
-            final Process restore = start(source, targets, out);
-            final boolean isDone = restore.waitFor(afterMs, TimeUnit.MILLISECONDS);
-            restore.destroyForcibly().waitFor();
+            final Subprocess restore = start(source, targets, out);
+            final boolean isDone = restore.endsWithin(Duration.ofMillis(afterMs));
+            restore.kill();
             stage.progress((isDone ? "it was done when it was to be killed " : "killed the restore ") + afterMs +
                 " ms after its start, of " + tookMs + " ms: " + checkTargets(stage, targets, whole));
         }
@@ -64,28 +67,23 @@ final class KillDuringRestore
         stage.awaitAnswers(100);
     }
 
-    private static Process start(final Path from, final List<Path> to, final Path out) throws IOException
+    private static Subprocess start(final Path from, final List<Path> to, final Path out) throws IOException
     {
-        final List<String> command = Jvm.command(Gavel.class, "-Xmx256m", "-XX:TieredStopAtLevel=1");
-        command.addAll(List.of("restore", "--from", from.toString(),
-            "--to", to.stream().map(Path::toString).collect(Collectors.joining(",")), "--json"));
-        return new ProcessBuilder(command).redirectOutput(out.toFile())
-            .redirectError(out.resolveSibling(out.getFileName() + ".err").toFile()).start();
+        final String targets = to.stream().map(Path::toString).collect(Collectors.joining(","));
+        return new Jvm(Gavel.class, "-Xmx256m", Jvm.SHORT_LIVED)
+            .process("restore", "--from", from, "--to", targets, "--json").output(out, Path.of(out + ".err")).start();
     }
 
-    private static JsonNode finish(final Process restore, final Path out) throws IOException, InterruptedException
+    private static JsonNode finish(final Subprocess restore, final Path out) throws IOException, InterruptedException
     {
-        if (!restore.waitFor(PATIENCE_S, TimeUnit.SECONDS))
+        try (restore)
         {
-            restore.destroyForcibly().waitFor();
-            throw new IllegalStateException("a restore was not done after " + PATIENCE_S + " s");
+            if (!restore.endsWithin(PATIENCE) || restore.status() != 0)
+            {
+                throw new IllegalStateException("expected a restore to be done, but it " + restore.fate());
+            }
+            return Output.JSON.readTree(out.toFile());
         }
-        if (restore.exitValue() != 0)
-        {
-            throw new IllegalStateException("a restore ended with status " + restore.exitValue() + ": " +
-                Files.readString(out.resolveSibling(out.getFileName() + ".err")).strip());
-        }
-        return Output.JSON.readTree(out.toFile());
     }
 
     private static String checkTargets(final DrillStage stage, final List<Path> targets, final List<Path> whole)

@@ -2,14 +2,15 @@ package io.gavel.chaos.drill.catalog;
 
 import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
-import io.gavel.chaos.drill.DrillVenue;
 import io.gavel.chaos.load.Clients;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.process.Subprocess;
+import org.awaitility.Awaitility;
+
 import java.nio.file.Files;
 import java.time.Duration;
-import org.awaitility.Awaitility;
 
 /** Two client gateways share their records, and the one that writes them stands still. */
 final class PausedWriter
@@ -47,14 +48,14 @@ final class PausedWriter
     private static void pause(final DrillStage stage, final LocalClientGateway writer, final Drill.Round meanwhile)
         throws Exception
     {
-        DrillVenue.signal("STOP", writer.pid());
+        Subprocess.signal("STOP", writer.pid());
         try
         {
             meanwhile.run(stage);
         }
         finally
         {
-            DrillVenue.signal("CONT", writer.pid());
+            Subprocess.signal("CONT", writer.pid());
         }
         awaitLog(writer, "this one reads now");
         stage.mended("SIGCONT of the gateway that wrote: it reads");

@@ -3,13 +3,12 @@ package io.gavel.ops.console;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.ops.cli.Output;
+import io.gavel.process.Subprocess;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +23,8 @@ final class DrillRunner implements AutoCloseable
 
     private final List<String> command;
     private final Path directory;
-    private Process process;
+    private Subprocess process;
     private String name;
-    private Path log;
 
     /** The exit status is null while it runs. The output is its last lines. */
     record Run(String name, Integer exitStatus, String output)
@@ -53,15 +51,11 @@ final class DrillRunner implements AutoCloseable
     {
         requireIdle();
         final Path report = Files.createTempDirectory(Files.createDirectories(directory), drill + "-");
-        final Path output = report.resolve("output.log");
-        final ProcessBuilder builder =
-            new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.command().addAll(List.of(drill, "--report", report.toString()));
         // Nothing of the real venue reaches the scratch one.
-        builder.environment().keySet().removeIf(key -> key.startsWith("GAVEL_") && !key.endsWith("_HOME"));
-        process = builder.start();
+        process = new Subprocess().arguments(command).arguments(List.of(drill, "--report", report))
+            .without(key -> key.startsWith("GAVEL_") && !key.endsWith("_HOME"))
+            .log(report.resolve("output.log")).start();
         name = drill;
-        log = output;
         return process.pid();
     }
 
@@ -72,9 +66,8 @@ final class DrillRunner implements AutoCloseable
         {
             return Optional.empty();
         }
-        final Integer exitStatus = process.isAlive() ? null : process.exitValue();
-        final List<String> lines = !Files.exists(log) ? List.of() :
-            new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
+        final Integer exitStatus = process.isAlive() ? null : process.status();
+        final List<String> lines = process.logged().lines().toList();
         return Optional.of(new Run(
             name, exitStatus, String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()))));
     }
@@ -109,7 +102,7 @@ final class DrillRunner implements AutoCloseable
     {
         if (process != null)
         {
-            process.destroy();
+            process.terminate();
         }
     }
 }

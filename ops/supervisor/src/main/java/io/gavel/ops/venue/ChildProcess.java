@@ -5,34 +5,25 @@ import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.gateway.projection.Retention;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 
-import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.concurrent.TimeUnit;
 
-/** A JVM of a local venue: same java, class path and module flags as this one, its output appended to a log file. */
+/** A node or service of a local venue: its JVM as its placement says at each start, and its log. */
 final class ChildProcess
 {
-    private static final long TERM_MS = 5_000;
-    private static final long KILL_MS = 5_000;
-
-    /** System property for tests whose processes end before the optimizing compiler has paid for itself. */
-    static final String QUICK_START = "tests.quick.start";
-
-    /** Added to a signal's number in the exit status of a process that it killed. */
-    private static final int SIGNALED = 128;
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
     private final String heap;
@@ -41,7 +32,7 @@ final class ChildProcess
     private final Path log;
     private final NodePlacement placement;
     private final Path aotCache;
-    private Process process;
+    private volatile Subprocess process = new Subprocess();
     private int starts;
 
     /**
@@ -71,55 +62,31 @@ final class ChildProcess
         this.aotCache = aotCache;
     }
 
-    private List<String> command()
+    private Jvm jvm()
     {
-        final List<String> command = new ArrayList<>(placement.commandPrefix);
-        command.addAll(Jvm.launcher());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("-XX:TieredStopAtLevel")).forEach(command::add);
-        if (Boolean.getBoolean(QUICK_START))
-        {
-            command.add("-XX:TieredStopAtLevel=1");
-        }
-        command.add("-Xmx" + placement.heapOr(heap));
-        command.add("-XX:+UseSerialGC");
+        final Jvm jvm =
+            new Jvm(placement.mainClass, "-Xmx" + placement.heapOr(heap), "-XX:+ExitOnOutOfMemoryError");
         if (isNode())
         {
             // As the launcher gives them: what a node allocates lives long, and is not to be copied in one pause.
-            command.addAll(List.of("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1"));
+            jvm.flags("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1");
         }
         if (HugePages.areThere())
         {
-            command.add(HugePages.FLAG);
+            jvm.flags(HugePages.FLAG);
         }
-        command.add("-XX:+ExitOnOutOfMemoryError");
-        if (aotCache != null && placement.classPath.isEmpty() && placement.build.isEmpty())
+        if (placement.classPath.isEmpty() && placement.build.isEmpty())
         {
-            // Where the JVM cannot use it, it goes on without, and has nothing to say.
-            command.add("-XX:AOTCache=" + aotCache);
-            command.add("-Xlog:aot*=off,cds*=off");
+            jvm.cached(aotCache);
         }
-        command.add("-Dchronicle.analytics.disable=true");
-        command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
-        command.addAll(placement.jvmFlags);
-        command.add("-cp");
-        command.add(classPath());
-        command.add(placement.mainClass);
-        command.add(kind);
-        command.add(config.toString());
-        return command;
-    }
-
-    private String classPath()
-    {
-        final StringJoiner entries = new StringJoiner(File.pathSeparator);
-        placement.classPath.forEach(entry -> entries.add(entry.toString()));
-        placement.build.forEach(entry -> entries.add(entry.toString()));
-        if (placement.build.isEmpty())
+        else
         {
-            entries.add(System.getProperty("java.class.path"));
+            final List<Object> entries = new ArrayList<>(placement.classPath);
+            entries.addAll(
+                placement.build.isEmpty() ? List.of(System.getProperty("java.class.path")) : placement.build);
+            jvm.classPath(entries);
         }
-        return entries.toString();
+        return jvm.flags(placement.jvmFlags.toArray(String[]::new));
     }
 
     /** Starts it. */
@@ -129,12 +96,8 @@ final class ChildProcess
         {
             throw new IllegalStateException(name + " runs already, as process " + process.pid());
         }
-        final ProcessBuilder builder = new ProcessBuilder(command())
-            .directory(directory().toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(log.toString())));
-        builder.environment().putAll(environment());
-        process = builder.start();
+        process = jvm().process(kind, config).behind(placement.commandPrefix)
+            .directory(directory()).log(log).environment(environment()).start();
         starts++;
     }
 
@@ -151,7 +114,7 @@ final class ChildProcess
     {
         try
         {
-            if (isNode() && hasEndedWith(NodeMain.STATUS_CONFIGURATION))
+            if (isNode() && process.status() == NodeMain.STATUS_CONFIGURATION)
             {
                 Membership.check(NodeContext.load(config).concludeSettings(), directory());
             }
@@ -161,11 +124,6 @@ final class ChildProcess
         {
             return Optional.of(e.getMessage());
         }
-    }
-
-    private synchronized boolean hasEndedWith(final int status)
-    {
-        return process != null && !process.isAlive() && process.exitValue() == status;
     }
 
     /** What a start at this moment adds to the environment. */
@@ -204,7 +162,7 @@ final class ChildProcess
     /** Whether a signal has ended it. */
     synchronized boolean wasKilled()
     {
-        return process != null && !process.isAlive() && process.exitValue() > SIGNALED;
+        return process.wasKilled();
     }
 
     /** Moves a log that is longer than this to {@code NAME.log.1}. A line that is written just then may be lost. */
@@ -230,47 +188,31 @@ final class ChildProcess
     /** Whether it runs: false before it started and after it ended. */
     synchronized boolean isAlive()
     {
-        return process != null && process.isAlive();
+        return process.isAlive();
     }
 
     /** The system's number for it: of the newest start, -1 where it was never started. */
     synchronized long pid()
     {
-        return process == null ? -1 : process.pid();
+        return process.pid();
     }
 
     /** Asks it to end (SIGTERM), without waiting. */
     synchronized void terminate()
     {
-        if (process != null)
-        {
-            process.destroy();
-        }
+        process.terminate();
     }
 
     /** Ends it at once (SIGKILL), and waits until it is gone. */
-    synchronized void kill() throws InterruptedException
+    synchronized void kill()
     {
-        if (process == null)
-        {
-            return;
-        }
-        process.destroyForcibly();
-        if (!process.waitFor(KILL_MS, TimeUnit.MILLISECONDS))
-        {
-            throw new IllegalStateException(name + " (process " + process.pid() + ") did not end when it was killed");
-        }
+        process.kill();
     }
 
     /** Waits for the end of a process that was asked to end, and kills it after a bound. */
     void awaitEnd() throws InterruptedException
     {
-        final Process ending;
-        synchronized (this)
-        {
-            ending = process;
-        }
-        if (ending != null && !ending.waitFor(TERM_MS, TimeUnit.MILLISECONDS))
+        if (!process.endsWithin(END_TIMEOUT))
         {
             kill();
         }
@@ -279,26 +221,6 @@ final class ChildProcess
     /** Why it ended, for a person: the signal that killed it, or its exit status and the last line of its log. */
     synchronized String obituary()
     {
-        if (process == null || process.isAlive())
-        {
-            return name + " runs";
-        }
-        final int status = process.exitValue();
-        return status > SIGNALED ? name + " was killed by signal " + (status - SIGNALED) :
-            name + " ended with status " + status + lastLine();
-    }
-
-    private String lastLine()
-    {
-        try
-        {
-            final List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("\t") && !line.startsWith(" ")).toList();
-            return lines.isEmpty() ? "" : ": " + lines.get(lines.size() - 1).strip();
-        }
-        catch (final IOException e)
-        {
-            return "";
-        }
+        return name + " " + process.fate();
     }
 }

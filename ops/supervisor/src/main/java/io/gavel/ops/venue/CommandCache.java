@@ -1,18 +1,19 @@
 package io.gavel.ops.venue;
 
 import io.gavel.ops.cli.Commands;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import picocli.CommandLine;
 
-import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -41,6 +42,7 @@ final class CommandCache
         calendar show
         """;
     private static final int MAJOR_VERSION_LOW_BYTE = 7;
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     private CommandCache()
     {
@@ -52,18 +54,14 @@ final class CommandCache
     {
         final Path jar = Path.of(cache + ".jar");
         copyPicocli(jar);
-        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(flag -> !flag.startsWith("-XX:AOT")).forEach(command::add);
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:AOTCacheOutput=" + cache,
-            "-cp", jar + File.pathSeparator + System.getProperty("java.class.path"),
-            Commands.load().mainClass().getName(), "shell"));
         final Path script =
             Files.writeString(venueFile.resolveSibling("questions"), QUESTIONS.replace("SYMBOL", symbol));
-        final ProcessBuilder shell = new ProcessBuilder(command).inheritIO().redirectInput(script.toFile());
-        shell.environment().put("GAVEL_VENUE", venueFile.toString());
-        shell.environment().remove("GAVEL_PASSWORD");
-        if (shell.start().waitFor() != 0)
+        final Subprocess.Result shell =
+            new Jvm(Commands.load().mainClass(), "-Xmx512m", Jvm.SHORT_LIVED, "-XX:AOTCacheOutput=" + cache)
+            .classPath(List.of(jar, System.getProperty("java.class.path"))).process("shell").input(script)
+            .environment(Map.of("GAVEL_VENUE", venueFile.toString())).without("GAVEL_PASSWORD"::equals).call(TIMEOUT);
+        System.out.println(shell.output());
+        if (shell.status() != 0)
         {
             Files.deleteIfExists(cache);
             System.err.println("rehearsal: a command failed, so commands will use the cache of the nodes");

@@ -2,10 +2,12 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.process.Jvm;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -82,7 +84,7 @@ final class VenueConfigurations
         {
             properties.setProperty("gavel.follower.key", randomFollowerKey);
         }
-        if (Boolean.getBoolean(ChildProcess.QUICK_START))
+        if (Boolean.getBoolean(Jvm.QUICK_START))
         {
             // It is for the optimizing compiler, and a third of a node's start.
             properties.setProperty("gavel.warm.up", "0ms");

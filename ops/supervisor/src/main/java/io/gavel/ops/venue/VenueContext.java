@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.gateway.itch.ItchSettings;
+import io.gavel.process.Jvm;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,9 +14,6 @@ import java.util.function.Consumer;
 /** What a {@link LocalVenue} is started with. */
 public final class VenueContext
 {
-    /** System property by which the launcher names the ahead-of-time cache of its JDK and jars. */
-    private static final String AOT_CACHE = "gavel.aot.cache";
-
     final Map<String, String> nodeProperties = new TreeMap<>();
     final Map<String, String> gatewayProperties = new TreeMap<>();
     private final Map<Integer, NodePlacement> placements = new TreeMap<>();
@@ -35,7 +33,7 @@ public final class VenueContext
     boolean withFix;
     boolean withReporter;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
-    private Path aotCache = ofLauncher();
+    private Path aotCache = Jvm.launcherCache();
     int nodes = 3;
     boolean withGateway = true;
     boolean keep;
@@ -111,12 +109,6 @@ public final class VenueContext
     public Path aotCache()
     {
         return aotCache;
-    }
-
-    private static Path ofLauncher()
-    {
-        final String file = System.getProperty(AOT_CACHE);
-        return file == null || file.isEmpty() ? null : Path.of(file);
     }
 
     /**

@@ -1,0 +1,2 @@
+/** Starts, watches and ends child processes. */
+package io.gavel.process;
