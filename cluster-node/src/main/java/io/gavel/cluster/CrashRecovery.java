@@ -1,21 +1,18 @@
 package io.gavel.cluster;
 
 import io.aeron.archive.ArchiveMarkFile;
-import io.aeron.archive.ArchiveTool;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusterMarkFile;
 import io.gavel.cluster.config.DataDirectory;
+import io.gavel.cluster.storage.NodeFiles;
+import io.gavel.cluster.storage.OpenRecordings;
+
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.EnumSet;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What a node does before it starts on a directory whose last process was killed. Needs the directory's lock, which
@@ -24,10 +21,6 @@ import java.util.regex.Pattern;
 public final class CrashRecovery
 {
     private static final int NODE_STATE_LENGTH_MIN = 4 * 1024;
-    private static final int TORN_RECORDINGS_MAX = 16;
-    private static final String CHECKSUM = "org.agrona.checksum.Crc32c";
-    private static final Pattern TORN =
-        Pattern.compile("incomplete last fragment straddling page boundary in file: .*?([0-9]+)-[0-9]+\\.rec");
 
     private final DataDirectory directory;
     private final PrintStream out;
@@ -105,47 +98,21 @@ public final class CrashRecovery
     }
 
     /**
-     * Launches what needs the archive; where the archive refuses a torn last fragment, cuts exactly that one, which was
-     * never whole and so never acknowledged, and launches again.
-     *
-     * @param launch that closes what it opened where it fails.
+     * Launches what needs the archive, after it has ended the recordings that are open. It cuts a torn last fragment
+     * off, which was never whole and so never acknowledged.
      */
     public <T> T launch(final Supplier<T> launch)
     {
-        for (int torn = 0; ; torn++)
+        try
         {
-            try
-            {
-                return launch.get();
-            }
-            catch (final RuntimeException e)
-            {
-                final long recordingId = tornRecording(e);
-                if (recordingId < 0 || torn >= TORN_RECORDINGS_MAX)
-                {
-                    throw e;
-                }
-                out.println("recording " + recordingId + " ends in a torn fragment of a killed process: cutting it");
-                ArchiveTool.verifyRecording(
-                    new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-                    directory.archive(), recordingId, EnumSet.noneOf(ArchiveTool.VerifyOption.class), CHECKSUM,
-                    (file) -> true);
-                removeTraces();
-            }
+            OpenRecordings.stop(NodeFiles.ofLocked(directory.archive().toPath().getParent()), (torn) -> out.println(
+                "recording " + torn.recordingId() + " ends in a torn fragment of a killed process: cutting it"));
         }
-    }
-
-    /** Which recording an archive refused: -1 where it failed for another reason. */
-    static long tornRecording(final Throwable failure)
-    {
-        for (Throwable at = failure; null != at; at = at.getCause())
+        catch (final IOException e)
         {
-            final Matcher matcher = TORN.matcher(String.valueOf(at.getMessage()));
-            if (matcher.find())
-            {
-                return Long.parseLong(matcher.group(1));
-            }
+            throw new NodeException("the recordings in " + directory.archive() + " cannot be ended, which a dead " +
+                "process left open: " + e.getMessage(), e);
         }
-        return -1;
+        return launch.get();
     }
 }

@@ -16,6 +16,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -37,14 +40,15 @@ public final class TestCluster implements AutoCloseable
     /** The same for a feed. */
     public static final ArchiveCredentials FOLLOWER = ArchiveCredentials.ofFollower(FOLLOWER_KEY);
 
+    /** Read once, as that hashes every class file. */
+    static final NodeBuild BUILD = NodeBuild.read();
+
     // Each of two test JVMs has half of them, as it can't see the ports of the other's node that is down.
     private static final int BASE_PORT_MIN = 20_000 + 6_000 * (Integer.getInteger("tests.fork", 0) % 2);
     private static final int BASE_PORT_MAX = BASE_PORT_MIN + 6_000;
     private static final int PORT_BLOCK_TRIES = 1_000;
     // Blocks follow each other, so that tests which run side by side never get the same one.
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 16));
-    // Read once, as that hashes every class file.
-    private static final NodeBuild BUILD = NodeBuild.read();
 
     private final Path dir;
     private final Members members;
@@ -338,6 +342,26 @@ public final class TestCluster implements AutoCloseable
         final GavelNode node = nodes[nodeId];
         nodes[nodeId] = null;
         CloseHelper.close(node);
+    }
+
+    /**
+     * Stops a node that takes no snapshot and is in no election, and leaves its files as kill -9 does: the recordings
+     * are open, and nothing marks a clean stop. It saves a test the start of a process.
+     */
+    public void stopAsIfKilled(final int nodeId) throws IOException
+    {
+        final Map<Path, byte[]> whileRunning = new HashMap<>();
+        for (final String name : List.of("archive/archive.catalog", "archive/archive-mark.dat", "boot",
+            "cluster/recording.log", "cluster/cluster-mark.dat", "cluster/cluster-mark-service-0.dat"))
+        {
+            final Path file = dataDir(nodeId).resolve(name);
+            whileRunning.put(file, Files.readAllBytes(file));
+        }
+        stop(nodeId);
+        for (final Map.Entry<Path, byte[]> file : whileRunning.entrySet())
+        {
+            Files.write(file.getKey(), file.getValue());
+        }
     }
 
     /** Stops all nodes. */

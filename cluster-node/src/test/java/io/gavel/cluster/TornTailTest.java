@@ -1,23 +1,26 @@
 package io.gavel.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.agrona.BitUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.agrona.BitUtil;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A node whose process died in the midst of a write starts again, without what was never whole. */
 @Tag("slow")
@@ -27,41 +30,37 @@ class TornTailTest
     private static final int FRAME_ALIGNMENT = 32;
     private static final int TORN_LENGTH = 8_000;
 
-    @TempDir
-    private Path dir;
-
     @Test
     void shouldCutTheTornFragmentOfEachRecordingAndStart() throws IOException
     {
-        try (ProcessCluster cluster = new ProcessCluster(dir, 1))
+        try (TestCluster cluster = TestCluster.launch(1))
         {
-            cluster.start(0);
-            cluster.status().awaitLeader();
             final long eventSeq;
             try (VenueClient operator = operator(cluster))
             {
                 operator.addInstrument("AAPL");
                 eventSeq = operator.hashState();
             }
-            cluster.kill(0);
+            cluster.stopAsIfKilled(0);
             final int torn = tear(cluster.dataDir(0).resolve("archive"));
             assertTrue(torn >= 2, "the log and the events, found " + torn);
 
-            cluster.start(0);
-            cluster.status().awaitLeader();
-            assertEquals(torn, cluster.outputs().lines().filter((line) -> line.contains("torn fragment")).count(),
-                cluster.outputs());
+            final ByteArrayOutputStream told = new ByteArrayOutputStream();
+            cluster.start(0, TestCluster.BUILD, new PrintStream(told, true, StandardCharsets.UTF_8));
+            cluster.awaitLeader();
+            final String output = told.toString(StandardCharsets.UTF_8);
+            assertEquals(torn, output.lines().filter((line) -> line.contains("torn fragment")).count(), output);
             try (VenueClient operator = operator(cluster))
             {
                 operator.addInstrument("MSFT");
             }
-            assertTrue(cluster.status().number(0, "eventSeq") > eventSeq);
+            assertTrue(cluster.statusLong(0, "eventSeq") > eventSeq);
             assertTrue(RecordedEvents.read(cluster.members().nodes().get(0).archiveEndpoint()).lastEventSeq() >
                 eventSeq);
         }
     }
 
-    private static VenueClient operator(final ProcessCluster cluster)
+    private static VenueClient operator(final TestCluster cluster)
     {
         return new VenueClient(cluster.members(), "operator", TestCluster.OPERATOR_PASSWORD);
     }

@@ -89,7 +89,7 @@ public final class NodeStorage
         {
             return recording.stopPosition();
         }
-        final long from = lastFileOf(recording);
+        final long from = lastFileOf(files, recording);
         long end = from;
         try (FrameReader frames =
             new FrameReader(files.archive(), recording, from, Long.MAX_VALUE, faults))
@@ -103,7 +103,7 @@ public final class NodeStorage
     }
 
     /** The position of the first frame in a recording's last file. */
-    long lastFileOf(final Recording recording)
+    static long lastFileOf(final NodeFiles files, final Recording recording)
     {
         long base = recording.segmentBase(recording.startPosition());
         while (MappedFile.exists(files.archive().resolve(

@@ -119,7 +119,7 @@ public final class TailRepair
 
     private long firstHole(final Recording recording)
     {
-        long end = storage.lastFileOf(recording);
+        long end = NodeStorage.lastFileOf(files, recording);
         try (FrameReader frames = new FrameReader(files.archive(), recording, end, Long.MAX_VALUE, TailRepair::stop))
         {
             while (frames.next())
