@@ -35,6 +35,7 @@ final class RestoreDirectories
     private static final String SEGMENT = ".rec";
     private static final String STARTED = "node-state.dat";
     private static final int BLOCK = 1024 * 1024;
+    private static final ByteBuffer ZEROS = ByteBuffer.allocate(BLOCK);
 
     private final List<Path> targets;
 
@@ -175,14 +176,7 @@ final class RestoreDirectories
 
     private static boolean isZero(final ByteBuffer block)
     {
-        for (int i = block.position(); i + Long.BYTES <= block.limit(); i += Long.BYTES)
-        {
-            if (0 != block.getLong(i))
-            {
-                return false;
-            }
-        }
-        return 0 == block.remaining() % Long.BYTES && block.hasRemaining();
+        return block.hasRemaining() && block.mismatch(ZEROS.slice(0, block.remaining())) < 0;
     }
 
     /**
