@@ -138,7 +138,9 @@ class NodeErrorsTest
     {
         for (int i = 0; i < 10_000; i++)
         {
-            errors.onError(new IllegalStateException("hostile " + "x".repeat(i)));
+            // In letters, as errors that differ only in their numbers count as one.
+            errors.onError(new IllegalStateException(
+                "hostile " + Integer.toBinaryString(i).replace('0', 'o').replace('1', 'l')));
         }
         assertEquals(NodeErrors.TOLD_MAX, lines().size());
         errors.tellRepeats();

@@ -1,8 +1,5 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.sun.management.ThreadMXBean;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.participant.ClOrdIdHistory;
@@ -12,9 +9,14 @@ import io.gavel.schema.Role;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import java.lang.management.ManagementFactory;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.lang.management.ManagementFactory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Once warm, an order command costs no garbage: not one byte. */
 class AllocationTest
@@ -48,6 +50,7 @@ class AllocationTest
     private long nowNs;
 
     @Test
+    @Tag("long")
     void shouldAllocateNothingOnOrderCommandsOnceWarm()
     {
         setUp();
@@ -63,6 +66,7 @@ class AllocationTest
     }
 
     @Test
+    @Tag("slow")
     void shouldAllocateNothingUnderTheNewestRulesWithCapacityLimitsAndFees()
     {
         exchange.onNewLeadershipTerm(++nowNs, NodeBuild.newestBehaviour());

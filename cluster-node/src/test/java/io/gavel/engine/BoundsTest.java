@@ -1,18 +1,20 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.engine.participant.ClOrdIdHistory;
 import io.gavel.engine.query.Queries;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.EventStream;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.DirectBuffer;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What is kept is bounded, and what is done at once is too. */
 class BoundsTest
@@ -93,6 +95,7 @@ class BoundsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseToRestMoreOrdersOfAParticipantThanItMayHave()
     {
         setUp();

@@ -49,6 +49,7 @@ import io.gavel.schema.TransferDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,10 +134,22 @@ class HostileInputTest
     @Test
     void shouldSurviveRandomBytes()
     {
+        sendRandomBytes(10_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldSurviveRandomBytesAtLength()
+    {
+        sendRandomBytes(200_000);
+    }
+
+    private void sendRandomBytes(final int count)
+    {
         setUp();
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
         final long malformedBefore = exchange.venue().malformedCount();
-        for (int i = 0; i < 200_000; i++)
+        for (int i = 0; i < count; i++)
         {
             final int length = random.nextInt(0 == i % 100 ? 4096 : 120);
             random.nextBytes(buffer.byteArray());
@@ -149,7 +162,7 @@ class HostileInputTest
             }
             exchange.onMessage(random.nextInt(12), buffer, 0, length, i);
         }
-        assertTrue(exchange.venue().malformedCount() > malformedBefore + 100_000);
+        assertTrue(exchange.venue().malformedCount() > malformedBefore + count / 2);
         checks.check();
     }
 
@@ -201,12 +214,24 @@ class HostileInputTest
     @Test
     void shouldSurviveWholeFramesOfRandomFields()
     {
+        sendRandomFields(20_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldSurviveWholeFramesOfRandomFieldsAtLength()
+    {
+        sendRandomFields(200_000);
+    }
+
+    private void sendRandomFields(final int count)
+    {
         setUp();
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
         final long malformedBefore = exchange.venue().malformedCount();
         final long eventsBefore = exchange.eventSeq();
-        for (int i = 0; i < 200_000; i++)
+        for (int i = 0; i < count; i++)
         {
             final int[] frame = FRAMES[random.nextInt(FRAMES.length)];
             random.nextBytes(buffer.byteArray());
@@ -230,16 +255,28 @@ class HostileInputTest
             exchange.onMessage(session, buffer, 0, length, i);
         }
         assertEquals(malformedBefore, exchange.venue().malformedCount(), "the frames were whole");
-        assertTrue(exchange.eventSeq() > eventsBefore + 10_000, "commands must have been executed and rejected");
+        assertTrue(exchange.eventSeq() > eventsBefore + count / 20, "commands must have been executed and rejected");
         checks.check();
     }
 
     @Test
     void shouldSurviveValidCommandsWithFlippedBits()
     {
+        flipBits(40_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldSurviveValidCommandsWithFlippedBitsAtLength()
+    {
+        flipBits(200_000);
+    }
+
+    private void flipBits(final int count)
+    {
         setUp();
         final CommandEncoder encoder = new CommandEncoder();
-        for (int i = 0; i < 200_000; i++)
+        for (int i = 0; i < count; i++)
         {
             final long session = 1 + random.nextInt(exchange.venue().sessions().count() + 20);
             final var open = exchange.venue().sessions().get(session);
@@ -265,7 +302,7 @@ class HostileInputTest
                 checks.check();
             }
         }
-        assertTrue(checks.traded() > 1000, "too few trades: " + checks.traded());
+        assertTrue(checks.traded() > count / 200, "too few trades: " + checks.traded());
         checks.check();
     }
 

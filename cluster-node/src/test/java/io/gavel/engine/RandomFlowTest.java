@@ -1,9 +1,5 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.cluster.NodeBuild;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.schema.AssetRenamedDecoder;
@@ -18,6 +14,11 @@ import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TransferredDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,14 +32,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What has to hold whatever comes in. One seed again: {@code -Dflow.seed=N}; others: {@code -Dflow.from=N}. */
 class RandomFlowTest
 {
-    private static final int SEEDS = Integer.getInteger("flow.seeds", 120);
+    private static final int SEEDS = Integer.getInteger("flow.seeds", 6);
     private static final int STEPS = Integer.getInteger("flow.steps", 5_000);
     // A wide flow takes longer, and needs several seeds to meet its rarest command.
     private static final int WIDE_SEEDS = Math.max(12, SEEDS / 10);
@@ -171,9 +173,21 @@ class RandomFlowTest
     @Test
     void shouldKeepEveryInvariantAndReplayToTheSameStateAndEvents() throws Exception
     {
+        runPlainFlows(SEEDS);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldKeepEveryInvariantAndReplayToTheSameStateAndEventsAtLength() throws Exception
+    {
+        runPlainFlows(120);
+    }
+
+    private void runPlainFlows(final int seeds) throws Exception
+    {
         final Long only = Long.getLong("flow.seed");
         final Activity activity = new Activity();
-        final long flows = run(SEEDS, RandomFlowTest::flow, activity);
+        final long flows = run(seeds, RandomFlowTest::flow, activity);
         assertTrue(activity.accepted.get() > flows * STEPS / 8, activity::toString);
         assertTrue(activity.traded.get() > flows * STEPS / 8, activity::toString);
         assertTrue(activity.uncrossed.get() > flows * STEPS / 1_000, activity::toString);
@@ -189,6 +203,7 @@ class RandomFlowTest
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepEveryInvariantOverRestartsWhenEveryCommandOfTheSchemaIsMixed() throws Exception
     {
         final Map<String, Long> accepted = new ConcurrentSkipListMap<>();

@@ -1,8 +1,5 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.reference.ReferenceAuction;
 import io.gavel.reference.ReferenceVenue;
 import io.gavel.reference.VenueCommand;
@@ -10,12 +7,17 @@ import io.gavel.reference.VenueFlow;
 import io.gavel.reference.VenueReport;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradingPhase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * The engine does command by command what the naive venue does, and has the same book. One seed again:
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReferenceVenueTest
 {
-    private static final int SEEDS = Integer.getInteger("reference.seeds", 300);
+    private static final int SEEDS = Integer.getInteger("reference.seeds", 15);
     private static final int COMMANDS = Integer.getInteger("reference.commands", 600);
 
     private final Map<VenueReport.Type, Integer> seen = new EnumMap<>(VenueReport.Type.class);
@@ -31,8 +33,20 @@ class ReferenceVenueTest
     @Test
     void shouldDoAsTheNaiveVenueDoes()
     {
+        compareFlows(SEEDS);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldDoAsTheNaiveVenueDoesAtLength()
+    {
+        compareFlows(300);
+    }
+
+    private void compareFlows(final int seeds)
+    {
         final Long only = Long.getLong("reference.seed");
-        for (long seed = null == only ? 1 : only; seed <= (null == only ? SEEDS : only); seed++)
+        for (long seed = null == only ? 1 : only; seed <= (null == only ? seeds : only); seed++)
         {
             compare(seed);
         }
@@ -40,7 +54,7 @@ class ReferenceVenueTest
         {
             for (final VenueReport.Type type : VenueReport.Type.values())
             {
-                assertTrue(seen.getOrDefault(type, 0) >= SEEDS / 3, "the flows must make everything happen: " + seen);
+                assertTrue(seen.getOrDefault(type, 0) >= seeds / 3, "the flows must make everything happen: " + seen);
             }
         }
     }

@@ -1,22 +1,31 @@
 package io.gavel.engine;
 
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.SnapshotVenueDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.schema.SnapshotVenueDecoder;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
-
 /** A snapshot is loaded whole, or refused. */
 class SnapshotRefusalTest
 {
+    // No test changes it.
+    private static final Exchange VENUE = venue();
+
     private final Random random = new Random(7);
-    private final Exchange exchange = venue();
+    private final Exchange exchange = VENUE;
     private final List<byte[]> records = RecordedOutput.snapshot(exchange);
+    // Of the records in the middle of a table, only one in so many is damaged.
+    private int stride = 50;
 
     private static Exchange venue()
     {
@@ -42,6 +51,30 @@ class SnapshotRefusalTest
         return assertThrows(InvariantViolation.class, () -> load(records)).getMessage();
     }
 
+    /** The first and the last record of each kind, and some between. */
+    private int[] places(final int limit)
+    {
+        return IntStream.range(0, limit)
+            .filter((i) -> 0 == i % stride || kind(i) != kind(i - 1) || i == limit - 1 || kind(i) != kind(i + 1))
+            .toArray();
+    }
+
+    private int kind(final int place)
+    {
+        return new MessageHeaderDecoder().wrap(new UnsafeBuffer(records.get(place)), 0).templateId();
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRefuseWhicheverRecordIsDamaged()
+    {
+        stride = 1;
+        shouldRefuseWhenAnyRecordIsMissing();
+        shouldRefuseWhenARecordComesTwiceOrOutOfOrder();
+        shouldRefuseWhenARecordIsTorn();
+        shouldRefuseWhenABitIsFlipped();
+    }
+
     @Test
     void shouldLoadWhatWasWrittenAndHandTheCredentialsOut()
     {
@@ -58,7 +91,7 @@ class SnapshotRefusalTest
     @Test
     void shouldRefuseWhenAnyRecordIsMissing()
     {
-        for (int i = 0; i < records.size(); i++)
+        for (final int i : places(records.size()))
         {
             final List<byte[]> damaged = new ArrayList<>(records);
             damaged.remove(i);
@@ -69,7 +102,7 @@ class SnapshotRefusalTest
     @Test
     void shouldRefuseWhenARecordComesTwiceOrOutOfOrder()
     {
-        for (int i = 0; i < records.size() - 1; i++)
+        for (final int i : places(records.size() - 1))
         {
             final List<byte[]> twice = new ArrayList<>(records);
             twice.add(i, records.get(i));
@@ -84,7 +117,7 @@ class SnapshotRefusalTest
     @Test
     void shouldRefuseWhenARecordIsTorn()
     {
-        for (int i = 0; i < records.size(); i++)
+        for (final int i : places(records.size()))
         {
             final List<byte[]> damaged = new ArrayList<>(records);
             final byte[] whole = records.get(i);
@@ -96,7 +129,7 @@ class SnapshotRefusalTest
     @Test
     void shouldRefuseWhenABitIsFlipped()
     {
-        for (int i = 0; i < 600; i++)
+        for (int i = 0; i < Math.max(60, 600 / stride); i++)
         {
             final List<byte[]> damaged = new ArrayList<>(records);
             final int at = random.nextInt(records.size());

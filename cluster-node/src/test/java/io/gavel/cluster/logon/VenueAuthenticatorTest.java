@@ -1,21 +1,23 @@
 package io.gavel.cluster.logon;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.mutation.MutationCheck;
 import io.gavel.schema.Role;
 import io.gavel.venue.ScramSha256;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Lets in who knows the password, and tells nobody which names there are. */
 class VenueAuthenticatorTest
@@ -275,7 +277,7 @@ class VenueAuthenticatorTest
         final List<Attempt> attempts = new ArrayList<>();
         for (int i = 0; i < 100; i++)
         {
-            attempts.add(answer("operator", "guess" + i));
+            attempts.add(answer("operator", "guess"));
         }
         attempts.add(answer("operator", "operator-secret"));
         final List<Integer> answered = new ArrayList<>();
@@ -308,6 +310,7 @@ class VenueAuthenticatorTest
     }
 
     @Test
+    @Tag("slow")
     void shouldCountFailuresByTheNamesOfParticipantsAlone()
     {
         add(7, "alice", "wonder", false);

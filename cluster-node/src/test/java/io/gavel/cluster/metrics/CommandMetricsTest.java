@@ -8,6 +8,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class CommandMetricsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldRecordOnlyTheSlowCommand(@TempDir final Path dir) throws IOException
     {
         try (Recording recording = new Recording())

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build executes the log and the snapshot of each release to the same bytes as that release. */
 @Tag("frozen")
+@Tag("slow")
 class FrozenLogTest
 {
     @TempDir

@@ -1,17 +1,19 @@
 package io.gavel.cluster.warmup;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class WarmUpTest
 {
@@ -59,6 +61,14 @@ class WarmUpTest
     }
 
     @Test
+    @Tag("slow")
+    void shouldWriteAndLoadTheSameState()
+    {
+        assertTrue(SnapshotRehearsal.run(1) > 50);
+    }
+
+    @Test
+    @Tag("long")
     void shouldWriteAndLoadTheSameStateAgainAndAgain()
     {
         final long once = SnapshotRehearsal.run(1);

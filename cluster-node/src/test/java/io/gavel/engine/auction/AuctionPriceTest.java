@@ -1,16 +1,18 @@
 package io.gavel.engine.auction;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class AuctionPriceTest
 {
@@ -101,9 +103,21 @@ class AuctionPriceTest
     @Test
     void shouldDoAsTheRuleSaysWordByWord()
     {
+        compareWithTheRule(10_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldDoAsTheRuleSaysWordByWordAtLength()
+    {
+        compareWithTheRule(200_000);
+    }
+
+    private void compareWithTheRule(final int rounds)
+    {
         final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
-        for (int round = 0; round < 200_000; round++)
+        for (int round = 0; round < rounds; round++)
         {
             final List<long[]> rows = new ArrayList<>();
             long price = 1 + random.nextInt(3);

@@ -1,15 +1,18 @@
 package io.gavel.engine.book;
 
+import com.sun.management.ThreadMXBean;
+import io.gavel.schema.Side;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.lang.management.ManagementFactory;
+import java.util.List;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.management.ThreadMXBean;
-import io.gavel.schema.Side;
-import java.lang.management.ManagementFactory;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-
 /** That a book which has once held as many orders and levels allocates nothing for a million commands. */
+@Tag("slow")
 class OrderBookAllocationTest
 {
     private static final int COMMANDS = 1_000_000;

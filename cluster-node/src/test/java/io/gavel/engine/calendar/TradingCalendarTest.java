@@ -1,11 +1,10 @@
 package io.gavel.engine.calendar;
 
-import static io.gavel.engine.calendar.CalendarCommand.hm;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.schema.DayKind;
 import io.gavel.schema.TradingPhase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,7 +12,10 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+
+import static io.gavel.engine.calendar.CalendarCommand.hm;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The calendar against the JDK's time zones. */
 class TradingCalendarTest
@@ -24,6 +26,7 @@ class TradingCalendarTest
     private static final long SECOND = 1_000_000_000L;
 
     @Test
+    @Tag("slow")
     void shouldAgreeWithTheClocksOfItsZoneForTwentyYears()
     {
         for (final String zone : List.of("America/New_York", "Europe/Berlin", "Asia/Tokyo"))
@@ -80,9 +83,21 @@ class TradingCalendarTest
     @Test
     void shouldMakeEachChangeOnceAndInOrderHoweverClocksAreMoved()
     {
+        moveClocks(10);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldMakeEachChangeOnceAndInOrderHoweverClocksAreMovedAtLength()
+    {
+        moveClocks(300);
+    }
+
+    private void moveClocks(final int rounds)
+    {
         final long seed = Long.getLong("engine.seed", 20_200_130);
         final Random random = new Random(seed);
-        for (int round = 0; round < 300; round++)
+        for (int round = 0; round < rounds; round++)
         {
             final CalendarCommand command = new CalendarCommand();
             command.weekdays = 127;

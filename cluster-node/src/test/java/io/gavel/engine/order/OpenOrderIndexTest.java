@@ -1,8 +1,5 @@
 package io.gavel.engine.order;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
@@ -12,10 +9,15 @@ import io.gavel.schema.PostOnly;
 import io.gavel.schema.SelfTradePrevention;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class OpenOrderIndexTest
 {
@@ -33,6 +35,7 @@ class OpenOrderIndexTest
     private final Orders orders = new Orders();
 
     @Test
+    @Tag("slow")
     void shouldFindWhatIsOpenByItsParticipantAndItsId()
     {
         final long seed = Long.getLong("engine.seed", 20_200_130);

@@ -2,6 +2,7 @@ package io.gavel.engine.participant;
 
 import io.gavel.engine.ClOrdId;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -50,6 +51,7 @@ class UsedIdsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepIdsThatCountUpAtNextToNoCost()
     {
         assertTrue(bytesEach((i) -> Integer.toString(i)) < 0.02);
@@ -60,6 +62,7 @@ class UsedIdsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepAnyIdInTwelveBytes()
     {
         assertTrue(bytesEach((i) -> new UUID(random.nextLong(), random.nextLong()).toString()) < 11.3);
@@ -67,6 +70,7 @@ class UsedIdsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldHoldWhatASetHolds()
     {
         final Set<Long> model = new HashSet<>();

@@ -1,18 +1,20 @@
 package io.gavel.engine.trade;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.NumberedIds;
 import io.gavel.schema.Side;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class TradeHistoryTest
 {
@@ -34,6 +36,7 @@ class TradeHistoryTest
     }
 
     @Test
+    @Tag("slow")
     void shouldForgetTheOldestWhenItIsFull()
     {
         final long first = 1_000_000_007;
@@ -80,6 +83,7 @@ class TradeHistoryTest
     }
 
     @Test
+    @Tag("slow")
     void shouldBeTheSameAfterASnapshot()
     {
         for (long matchId = 1; matchId <= MAX + 1_000; matchId++)
@@ -97,8 +101,9 @@ class TradeHistoryTest
         {
             add(each, MAX + 1_001);
         }
-        assertEquals(rows(history), rows(restored));
-        assertEquals(MAX, rows(restored).size());
+        final List<String> restoredRows = rows(restored);
+        assertEquals(rows(history), restoredRows);
+        assertEquals(MAX, restoredRows.size());
     }
 
     @Test
