@@ -15,7 +15,8 @@ public final class RouteTable
     /** Fails unless the owner of a web server has every route in its module's list of released routes. */
     public static void assertKeepsReleasedRoutes(final Object owner) throws Exception
     {
-        final InternalRouter router = ((Javalin)server(server(owner))).unsafe.internalRouter;
+        final Javalin javalin = (Javalin)field(field(field(owner, "server"), "server"), "javalin");
+        final InternalRouter router = javalin.unsafe.internalRouter;
         final ReleasedList list = new ReleasedList("routes");
         router.allHttpHandlers().stream().map(handler -> handler.endpoint)
             .filter(endpoint -> endpoint.method.isHttpMethod())
@@ -24,8 +25,8 @@ public final class RouteTable
         list.check();
     }
 
-    private static Object server(final Object owner) throws Exception
+    private static Object field(final Object owner, final String name) throws Exception
     {
-        return ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField("server"), owner).get();
+        return ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner).get();
     }
 }
