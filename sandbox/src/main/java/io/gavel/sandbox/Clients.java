@@ -86,6 +86,7 @@ final class Clients implements InProcessVenue
             engine.checkRunning();
             for (final Link link : links)
             {
+                link.onTime();
                 if (link.isBusy())
                 {
                     return "the client of " + link.participant() + ", whose listener blocks or never stops sending";
@@ -100,7 +101,12 @@ final class Clients implements InProcessVenue
     {
         synchronized (engine)
         {
-            return links.stream().mapToLong(Link::releaseNs).min().orElse(Long.MAX_VALUE);
+            long nextNs = Long.MAX_VALUE;
+            for (final Link link : links)
+            {
+                nextNs = Math.min(nextNs, link.releaseNs());
+            }
+            return nextNs;
         }
     }
 

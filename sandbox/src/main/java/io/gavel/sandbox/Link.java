@@ -147,6 +147,12 @@ final class Link implements Transport
     }
 
     @Override
+    public boolean wakesPoller()
+    {
+        return true;
+    }
+
+    @Override
     public long sessionTimeNs(final long nowNs)
     {
         // Otherwise a quiet client would resume every few seconds, which the venue limits by its own, held time.
@@ -202,6 +208,15 @@ final class Link implements Transport
     void holdUntil(final long timeNs)
     {
         heldUntilNs = Math.max(heldUntilNs, timeNs);
+    }
+
+    /** The venue's time has moved: wakes the client if messages that were kept back are due. */
+    void onTime()
+    {
+        if (!inbox.isEmpty() && !isHeld())
+        {
+            wake();
+        }
     }
 
     /** When messages that are kept back are due; the end of time where there are none. */

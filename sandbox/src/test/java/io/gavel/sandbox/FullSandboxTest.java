@@ -22,11 +22,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FullSandboxTest
 {
     @Test
+    void shouldRefuseOrdersBeforeASmallHeapIsFull(@TempDir final Path temporary)
+        throws IOException, InterruptedException
+    {
+        fill(temporary, "-Xmx168m", false);
+    }
+
+    @Test
+    @Tag("long")
     void shouldRefuseOrdersBeforeTheCommandsHeapIsFull(@TempDir final Path temporary)
         throws IOException, InterruptedException
     {
-        final Subprocess.Result result = new Jvm(FullSandboxTest.class, "-Xmx232m", "-Xmn24m",
-            "-XX:+ExitOnOutOfMemoryError", "-Djava.io.tmpdir=" + temporary).process().call(Duration.ofMinutes(5));
+        fill(temporary, "-Xmx232m", true);
+    }
+
+    private static void fill(final Path temporary, final String heap, final boolean hasGateways)
+        throws IOException, InterruptedException
+    {
+        final Subprocess.Result result = new Jvm(FullSandboxTest.class, heap, "-Xmn24m", "-XX:+ExitOnOutOfMemoryError",
+            "-Djava.io.tmpdir=" + temporary).process(hasGateways).call(Duration.ofMinutes(5));
         assertEquals(0, result.status(), result.output());
         assertTrue(result.output().contains("refused: ORDERS_FULL"), result.output());
     }
@@ -34,11 +48,15 @@ class FullSandboxTest
     /** Rests orders until the venue refuses one. */
     public static void main(final String[] arguments)
     {
-        try (Sandbox sandbox = Sandbox.start(); SandboxGateways gateways = SandboxGateways.start(sandbox))
+        try (Sandbox sandbox = Sandbox.start();
+            SandboxGateways gateways = Boolean.parseBoolean(arguments[0]) ? SandboxGateways.start(sandbox) : null)
         {
             sandbox.list(Market.of("AAPL"));
             final Trader alice = sandbox.trader("alice");
-            gateways.access("alice");
+            if (null != gateways)
+            {
+                gateways.access("alice");
+            }
             final GavelClient client = GavelClient.connect(alice.context());
             CompletableFuture<ExecutionReport> last = null;
             do

@@ -32,20 +32,33 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SameAsNodesTest
 {
     private static final int TRADERS = 3;
-    private static final int COMMANDS = 900;
+    private static final int COMMANDS = 300;
 
     @Test
     @Tag("slow")
+    void shouldGiveTheReportsOfANode()
+    {
+        assertSameReports(1, COMMANDS);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("long")
     void shouldGiveTheReportsOfThreeNodes()
     {
-        try (Sandbox sandbox = Sandbox.start(); TestCluster cluster = TestCluster.launch(3);
+        assertSameReports(3, 3 * COMMANDS);
+    }
+
+    private void assertSameReports(final int nodes, final int commands)
+    {
+        try (Sandbox sandbox = Sandbox.start(); TestCluster cluster = TestCluster.launch(nodes);
             GavelClient operator = GavelClient.connect(new GavelClient.Context().members(cluster.membersText())
                 .participant("operator").password(cluster.operatorPassword()).connectTimeout(Duration.ofMinutes(1))))
         {
-            final List<String> expected = script(operator.operator(), (name) -> new GavelClient.Context()
+            final List<String> expected = script(commands, operator.operator(), (name) -> new GavelClient.Context()
                 .members(cluster.membersText()).participant(name).password(Sandbox.PASSWORD.toCharArray()));
 
-            assertEquals(expected, script(sandbox.operator(), sandbox::context));
+            assertEquals(expected, script(commands, sandbox.operator(), sandbox::context));
             for (final String type : List.of("TRADE", "CANCELED", "REPLACED", "REJECTED", "CANCEL_REJECTED"))
             {
                 assertTrue(expected.stream().anyMatch((report) -> report.contains("execType=" + type + ",")), type);
@@ -68,7 +81,7 @@ class SameAsNodesTest
             sandbox.outcomes().share(0.1, Outcome.fillBeforeCancel());
             sandbox.outcomes().share(0.05, Outcome.rejection());
             sandbox.outcomes().share(0.05, Outcome.lostAnswer());
-            script(sandbox.operator(), sandbox::context);
+            script(COMMANDS, sandbox.operator(), sandbox::context);
             final Trader alice = sandbox.trader("alice");
             for (int i = 0; i < 50; i++)
             {
@@ -81,7 +94,7 @@ class SameAsNodesTest
 
     /** Every trader's reports, without times and event numbers: an auction tells its price at intervals of time. */
     private static List<String> script(
-        final GavelOperator operator, final Function<String, GavelClient.Context> contexts)
+        final int commands, final GavelOperator operator, final Function<String, GavelClient.Context> contexts)
     {
         operator.addAsset("USD", 4).join();
         operator.addAsset("AAPL", 0).join();
@@ -98,7 +111,7 @@ class SameAsNodesTest
             clients.add(GavelClient.connect(contexts.apply("t" + i).executionListener(reports::add)));
         }
         final SplittableRandom random = new SplittableRandom(33);
-        for (int i = 0; i < COMMANDS; i++)
+        for (int i = 0; i < commands; i++)
         {
             if (i % 300 == 0 || i % 300 == 50)
             {

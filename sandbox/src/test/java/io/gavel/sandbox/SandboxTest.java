@@ -11,6 +11,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.ScramSha256;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -250,6 +251,7 @@ class SandboxTest
     }
 
     @Test
+    @Tag("slow")
     void shouldServeItsBookOverRestUntilItEnds() throws IOException
     {
         final URL depth = URI.create(venue.gateways().url() + "/api/v3/depth?symbol=AAPLUSD").toURL();
@@ -264,11 +266,23 @@ class SandboxTest
     }
 
     @Test
+    void shouldLeaveNothingBehind()
+    {
+        assertNothingLeftBehind(20);
+    }
+
+    @Test
+    @Tag("long")
     void shouldLeaveNothingBehindAfterAThousandVenues()
+    {
+        assertNothingLeftBehind(1_000);
+    }
+
+    private void assertNothingLeftBehind(final int venues)
     {
         final Set<Thread> threads = Thread.getAllStackTraces().keySet();
         final List<WeakReference<Outcomes>> ended = new ArrayList<>();
-        for (int i = 0; i < 1_000; i++)
+        for (int i = 0; i < venues; i++)
         {
             try (Sandbox sandbox = Sandbox.start())
             {

@@ -6,6 +6,7 @@ import io.gavel.client.ReplaceOrder;
 import io.gavel.sandbox.VenueClock;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,7 +50,7 @@ class PagingTest extends TwoTraders
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = 1)
     void shouldGiveEachRowOnce(final long seed)
     {
         random = new SplittableRandom(seed);
@@ -65,6 +66,14 @@ class PagingTest extends TwoTraders
             final String target = "/v1/" + list + ("orders".equals(list) ? "?status=all&limit=" : "?limit=");
             assertEquals(rows(ok(client.v1("GET", target + 1_000, "")).get(list)), byCursor(target, list), list);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 2)
+    @Tag("long")
+    void shouldGiveEachRowOnceInAnotherHistory(final long seed)
+    {
+        shouldGiveEachRowOnce(seed);
     }
 
     /** Bursts within a millisecond, sweeps, brackets and chains of replaces. Returns how many trades there are. */

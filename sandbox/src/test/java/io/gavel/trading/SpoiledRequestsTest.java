@@ -28,7 +28,7 @@ class SpoiledRequestsTest extends TwoTradersOnASandbox
 {
     private static MonitorServer metrics;
 
-    private final MutationCheck check = new MutationCheck(200).inAllThreads();
+    private final MutationCheck check = new MutationCheck(rounds()).inAllThreads();
 
     @BeforeAll
     static void serveMetrics() throws IOException
@@ -40,6 +40,11 @@ class SpoiledRequestsTest extends TwoTradersOnASandbox
     static void closeMetrics()
     {
         metrics.close();
+    }
+
+    int rounds()
+    {
+        return 60;
     }
 
     @Test
@@ -92,7 +97,7 @@ class SpoiledRequestsTest extends TwoTradersOnASandbox
             final String answer = caller.exchange(opening, bytes);
             assertFalse(answer.contains("INTERNAL_ERROR") || answer.contains("\"status\":500"), answer);
         };
-        final MutationCheck few = new MutationCheck(50).inAllThreads();
+        final MutationCheck few = new MutationCheck(rounds() / 4).inAllThreads();
         final double before = badInput();
 
         few.text(List.of(message), text -> send.decode(frame(0x81, text.getBytes(UTF_8))));

@@ -41,7 +41,7 @@ public final class ClientAgent implements Runnable
     private boolean isOver;
     private long startNs;
     private final Sleeper sleeper;
-    private final IdleStrategy backoff = new BackoffIdleStrategy(SPINS, YIELDS, PARK_MIN_NS, PARK_MAX_NS);
+    private final IdleStrategy backoff;
     private volatile boolean isBackingOff;
 
     public ClientAgent(
@@ -60,6 +60,8 @@ public final class ClientAgent implements Runnable
         this.onEnd = onEnd;
         isDriven = idleMode == IdleMode.DRIVEN;
         sleeper = new Sleeper().watching(transport::sockets).alertedBy(transport::activity);
+        backoff = new BackoffIdleStrategy(
+            SPINS, YIELDS, PARK_MIN_NS, transport.wakesPoller() ? Sleeper.SLEEP_MAX_NS : PARK_MAX_NS);
         thread = isDriven ? Thread.currentThread() : new Thread(this, "gavel-client");
     }
 

@@ -61,6 +61,12 @@ public interface Transport extends AutoCloseable
         return null;
     }
 
+    /** Whether it unparks the thread that polls it when a message arrives, so that this may park for long. */
+    default boolean wakesPoller()
+    {
+        return false;
+    }
+
     /** While there are sockets: a number that changes when the transport has to be polled although nothing comes. */
     default long activity()
     {

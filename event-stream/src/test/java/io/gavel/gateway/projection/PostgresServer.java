@@ -52,7 +52,8 @@ public final class PostgresServer implements AutoCloseable
         {
             run("chown", "-R", "65534:65534", directory.toString());
         }
-        run(command("initdb", "-D", data.toString(), "-U", "gavel", "-A", "scram-sha-256", "-E", "UTF8", "--no-locale",
+        // With SCRAM the driver would hash the password for each connection, which takes longer than most tests.
+        run(command("initdb", "-D", data.toString(), "-U", "gavel", "-A", "password", "-E", "UTF8", "--no-locale",
             "--no-sync", "--pwfile=" + directory.resolve("password")));
         port = TestCluster.freeMembers(1).nodes().get(0).basePort();
         start();
@@ -121,7 +122,8 @@ public final class PostgresServer implements AutoCloseable
     {
         final int loggedBefore = Files.readString(log().toPath()).length();
         process = begin(command("postgres", "-D", data.toString(), "-p", Integer.toString(port), "-k", "",
-            "-c", "listen_addresses=127.0.0.1", "-c", "fsync=off", "-c", "shared_buffers=16MB"));
+            "-c", "listen_addresses=127.0.0.1", "-c", "fsync=off", "-c", "shared_buffers=16MB",
+            "-c", "jit=off"));
         // Where the test's process is ended, so is the server.
         final Process started = process;
         Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));

@@ -14,6 +14,7 @@ import io.gavel.schema.Liquidity;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,6 +67,7 @@ class CrowdTest
     }
 
     @Test
+    @Tag("slow")
     void shouldMakeTheSameMarketFromTheSameSeedAndCalls()
     {
         final long hash = hashAfterAnHour(7);

@@ -152,6 +152,7 @@ class BinanceClientsTest
     }
 
     @Test
+    @Tag("long")
     void shouldServeCcxtWithTheDocumentsSettingsForFreqtrade() throws IOException
     {
         environment.put("CONFIG",

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,8 +51,13 @@ class FixPageTest
             final TradedVenue.Trader bob = venue.trader();
             final SessionDefinition copy = CheckedClient.session("BOB-COPY", bob);
             copy.isDropCopy = true;
-            Stream.of(copy, CheckedClient.session("BOB", bob), CheckedClient.session("BOB50", bob))
-                .forEach(session -> new SessionRegistry(directory).put(session.password("example")));
+            final String passwordHash = copy.password("example").passwordHash;
+            for (final SessionDefinition session :
+                List.of(copy, CheckedClient.session("BOB", bob), CheckedClient.session("BOB50", bob)))
+            {
+                session.passwordHash = passwordHash;
+                new SessionRegistry(directory).put(session);
+            }
             new SessionRegistry(directory).put(CheckedClient.session("BOB42", bob));
             final String execId;
             try (CheckedClient client = new CheckedClient(gateway, "BOB", FixVersion.FIX44, "554=example"))

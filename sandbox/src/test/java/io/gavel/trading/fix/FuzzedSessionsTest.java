@@ -41,7 +41,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FuzzedSessionsTest
 {
     private static final long SEED = Long.getLong("gavel.fuzz.seed", 20200130L);
-    private static final int ROUNDS = Integer.getInteger("gavel.fuzz.rounds", 3);
     private static final List<String> VERSIONS = List.of("FIX.4.2", "FIX.4.4", "FIXT.1.1");
     private static final List<String> ODD_VALUES = List.of("", "0", "-1", "1e999999999", ".", "0.000000000000000000001",
         "9".repeat(40), "x".repeat(2_000), "\u00ff\0", " ", "Z", "7", "2147483648", "99991231-23:59:60", "' OR 1=1");
@@ -80,16 +79,21 @@ class FuzzedSessionsTest
         CloseHelper.closeAll(gateway, venue);
     }
 
+    int rounds()
+    {
+        return Integer.getInteger("gavel.fuzz.rounds", 1);
+    }
+
     @Test
     void shouldIgnoreATruncatedMessageAndAskForItAgain() throws Exception
     {
-        fuzz(ROUNDS, broker -> broker.garble(order -> order.substring(0, 1 + random.nextInt(order.length() - 1))));
+        fuzz(rounds(), broker -> broker.garble(order -> order.substring(0, 1 + random.nextInt(order.length() - 1))));
     }
 
     @Test
     void shouldIgnoreAMessageWithAWrongCheckSumAndAskForItAgain() throws Exception
     {
-        fuzz(ROUNDS, broker -> broker.garble(order ->
+        fuzz(rounds(), broker -> broker.garble(order ->
         {
             final char[] bytes = order.toCharArray();
             bytes[random.nextInt(order.indexOf("|11="), bytes.length)] ^= (char)(1 << random.nextInt(2));
@@ -100,7 +104,7 @@ class FuzzedSessionsTest
     @Test
     void shouldTakeReorderedMessagesInTheOrderOfTheirNumbers() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             final List<Integer> numbers = new ArrayList<>(IntStream.range(2, 10).boxed().toList());
             Collections.shuffle(numbers, random);
@@ -125,7 +129,7 @@ class FuzzedSessionsTest
     @Test
     void shouldRejectAWrongCompIdAndLogOut() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             broker.logOn();
             // The CompID that it borrows is that of the good session.
@@ -141,7 +145,7 @@ class FuzzedSessionsTest
     @Test
     void shouldAskForAMillionMissingMessagesAndGoOnAfterAGapFill() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             final int ahead = 1_000_002 + random.nextInt(1_000_000);
             broker.logOn();
@@ -158,7 +162,7 @@ class FuzzedSessionsTest
     @Test
     void shouldHangUpOnAHugeMessage() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             if (random.nextBoolean())
             {
@@ -172,7 +176,7 @@ class FuzzedSessionsTest
     @Test
     void shouldHangUpOnNoise() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             final byte[] noise = new byte[8_192];
             random.nextBytes(noise);
@@ -193,7 +197,7 @@ class FuzzedSessionsTest
     @Test
     void shouldNotLetAFalseLogonTouchASession() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             for (final String victim : List.of(broker.neighbour, broker.compId))
             {
@@ -215,7 +219,7 @@ class FuzzedSessionsTest
     @Test
     void shouldAnswerEachOrderWithAnOddValueOnce() throws Exception
     {
-        fuzz(ROUNDS, broker ->
+        fuzz(rounds(), broker ->
         {
             broker.logOn();
             for (int number = 2; number < 40; number++)
