@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.ops.Run;
+import io.gavel.venue.Members;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,6 +44,49 @@ class VenueKeeperTest
 
             Files.delete(data.resolve("members"));
             await().atMost(Duration.ofMinutes(1)).until(() -> said.toString().contains("starting it again"));
+        }
+    }
+
+    @Test
+    void shouldKeepAProcessDownAndRestartItAsTheConsoleOfInitAsks(@TempDir final Path folder) throws Exception
+    {
+        Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(2)));
+        final FolderProcess console = FolderProcess.read(folder.resolve(VenueFolder.PROCESSES)).stream()
+            .filter(process -> process.is(FolderProcess.CONSOLE)).findFirst().orElseThrow();
+        Run.parse(console.command().toArray(String[]::new));
+        final Supervisor commands = new CommandSupervisor(
+            console.option("--start-command").replace("data/", folder + "/"),
+            console.option("--restart-command").replace("data/", folder + "/"), Duration.ofMinutes(1));
+        final Members.Node address = new Members.Node(0, "127.0.0.1", 9000);
+        final NodePlacement idle = new NodePlacement();
+        idle.commandPrefix.addAll(List.of("sh", "-c", "exec cat"));
+        final ChildProcess node =
+            new ChildProcess("node0", "64m", VenueChild.NODE, folder, folder.resolve("node0.log"), idle, null);
+        final VenueChildren children = new VenueChildren();
+        children.addNode(node);
+        final List<String> said = new CopyOnWriteArrayList<>();
+        final String down = "node0 stays down until you remove " + Files.createFile(folder.resolve("node0.down"));
+        try (VenueKeeper keeper = new VenueKeeper(children, said::add))
+        {
+            keeper.takeRequestsIn(folder);
+            keeper.start(node);
+            await().until(() -> said.contains(down));
+            assertEquals(0, node.starts());
+
+            commands.start(address);
+            await().until(node::isAlive);
+            commands.restart(address);
+            await().until(() -> node.starts() == 2);
+
+            Files.createFile(folder.resolve("node0.down"));
+            await().until(() -> said.size() == 4);
+            assertEquals(
+                List.of(down, "starting node0", "node0 was killed by signal 15; starting it again", down), said);
+            assertFalse(node.isAlive());
+        }
+        finally
+        {
+            children.end();
         }
     }
 }

@@ -75,6 +75,7 @@ final class FolderVenue implements AutoCloseable
             children.addService(services.get(service));
         }
         keeper = new VenueKeeper(children, progress);
+        keeper.takeRequestsIn(folder.data());
     }
 
     // The nodes' settings may change, so the room that a reporter leaves them is worked out at each start.
@@ -171,7 +172,7 @@ final class FolderVenue implements AutoCloseable
         final List<ChildProcess> nodes = children.nodes();
         for (final ChildProcess node : nodes)
         {
-            children.launch(node);
+            keeper.start(node);
         }
         progress.accept("waiting for the nodes to elect a leader");
         final Patience patience = timeout == null ? null : new Patience(timeout, POLL_MS);
@@ -179,7 +180,8 @@ final class FolderVenue implements AutoCloseable
         for (VenueStatus status = VenueStatus.ask(members, null); status.leader().isEmpty();
             status = VenueStatus.ask(members, null))
         {
-            final List<ChildProcess> dead = nodes.stream().filter(node -> !node.isAlive()).toList();
+            final List<ChildProcess> dead =
+                nodes.stream().filter(node -> !node.isAlive() && !keeper.isKeptDown(node)).toList();
             if (dead.size() * 2 > nodes.size())
             {
                 throw new CommandFailure(dead.get(0).obituary() + "; the logs are in " + folder.logs());
@@ -205,7 +207,7 @@ final class FolderVenue implements AutoCloseable
         for (final ChildProcess child : services.values())
         {
             progress.accept("starting " + child.name());
-            children.launch(child);
+            keeper.start(child);
         }
         for (final Map.Entry<FolderProcess, ChildProcess> service : services.entrySet())
         {
@@ -219,7 +221,7 @@ final class FolderVenue implements AutoCloseable
     {
         final Map<String, String> problems = new LinkedHashMap<>();
         children.all().stream().filter(child -> !child.isAlive())
-            .forEach(child -> problems.put(child.name(), child.obituary()));
+            .forEach(child -> problems.put(child.name(), keeper.absence(child)));
         for (final FolderProcess service : services.keySet())
         {
             if (!problems.containsKey(service.name()) && !serves(service))

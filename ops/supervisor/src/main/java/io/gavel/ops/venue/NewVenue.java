@@ -223,15 +223,24 @@ public final class NewVenue
         final List<String> reporter = new ArrayList<>(
             List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, ports.reporter)));
         settings.reporter.forEach((option, value) -> reporter.add(option + " " + value));
+        final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
+            "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + tls),
+            metrics(local, ports.metrics + 2));
         return text
             .append(process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties")))
             .append(process("client-gateway", settings.clientGatewayHeap, clientGateway))
-            .append(process("console", settings.consoleHeap, List.of(
-                "console --venue " + VenueFile.NAME + " --data data/console",
-                "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + tls),
-                metrics(local, ports.metrics + 2))))
+            .append(process("console", settings.consoleHeap, hosts.isEmpty() ? withNodeCommands(console) : console))
             .append(process("reporter", settings.reporterHeap, reporter))
             .toString();
+    }
+
+    // They ask the VenueKeeper of this machine. As they have spaces, the console's command becomes a list.
+    private static List<String> withNodeCommands(final List<String> console)
+    {
+        final List<String> lines = new ArrayList<>();
+        console.forEach(line -> lines.add((lines.isEmpty() ? "[" : "") + line.replace(" ", ", ") + ","));
+        lines.add("--start-command, 'rm -f data/node{node}.down', --restart-command, 'touch data/node{node}.restart']");
+        return lines;
     }
 
     private static String metrics(final String local, final int port)

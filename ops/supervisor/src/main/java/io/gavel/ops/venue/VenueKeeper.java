@@ -3,6 +3,8 @@ package io.gavel.ops.venue;
 import io.gavel.ops.cli.Errors;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +14,7 @@ import java.util.function.Consumer;
 /**
  * Starts the processes of a venue again that died, and keeps their logs short. One that keeps failing is tried less and
  * less often, and at last once a minute. A node whose settings or members are wrong stays down until they are mended.
+ * An operator keeps a process down by a file {@code NAME.down}, and has it restarted by {@code NAME.restart}.
  */
 public final class VenueKeeper implements AutoCloseable
 {
@@ -28,6 +31,8 @@ public final class VenueKeeper implements AutoCloseable
     private final Thread thread = new Thread(this::run, "venue-keeper");
     private volatile boolean isRunning = true;
     private volatile boolean keepsNodes = true;
+    // Where an operator puts those files; null where there is no such place.
+    private volatile Path requests;
 
     /** When a process was last seen alive or tried, and how long after that it is started. */
     private static final class Watch
@@ -37,6 +42,7 @@ public final class VenueKeeper implements AutoCloseable
         private long delayMs = MOMENT_MS;
         // Why it was last left down; null once it is started.
         private String refusal;
+        private boolean wasKeptDown;
     }
 
     VenueKeeper(final VenueChildren children, final Consumer<String> progress)
@@ -53,6 +59,39 @@ public final class VenueKeeper implements AutoCloseable
         keepsNodes = false;
     }
 
+    void takeRequestsIn(final Path directory)
+    {
+        requests = directory;
+    }
+
+    boolean isKeptDown(final ChildProcess child)
+    {
+        return requests != null && Files.exists(downFile(child));
+    }
+
+    /** Why a process does not run, for a person. */
+    String absence(final ChildProcess child)
+    {
+        return isKeptDown(child) ? child.name() + " stays down until you remove " + downFile(child) : child.obituary();
+    }
+
+    private Path downFile(final ChildProcess child)
+    {
+        return requests.resolve(child.name() + ".down");
+    }
+
+    /** Starts a process, unless it runs or is kept down. */
+    void start(final ChildProcess child) throws IOException
+    {
+        synchronized (children)
+        {
+            if (!child.isAlive() && !isKeptDown(child))
+            {
+                children.launch(child);
+            }
+        }
+    }
+
     /** How often something was started again. */
     public int restarts()
     {
@@ -66,7 +105,10 @@ public final class VenueKeeper implements AutoCloseable
             while (isRunning)
             {
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
-                children.all().forEach(child -> tend(child, watches.computeIfAbsent(child, first -> new Watch())));
+                for (final ChildProcess child : children.all())
+                {
+                    tend(child, watches.computeIfAbsent(child, first -> new Watch()));
+                }
             }
         }
         catch (final InterruptedException e)
@@ -75,10 +117,14 @@ public final class VenueKeeper implements AutoCloseable
         }
     }
 
-    private void tend(final ChildProcess child, final Watch watch)
+    private void tend(final ChildProcess child, final Watch watch) throws InterruptedException
     {
         try
         {
+            if (requests != null && followRequests(child, watch))
+            {
+                return;
+            }
             if (child.isAlive() || child.pid() < 0 || child.isNode() && !keepsNodes)
             {
                 watch.seenMs = nowMs();
@@ -100,6 +146,26 @@ public final class VenueKeeper implements AutoCloseable
                 progress.accept("cannot look after " + child.name() + ": " + Errors.describe(e));
             }
         }
+    }
+
+    /** True while the process is kept down. */
+    private boolean followRequests(final ChildProcess child, final Watch watch) throws IOException, InterruptedException
+    {
+        final boolean isKeptDown = isKeptDown(child);
+        if (Files.deleteIfExists(requests.resolve(child.name() + ".restart")) || isKeptDown)
+        {
+            child.terminate();
+            child.awaitEnd();
+            watch.delayMs = MOMENT_MS;
+        }
+        if (isKeptDown != watch.wasKeptDown)
+        {
+            watch.wasKeptDown = isKeptDown;
+            watch.seenMs = nowMs();
+            progress.accept(isKeptDown ? absence(child) : "starting " + child.name());
+            start(child);
+        }
+        return isKeptDown;
     }
 
     private boolean staysDown(final ChildProcess child, final Watch watch)
