@@ -44,13 +44,13 @@ services:
     environment:
       GAVEL_JAVA_OPTS: -Xmx1g -Dgavel.node.id=2
     volumes: ["node2:/var/lib/gavel"]
-  # Followers name themselves to the nodes after their host, so that must outlast a container.
+  # Event readers name themselves to the nodes after their host, so that must outlast a container.
   gateway:
     <<: *gavel
     hostname: gateway
     command: gateway --config /gateway
     configs: [gateway]
-    environment: &follower
+    environment: &event-reader
       GAVEL_VENUE: /venue
       GAVEL_FOLLOWER_KEY: ${GAVEL_FOLLOWER_KEY:-}
     volumes: ["gateway:/var/lib/gavel"]
@@ -67,7 +67,7 @@ services:
   console:
     <<: *gavel
     command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed
-    environment: *follower
+    environment: *event-reader
     ports: ["127.0.0.1:8070:8070"]
     volumes: ["console:/var/lib/gavel", "reports:/reports"]
   # Its volume shares a disk with the nodes', so it pauses before they would refuse orders.
@@ -75,7 +75,7 @@ services:
     <<: *gavel
     hostname: reporter
     command: reporter --data /reports --space-min 2g
-    environment: *follower
+    environment: *event-reader
     volumes: ["reports:/reports"]
   backup:
     <<: *gavel

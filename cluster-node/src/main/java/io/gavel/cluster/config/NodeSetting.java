@@ -30,10 +30,10 @@ public enum NodeSetting
     /** Checks the first operator's password until that is changed. All nodes need the same one. */
     OPERATOR_VERIFIER("gavel.operator.verifier", "SCRAM-SHA-256$iterations:salt$storedKey:serverKey", null, null),
 
-    /** Lets services follow the events. All nodes need the same one. By default it is derived from the verifier. */
+    /** Lets event readers read the events. All nodes need the same one. By default it is derived from the verifier. */
     FOLLOWER_KEY("gavel.follower.key", "64 hexadecimal digits", "", ""),
 
-    /** A follower key that works too, while the followers are given a new one. */
+    /** A follower key that works too, while the event readers are given a new one. */
     PREVIOUS_FOLLOWER_KEY("gavel.follower.key.previous", "64 hexadecimal digits", "", ""),
 
     /** A follower that hears nothing from the leader for so long calls an election. */
