@@ -7,6 +7,7 @@ import io.gavel.client.ScriptedConnection;
 import io.gavel.client.ScriptedVenue;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.VenueOptions;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,6 +92,16 @@ public record Run(int status, String out, String err)
         {
             Files.delete(password);
         }
+    }
+
+    /** Runs a command whose clients log on by a connector. */
+    public static Run connected(final VenueOptions.Connector connector, final String... arguments)
+    {
+        final StringWriter out = new StringWriter();
+        final StringWriter err = new StringWriter();
+        final int status = Gavel.commandLineFor(
+            arguments, new PrintWriter(out), new PrintWriter(err), connector, Caller.PROGRAM).execute(arguments);
+        return new Run(status, out.toString(), err.toString());
     }
 
     /** Reads arguments as a run does, and runs nothing. Throws where they are not understood. */

@@ -1,25 +1,22 @@
 package io.gavel.ops.market;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.client.TradingHours;
-import io.gavel.ops.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page for operators shows commands and a calendar that are understood. */
+/** The page for operators shows a calendar that is understood. */
 class OperationsPageTest
 {
     private static final Path PAGE = Path.of("../docs/operating/market.md");
@@ -31,19 +28,6 @@ class OperationsPageTest
         assertTrue(start >= 0, PAGE + " has no " + heading);
         final int end = page.indexOf("\n#", start + heading.length() + 2);
         return page.substring(start, end < 0 ? page.length() : end);
-    }
-
-    @Test
-    void shouldUnderstandEveryCommandOfTheWorkedDay() throws IOException
-    {
-        final List<String> commands = section("## One day").lines()
-            .filter(line -> line.startsWith("    ./gavel "))
-            .map(line -> line.substring("    ./gavel ".length())).toList();
-        assertTrue(commands.size() > 15, commands::toString);
-        for (final String command : commands)
-        {
-            assertDoesNotThrow(() -> Run.parse(Run.words(command)), command);
-        }
     }
 
     @Test

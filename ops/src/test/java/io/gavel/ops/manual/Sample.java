@@ -1,0 +1,60 @@
+package io.gavel.ops.manual;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A command in a page's {@code console} block, with what the page says that it prints. A line {@code ...} there stands
+ * for any lines. The width of columns, times, ports, hashes and the ids of orders may differ.
+ *
+ * @param varies what else may differ: the pattern in a line {@code <!-- varies: PATTERN -->} above the block, or null.
+ */
+record Sample(String command, String output, String varies)
+{
+    static final Path DOCS = Path.of("..", "docs");
+
+    private static final Pattern BLOCK =
+        Pattern.compile("(?m)^(?:<!-- varies: (.*) -->\n)?```console\n((?s).*?)^```");
+    private static final Pattern ALWAYS_VARIES = Pattern.compile(String.join("|",
+        "\\d{4}-\\d\\d-\\d\\d(T[\\d:.]+Z)?", "(?<=127\\.0\\.0\\.1:)\\d+", "\\b[0-9a-f]{16,}\\b", "\\b\\d{10,}\\b",
+        "(?<=order )\\d+"));
+
+    /** Those of a page, in their order. */
+    static List<Sample> of(final String page) throws IOException
+    {
+        return in(Files.readString(DOCS.resolve(page)));
+    }
+
+    static List<Sample> in(final String text)
+    {
+        final List<Sample> samples = new ArrayList<>();
+        for (final Matcher block = BLOCK.matcher(text); block.find();)
+        {
+            for (final String sample : block.group(2).substring("$ ".length()).split("(?m)^\\$ "))
+            {
+                final String[] commandAndOutput = sample.split("\n", 2);
+                samples.add(new Sample(commandAndOutput[0], commandAndOutput[1], block.group(1)));
+            }
+        }
+        return samples;
+    }
+
+    boolean matches(final String printed)
+    {
+        return masked(printed).matches(masked(output).lines()
+            .map(line -> "...".equals(line) ? "(?:.*\n)*?" : Pattern.quote(line + "\n")).collect(Collectors.joining()));
+    }
+
+    private String masked(final String text)
+    {
+        return text.lines()
+            .map(line -> ALWAYS_VARIES.matcher(line.strip().replaceAll(" +", " ")).replaceAll("#"))
+            .map(line -> (varies == null ? line : line.replaceAll(varies, "#")) + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,151 @@
+package io.gavel.ops.manual;
+
+import io.gavel.client.GavelClient;
+import io.gavel.client.Redirected;
+import io.gavel.ops.Run;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.ops.venue.VenuePointer;
+import io.gavel.reporter.Reporter;
+import io.gavel.sandbox.Sandbox;
+import io.gavel.sandbox.SandboxGateways;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import javax.tools.ToolProvider;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+import static io.gavel.sandbox.Sandbox.PASSWORD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The samples that need no nodes, on a sandbox that has the market of a new venue. {@link WalkTest} has the others. */
+@Tag("slow")
+class SamplesTest
+{
+    private static final Duration MORNING = Duration.ofMinutes(132);
+
+    @TempDir
+    private Path home;
+    private Path venue;
+    private Sandbox sandbox;
+    private Reader reader;
+
+    @AfterEach
+    void end()
+    {
+        sandbox.close();
+        reader.close();
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void shouldMakeTheFirstTradeAndAddAFixMember() throws Exception
+    {
+        start(Instant.now());
+        sandbox.clock().run(1);
+        final SandboxGateways.Settings settings = new SandboxGateways.Settings();
+        settings.fixDirectory = venue.resolve("data/fix");
+        try (SandboxGateways gateways = SandboxGateways.start(sandbox, settings);
+            Reporter reporter = Reporter.launch(new Reporter.Context().directory(venue.resolve("data/reporter"))
+                .source(sandbox.events()).commitInterval(Duration.ofMillis(10)).freeBytesMin(0)))
+        {
+            applyMarket(URI.create(gateways.url()));
+            reader.open("start.md");
+            reader.take("./gavel init");
+            reader.take("./gavel up");
+            reader.finishPage();
+
+            reader.replacements.put(":9878", ":" + gateways.fixPort());
+            reader.open("operating/fix-member.md");
+            reader.finishPage();
+        }
+    }
+
+    @Test
+    void shouldRunTheMarketsDay() throws Exception
+    {
+        start(Sandbox.START);
+        applyMarket(null);
+        Files.writeString(home.resolve("nyse.json"), Files.readString(Sample.DOCS.resolve("operating/market.md"))
+            .replaceFirst("(?s).*?\n(    \\{\n.*?\n    }\n).*", "$1"));
+        reader.open("operating/market.md");
+        reader.followUntil("./gavel phase");
+        sandbox.clock().advance(MORNING);
+        reader.followUntil("./gavel halt");
+        reader.run("./gavel order new AAPL sell 300 320.14 --participant bob --account 3");
+        reader.run("./gavel order new AAPL buy 100 320.14");
+        reader.run("./gavel order new AAPL buy 100 320.14");
+        reader.followUntil("./gavel kill");
+        sandbox.clock().advance(MORNING);
+        reader.finishPage();
+    }
+
+    @Test
+    void shouldRunTheTutorialsBot() throws Exception
+    {
+        start(Sandbox.START);
+        applyMarket(null);
+        reader.open("tutorial.md");
+        reader.take("./gavel init");
+        reader.take("./gavel up");
+        reader.take("./gavel status");
+        final Sample bot = reader.take("java ");
+
+        // The same program, but on the sandbox and without its pauses.
+        final Path source = Files.writeString(home.resolve("Bot.java"), WalkTest.bot()
+            .replace("new GavelClient.Context()", "context").replace("System.out", "out")
+            .replace("Thread.sleep(1_000);", "").replaceFirst("class Bot\n\\{",
+            "$0 public static GavelClient.Context context; public static java.io.PrintStream out;"));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
+        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        try (URLClassLoader loader = new URLClassLoader(new URL[]{ home.toUri().toURL() }))
+        {
+            final Class<?> program = loader.loadClass("Bot");
+            program.getField("context").set(null, sandbox.context("alice"));
+            program.getField("out").set(null, new PrintStream(printed, true, StandardCharsets.UTF_8));
+            program.getMethod("main", String[].class)
+                .invoke(null, (Object)new String[]{ venue.toString(), bot.command().replaceFirst(".* ", "") });
+        }
+        reader.check(bot, printed.toString(StandardCharsets.UTF_8));
+    }
+
+    private void start(final Instant time) throws IOException
+    {
+        sandbox = Sandbox.start(time, 0);
+        reader = new Reader(home, this::connect);
+        venue = home.resolve("venue");
+    }
+
+    private GavelClient connect(final GavelClient.Context asked)
+    {
+        return Redirected.connect(asked, sandbox.context(VenueFile.OPERATOR));
+    }
+
+    /** Does what {@code init} and the first {@code up} do. */
+    private void applyMarket(final URI gateway) throws Exception
+    {
+        final Path secrets = Files.createDirectories(venue.resolve("secrets"));
+        Files.writeString(secrets.resolve("alice.password"), PASSWORD);
+        Files.writeString(secrets.resolve("bob.password"), PASSWORD);
+        Files.copy(VenueFile.class.getResourceAsStream("market.yaml"), venue.resolve("market.yaml"));
+        Files.createDirectories(venue.resolve("data/fix"));
+        new VenueFile("127.0.0.1:9000", gateway, gateway,
+            Map.of(VenueFile.OPERATOR, PASSWORD, "alice", PASSWORD, "bob", PASSWORD), "alice",
+            Path.of("data", "fix"), "data/reporter").write(venue.resolve(VenueFile.NAME));
+        VenuePointer.write(VenuePointer.ofProject(), venue.resolve(VenueFile.NAME));
+        final Run applied = Run.connected(this::connect, "apply", venue.resolve("market.yaml").toString());
+        assertEquals(0, applied.status(), applied.err());
+    }
+}
