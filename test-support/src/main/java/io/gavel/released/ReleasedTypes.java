@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ public final class ReleasedTypes
             {
                 addType(type);
                 addMembers(type);
+                addProtectedMembers(type);
             }
         }
         list.check();
@@ -102,6 +104,23 @@ public final class ReleasedTypes
                 (field.getType().isPrimitive() || field.getType() == String.class);
             final String detail = result(field, field.getGenericType()) + (isConstant ? " " + field.get(null) : "");
             list.add(owner + "." + field.getName(), field.isEnumConstant() ? "enum constant" : detail);
+        }
+    }
+
+    private void addProtectedMembers(final Class<?> type)
+    {
+        final Predicate<Member> isOffered = member ->
+            isExtensible(type) && Modifier.isProtected(member.getModifiers()) && !member.isSynthetic();
+        Stream.of(type.getDeclaredConstructors()).filter(isOffered)
+            .forEach(constructor -> list.add(name(type) + " super" + parameters(constructor)));
+        for (final Method method : Stream.of(type.getDeclaredMethods()).filter(isOffered).toList())
+        {
+            final String signature = method.getName() + parameters(method);
+            list.add(name(type) + " protected " + signature, result(method, method.getGenericReturnType()));
+            if (Modifier.isAbstract(method.getModifiers()))
+            {
+                list.addRequirement(name(type), signature);
+            }
         }
     }
 
