@@ -80,17 +80,18 @@
   <build>
     <plugins>
       <!--
-        Tests that mostly wait for Aeron's timers ask to run side by side. Each class has a JVM of its own: every feed
-        in a process moves the turn of nodes on, and JUnit would run other classes beside them.
+        The tests of a class run side by side, as they mostly wait for Aeron's timers. Classes run one after the other,
+        as every feed in a process moves the turn of nodes on.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <reuseForks>false</reuseForks>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.default = concurrent
+              junit.jupiter.execution.parallel.mode.classes.default = same_thread
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = 4
             </configurationParameters>

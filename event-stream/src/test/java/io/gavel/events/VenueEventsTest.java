@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,7 +30,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 /** A venue has made deposits of 1 to 5, of which a restore keeps two. */
 @Tag("slow")
 @Timeout(60)
-@Execution(ExecutionMode.CONCURRENT)
 class VenueEventsTest
 {
     private static final long LATER_NS = EventEncoder.FIRST_TIME_NS + 3_600_000_000_000L;

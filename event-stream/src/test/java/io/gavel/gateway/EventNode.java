@@ -15,18 +15,26 @@ import io.aeron.driver.ThreadingMode;
 import io.gavel.cluster.TestCluster;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * What a follower sees of a node: an archive that records a stream of events. Survives restarts by its directory.
  */
 public final class EventNode implements AutoCloseable
 {
+    private static final ConditionFactory AWAIT =
+        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().pollDelay(Duration.ZERO)
+            .pollInterval(Duration.ofMillis(1)).dontCatchUncaughtExceptions();
+
     private final Members.Node node;
     private final Path directory;
     private final long startPosition;
@@ -81,7 +89,8 @@ public final class EventNode implements AutoCloseable
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .termBufferSparseFile(true)
-                .threadingMode(ThreadingMode.SHARED),
+                .threadingMode(ThreadingMode.SHARED)
+                .sharedIdleStrategy(new SleepingMillisIdleStrategy(1)),
             new Archive.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .archiveDir(directory.toFile())
@@ -89,10 +98,12 @@ public final class EventNode implements AutoCloseable
                 .replicationChannel("aeron:udp?endpoint=127.0.0.1:0")
                 .segmentFileLength(EventStream.TERM_LENGTH)
                 .recordingEventsEnabled(false)
-                .threadingMode(ArchiveThreadingMode.SHARED));
+                .threadingMode(ArchiveThreadingMode.SHARED)
+                .idleStrategySupplier(() -> new SleepingMillisIdleStrategy(1)));
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         archive = AeronArchive.connect(new AeronArchive.Context()
             .aeron(aeron)
+            .idleStrategy(new SleepingMillisIdleStrategy(1))
             .controlRequestChannel("aeron:ipc?term-length=64k")
             .controlResponseChannel("aeron:ipc?term-length=64k"));
         final long[] found = {Aeron.NULL_VALUE, startPosition};
@@ -115,8 +126,8 @@ public final class EventNode implements AutoCloseable
         {
             archive.extendRecording(found[0], recorded, EventStream.STREAM_ID, SourceLocation.LOCAL);
         }
-        Awaitility.await().until(publication::isConnected);
-        Awaitility.await().until(() ->
+        AWAIT.until(publication::isConnected);
+        AWAIT.until(() ->
         {
             recordingId = archive.findLastMatchingRecording(
                 0, "alias=events", EventStream.STREAM_ID, publication.sessionId());
@@ -137,10 +148,17 @@ public final class EventNode implements AutoCloseable
      */
     public long publish(final byte[] batch)
     {
+        final long position = offer(batch);
+        AWAIT.until(() -> archive.getRecordingPosition(recordingId) >= position);
+        return position;
+    }
+
+    /** Publishes a batch, which is recorded a little later, and gives the position behind it. */
+    public long offer(final byte[] batch)
+    {
         final UnsafeBuffer buffer = new UnsafeBuffer(batch);
         final long[] position = {0};
-        Awaitility.await().until(() -> (position[0] = publication.offer(buffer)) > 0);
-        Awaitility.await().until(() -> archive.getRecordingPosition(recordingId) >= position[0]);
+        AWAIT.until(() -> (position[0] = publication.offer(buffer)) > 0);
         return position[0];
     }
 
@@ -153,13 +171,14 @@ public final class EventNode implements AutoCloseable
         {
             for (final byte[] record : records)
             {
-                Awaitility.await().until(() -> snapshot.offer(new UnsafeBuffer(record)) > 0);
+                AWAIT.until(() -> snapshot.offer(new UnsafeBuffer(record)) > 0);
             }
-            final long snapshotId =
-                archive.findLastMatchingRecording(0, "alias=snapshot", streamId, snapshot.sessionId());
-            Awaitility.await().until(() -> archive.getRecordingPosition(snapshotId) >= snapshot.position());
+            final long snapshotId = AWAIT.until(
+                () -> archive.findLastMatchingRecording(0, "alias=snapshot", streamId, snapshot.sessionId()),
+                (id) -> Aeron.NULL_VALUE != id);
+            AWAIT.until(() -> archive.getRecordingPosition(snapshotId) >= snapshot.position());
             archive.stopRecording(snapshot);
-            Awaitility.await().until(() -> AeronArchive.NULL_POSITION != archive.getStopPosition(snapshotId));
+            AWAIT.until(() -> AeronArchive.NULL_POSITION != archive.getStopPosition(snapshotId));
         }
     }
 

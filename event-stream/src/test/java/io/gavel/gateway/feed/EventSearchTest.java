@@ -6,9 +6,6 @@ import io.gavel.gateway.EventNode;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,19 +28,6 @@ class EventSearchTest
     @TempDir
     Path directory;
 
-    @BeforeAll
-    static void pollOften()
-    {
-        Awaitility.setDefaultPollDelay(Duration.ZERO);
-        Awaitility.setDefaultPollInterval(Duration.ofMillis(1));
-    }
-
-    @AfterAll
-    static void reset()
-    {
-        Awaitility.reset();
-    }
-
     @Test
     void shouldFindEventsInTheTermThatHoldsThem() throws IOException
     {
@@ -58,11 +41,12 @@ class EventSearchTest
             {
                 final Checkpoint next = new Checkpoint(events.eventSeq(), (long)terms.size() * EventStream.TERM_LENGTH);
                 IntStream.range(0, DEPOSITS_PER_BATCH).forEach(i -> events.deposit(1, 1));
-                if (node.publish(events.batch()) > next.position())
+                if (node.offer(events.batch()) > next.position())
                 {
                     terms.add(next);
                 }
             }
+            node.publish(events.deposit(1, 1).batch());
 
             for (int i = 1; i < terms.size(); i++)
             {

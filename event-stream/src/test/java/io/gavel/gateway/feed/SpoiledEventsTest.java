@@ -13,6 +13,8 @@ import io.gavel.venue.PackedEvents;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Batches and snapshot records, as a follower gets them from a node's archive. */
+@Execution(ExecutionMode.SAME_THREAD)
 class SpoiledEventsTest
 {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;

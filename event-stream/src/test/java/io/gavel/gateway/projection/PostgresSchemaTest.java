@@ -1,23 +1,26 @@
 package io.gavel.gateway.projection;
 
+import io.gavel.format.UnknownFormatException;
+import io.gavel.gateway.FrozenStores;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gavel.format.UnknownFormatException;
-import io.gavel.gateway.FrozenStores;
-import java.io.IOException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
-
 /** The same migrations in PostgreSQL, and two builds that share it. */
+@Tag("slow")
 class PostgresSchemaTest extends SchemaTest
 {
     private static final String INSERT = "INSERT INTO stock (lots) VALUES (?)";
