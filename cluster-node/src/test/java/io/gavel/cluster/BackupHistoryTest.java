@@ -81,6 +81,7 @@ class BackupHistoryTest
     }
 
     @Test
+    @Tag("long")
     void shouldBeginAnewUnderAVenueThatIsRestoredAndStaysBehind() throws IOException
     {
         final long kept = trade(1);

@@ -1,13 +1,9 @@
 package io.gavel.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.aeron.Publication;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.security.AuthenticationException;
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.AdjustBalanceEncoder;
 import io.gavel.schema.InstrumentQueryEncoder;
@@ -15,15 +11,6 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Members;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.awaitility.Awaitility;
@@ -33,12 +20,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** What no client may do to a node, over ingress and over HTTP. */
 @Tag("slow")
 @Timeout(90)
 class HostileClientsTest
 {
-    private static final int SESSIONS_PER_PARTICIPANT_MAX = 16;
+    private static final int SESSIONS_PER_PARTICIPANT_MAX = 5;
     private static final EgressListener NOT_HEARD = (session, time, buffer, offset, length, header) ->
     {
     };
@@ -47,7 +49,10 @@ class HostileClientsTest
     @BeforeAll
     static void launch()
     {
-        cluster = TestCluster.launch(1);
+        cluster = TestCluster.stopped(1);
+        cluster.start(cluster.context(0)
+            .set(NodeSetting.SESSIONS_PER_PARTICIPANT_MAX, Integer.toString(SESSIONS_PER_PARTICIPANT_MAX)).conclude());
+        cluster.awaitLeader();
     }
 
     @AfterAll

@@ -207,7 +207,9 @@ class HostileMarketTest
             assertTrue(mallory.answers(RejectReason.ACCOUNT_NOT_OWNED) > 0, "an order for another's account");
             assertTrue(mallory.answers(RejectReason.NONE) > 0, "the rate itself is let through");
             final long refused = mallory.answers(RejectReason.RATE_EXCEEDED);
-            assertTrue(refused > HOSTILE_ORDERS / 2, "refused above the rate: " + refused);
+            // The burst and the rate let so many through. On a busy machine, that is more than two seconds' worth.
+            final long allowed = RATE + RATE * (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + 1);
+            assertTrue(refused >= HOSTILE_ORDERS * 4 / 5 - allowed, "refused above the rate: " + refused);
             return refused;
         }
     }

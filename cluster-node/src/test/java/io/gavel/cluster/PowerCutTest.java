@@ -1,10 +1,5 @@
 package io.gavel.cluster;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.storage.LogAudit;
 import io.gavel.cluster.storage.ReadingProgress;
@@ -13,6 +8,12 @@ import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,13 +25,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.agrona.IoUtil;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Nodes come back from a power cut by themselves. They lose nothing, or they begin an epoch. */
 @Tag("slow")
@@ -70,7 +69,7 @@ class PowerCutTest
         LostWrites.boot(cluster.dataDir(0), false);
 
         final ByteArrayOutputStream told = new ByteArrayOutputStream();
-        cluster.start(0, NodeBuild.read(), new PrintStream(told, true, StandardCharsets.UTF_8));
+        cluster.start(0, TestCluster.BUILD, new PrintStream(told, true, StandardCharsets.UTF_8));
         trade();
 
         assertTrue(told.toString(StandardCharsets.UTF_8).contains("the venue begins epoch"));
@@ -95,6 +94,7 @@ class PowerCutTest
     }
 
     @Test
+    @Tag("long")
     void shouldWaitForTheOnlyNodeThatStillHasAnsweredOrders() throws IOException
     {
         open(3);
@@ -107,7 +107,7 @@ class PowerCutTest
         LostWrites.drop(cluster.dataDir(cut), before, 1);
 
         final ByteArrayOutputStream told = new ByteArrayOutputStream();
-        cluster.start(cut, NodeBuild.read(), new PrintStream(told, true, StandardCharsets.UTF_8));
+        cluster.start(cut, TestCluster.BUILD, new PrintStream(told, true, StandardCharsets.UTF_8));
         cluster.start(behind);
         await().atMost(BOUND).until(() -> told.toString(StandardCharsets.UTF_8).contains("waits for the absent"));
         // Longer than the canvass, after which these two would otherwise elect one of them.
@@ -143,9 +143,20 @@ class PowerCutTest
         assertVenueHas(4 * ORDERS, 1);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldBringANodeBackThatComesTooLateWithLostOrders(final boolean isInSnapshot) throws IOException
+    @Test
+    void shouldBringANodeBackThatComesTooLateWithLostOrders() throws IOException
+    {
+        bringALateNodeBack(false);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldBringANodeBackThatComesTooLateWithLostOrdersInASnapshot() throws IOException
+    {
+        bringALateNodeBack(true);
+    }
+
+    private void bringALateNodeBack(final boolean isInSnapshot) throws IOException
     {
         open(3);
         snapshot();

@@ -36,7 +36,19 @@ class QuietVenueBackupTest
     @Test
     void shouldCatchUpWhenItBeginsAndWhenItResumes()
     {
-        for (int round = 0; round < ROUNDS; round++)
+        beginAndResume(2);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldCatchUpWhenItBeginsAndWhenItResumesAtLength()
+    {
+        beginAndResume(ROUNDS);
+    }
+
+    private void beginAndResume(final int rounds)
+    {
+        for (int round = 0; round < rounds; round++)
         {
             addInstrument("S" + round);
             try (Backup backup = launch(dir.resolve("backup" + round / 2)))

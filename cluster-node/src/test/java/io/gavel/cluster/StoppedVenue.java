@@ -5,13 +5,16 @@ import io.gavel.cluster.backup.BackupContext;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.venue.Members;
+import org.awaitility.Awaitility;
+
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** The directories of nodes that traded, took snapshots, and were stopped or killed: made by Aeron, for readers. */
 public final class StoppedVenue
@@ -25,7 +28,7 @@ public final class StoppedVenue
     }
 
     /**
-     * Runs one node as a process of its own, and kills it.
+     * Runs one node, and leaves its files as a kill does.
      *
      * @param dir  where its directory is made.
      * @param seed of the orders.
@@ -34,13 +37,12 @@ public final class StoppedVenue
      */
     public static Path kill(final Path dir, final long seed) throws IOException
     {
-        try (ProcessCluster cluster = new ProcessCluster(dir, 1))
+        try (TestCluster cluster = TestCluster.launch(1))
         {
-            cluster.start(0);
-            cluster.status().awaitLeader();
-            trade(cluster.members(), cluster.status(), seed);
-            cluster.kill(0);
-            return cluster.dataDir(0);
+            trade(cluster.members(), cluster.statusClient(), seed);
+            cluster.stopAsIfKilled(0);
+            copy(cluster.dataDir(0), dir.resolve("node0"));
+            return dir.resolve("node0");
         }
     }
 
@@ -139,7 +141,27 @@ public final class StoppedVenue
                 }
                 else
                 {
-                    Files.copy(file, copy);
+                    copySparsely(file, copy);
+                }
+            }
+        }
+    }
+
+    // Most of a segment is zeros, which would take far longer to write than the rest.
+    private static void copySparsely(final Path from, final Path to) throws IOException
+    {
+        final byte[] zeros = new byte[64 << 10];
+        final byte[] block = new byte[zeros.length];
+        try (RandomAccessFile in = new RandomAccessFile(from.toFile(), "r");
+            RandomAccessFile out = new RandomAccessFile(Files.createFile(to).toFile(), "rw"))
+        {
+            out.setLength(in.length());
+            for (int length = in.read(block); length > 0; length = in.read(block))
+            {
+                if (!Arrays.equals(block, 0, length, zeros, 0, length))
+                {
+                    out.seek(in.getFilePointer() - length);
+                    out.write(block, 0, length);
                 }
             }
         }

@@ -81,6 +81,7 @@ class CapacityTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLetTheHeaviestLogOnAndReduceInAFullVenue()
     {
         final int heavy = small.addTrader();
@@ -121,27 +122,41 @@ class CapacityTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLetABrokerWithRandomIdsGoOnByAWindowOrTheNextDay()
     {
-        final int counting = small.addTrader();
-        final int broker = small.addTrader();
-        final int accepted = acceptedUntil(CL_ORD_IDS_FULL, () -> small.buy(broker, 100, IOC, small.randomId()));
-        assertTrue(accepted > CAPACITY * 0.6 / 12, "accepted " + accepted);
-        assertEquals(NONE, small.buy(counting, 100, IOC));
+        goOnWithRandomIds(CAPACITY / 4);
+    }
 
-        assertEquals(NONE, small.window(broker, 1_000));
-        assertEquals(NONE, small.buy(broker, 100, IOC, "newest"));
-        small.restart();
-        assertEquals(DUPLICATE_CL_ORD_ID, small.buy(broker, 100, IOC, "newest"));
+    @Test
+    @Tag("long")
+    void shouldLetABrokerWithRandomIdsGoOnByAWindowOrTheNextDayAtLength()
+    {
+        goOnWithRandomIds(CAPACITY);
+    }
+
+    private void goOnWithRandomIds(final long capacity)
+    {
+        final SmallVenue full = new SmallVenue(capacity, 2 * capacity);
+        final int counting = full.addTrader();
+        final int broker = full.addTrader();
+        final int accepted = acceptedUntil(CL_ORD_IDS_FULL, () -> full.buy(broker, 100, IOC, full.randomId()));
+        assertTrue(accepted > capacity * 0.6 / 12, "accepted " + accepted);
+        assertEquals(NONE, full.buy(counting, 100, IOC));
+
+        assertEquals(NONE, full.window(broker, 1_000));
+        assertEquals(NONE, full.buy(broker, 100, IOC, "newest"));
+        full.restart();
+        assertEquals(DUPLICATE_CL_ORD_ID, full.buy(broker, 100, IOC, "newest"));
         for (int i = 0; i < 3_000; i++)
         {
-            assertEquals(NONE, small.buy(broker, 100, IOC, small.randomId()));
+            assertEquals(NONE, full.buy(broker, 100, IOC, full.randomId()));
         }
-        assertTrue(small.venue().participants().idBlocks().bytes() < 30_000);
-        assertEquals(NONE, small.buy(broker, 100, IOC, "newest"));
+        assertTrue(full.venue().participants().idBlocks().bytes() < 30_000);
+        assertEquals(NONE, full.buy(broker, 100, IOC, "newest"));
 
-        assertEquals(NONE, small.send(OPERATOR, small.encoder.closeDay(small.seq(OPERATOR))));
-        assertEquals(0, small.venue().participants().idBlocks().peakBytes());
+        assertEquals(NONE, full.send(OPERATOR, full.encoder.closeDay(full.seq(OPERATOR))));
+        assertEquals(0, full.venue().participants().idBlocks().peakBytes());
     }
 
     @Test
@@ -209,7 +224,7 @@ class CapacityTest
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldFillEachTableUnderACappedHeapAndRestartFromASnapshot(@TempDir final Path directory) throws Exception
     {
         final String output = new Jvm(FullVenue.class, "-Xmx" + FullVenue.HEAP_MIB + "m", "-Xmn4m",

@@ -81,7 +81,8 @@ final class EventNode implements AutoCloseable
         final List<String> channels = java.util.Arrays.stream(peerEndpoints)
             .map((peer) -> "aeron:udp?endpoint=" + peer).toList();
         publisher = EventPublisher.open(aeron, archiveContext(), idle, new EventPeers(channels,
-            AeronArchive.Configuration.controlStreamId(), "aeron:udp?endpoint=127.0.0.1:0", 5_000_000_000L,
+            AeronArchive.Configuration.controlStreamId(), "aeron:udp?endpoint=127.0.0.1:0",
+            channels.isEmpty() ? 100_000_000L : 5_000_000_000L,
             ArchiveCredentials.NONE), snapshotSeq, snapshotPosition);
         return publisher;
     }

@@ -37,16 +37,27 @@ class EventPublisherTest
     @Test
     void shouldBePositionedByItsEventsOverTermsAndRestarts()
     {
+        restartAt(15 * EVENTS, 14 * EVENTS);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldBePositionedByItsEventsOverTermsAndRestartsAtLength()
+    {
+        restartAt(30 * EVENTS, 1, EVENTS, 14 * EVENTS, 22 * EVENTS, 30 * EVENTS);
+    }
+
+    private void restartAt(final long all, final long... stops)
+    {
         final RecordedEvents uninterrupted;
         try (EventNode node = node(0))
         {
             node.open(0, 0);
-            // Two whole terms and more.
-            node.publish(30 * EVENTS);
+            node.publish(all);
             uninterrupted = node.recorded();
             assertTrue(uninterrupted.position() > EventStream.TERM_LENGTH, "crosses a term: " + uninterrupted);
         }
-        for (final long upTo : new long[]{1, EVENTS, 14 * EVENTS, 22 * EVENTS, 30 * EVENTS})
+        for (final long upTo : stops)
         {
             try (EventNode node = node(1))
             {
@@ -58,7 +69,7 @@ class EventPublisherTest
         try (EventNode node = node(1))
         {
             node.open(0, 0);
-            node.publish(30 * EVENTS);
+            node.publish(all);
             assertEquals(uninterrupted, node.recorded());
         }
     }

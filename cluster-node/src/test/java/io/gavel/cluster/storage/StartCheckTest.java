@@ -1,16 +1,16 @@
 package io.gavel.cluster.storage;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.gavel.cluster.NodeBuild;
-import io.gavel.cluster.ProcessCluster;
 import io.gavel.cluster.StoppedVenue;
+import io.gavel.cluster.TestCluster;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -22,11 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 /**
  * A byte that is changed in what a node would load is refused, or changes nothing of what it loads: never is another
@@ -38,7 +39,6 @@ class StartCheckTest
 {
     private static final Map<Integer, Path> RESTARTED = new HashMap<>();
     private static final long SEED = Long.getLong("gavel.test.seed", 15_485_863L);
-    private static final int FLIPS = 120;
 
     @TempDir
     private static Path dir;
@@ -48,6 +48,7 @@ class StartCheckTest
     private static State expected;
 
     private final Random random = new Random(SEED);
+    private int flips = 30;
     private int refused;
     private int harmless;
 
@@ -136,6 +137,8 @@ class StartCheckTest
     {
         System.out.println("refused " + refused + ", harmless " + harmless);
         assertTrue(refused >= refusedMin, "refused only " + refused + " of " + (refused + harmless));
+        refused = 0;
+        harmless = 0;
     }
 
     private int mask()
@@ -174,13 +177,25 @@ class StartCheckTest
     @Test
     void shouldRefuseEveryByteOfTheRecordingLogOrLoadTheSame() throws IOException
     {
+        flipTheRecordingLog(5);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRefuseEveryByteOfTheRecordingLogOrLoadTheSameAtLength() throws IOException
+    {
+        flipTheRecordingLog(1);
+    }
+
+    private void flipTheRecordingLog(final int stride) throws IOException
+    {
         final Path file = NodeFiles.ofLocked(killed).recordingLog();
         final long size = Files.size(file);
-        for (long offset = 0; offset < size; offset++)
+        for (long offset = 0; offset < size; offset += stride)
         {
             flip(killed, file, offset, mask());
         }
-        checkCounts((int)size / 3);
+        checkCounts((int)size / 3 / stride);
     }
 
     @Test
@@ -192,11 +207,11 @@ class StartCheckTest
         {
             end = Math.max(end, recording.descriptorOffset() + 256);
         }
-        for (int i = 0; i < FLIPS; i++)
+        for (int i = 0; i < flips; i++)
         {
             flip(killed, files.catalog(), random.nextInt(end), mask());
         }
-        checkCounts(FLIPS / 2);
+        checkCounts(flips / 2);
     }
 
     @Test
@@ -209,12 +224,12 @@ class StartCheckTest
         {
             final Recording recording = storage.catalog().find(entry.recordingId());
             final Path file = files.archive().resolve(recording.segmentFile(0));
-            for (int i = 0; i < FLIPS; i++)
+            for (int i = 0; i < flips; i++)
             {
                 flip(killed, file, random.nextInt((int)recording.stopPosition()), mask());
             }
         }
-        checkCounts(FLIPS);
+        checkCounts(flips);
     }
 
     @Test
@@ -224,7 +239,7 @@ class StartCheckTest
         final NodeStorage storage = NodeStorage.read(files);
         final long from = storage.newestSnapshot().logPosition();
         final Path file = files.archive().resolve(storage.log().segmentFile(0));
-        for (int i = 0; i < FLIPS; i++)
+        for (int i = 0; i < flips; i++)
         {
             flip(killed, file, from + random.nextInt((int)(expected.position() - from)), mask());
         }
@@ -234,13 +249,23 @@ class StartCheckTest
             throw new FaultException(fault);
         }))
         {
-            for (int i = 0; i < 60 && frames.next(); i++)
+            for (int i = 0; i < flips / 2 && frames.next(); i++)
             {
                 flip(killed, file, frames.framePosition(), 1 << i % 5);
                 flip(killed, file, frames.framePosition() + 1, mask());
             }
         }
-        checkCounts(FLIPS / 2);
+        checkCounts(flips / 2);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRefuseManyMoreBytesOrLoadTheSame() throws IOException
+    {
+        flips = 120;
+        shouldRefuseBytesOfTheCatalogOrLoadTheSame();
+        shouldRefuseBytesOfTheSnapshotThatWouldBeLoaded();
+        shouldRefuseBytesOfTheLogBehindTheSnapshotOrLoadTheSame();
     }
 
     @Test
@@ -369,7 +394,7 @@ class StartCheckTest
         StartCheck.run(files);
     }
 
-    /** A copy for one test, as each start after a kill waits some seconds. */
+    /** A copy for one test. */
     private static Path restarted(final String name, final int terms) throws IOException
     {
         if (!RESTARTED.containsKey(terms))
@@ -382,15 +407,16 @@ class StartCheckTest
 
     private static Path restart(final int terms) throws IOException
     {
-        try (ProcessCluster cluster = new ProcessCluster(Files.createDirectory(dir.resolve("restarted" + terms)), 1))
+        try (TestCluster cluster = TestCluster.stopped(1))
         {
             for (int term = 0; term < terms; term++)
             {
                 cluster.start(0);
-                cluster.status().awaitLeader();
-                cluster.kill(0);
+                cluster.awaitLeader();
+                cluster.stopAsIfKilled(0);
             }
-            return cluster.dataDir(0);
+            StoppedVenue.copy(cluster.dataDir(0), dir.resolve("restarted" + terms));
+            return dir.resolve("restarted" + terms);
         }
     }
 
