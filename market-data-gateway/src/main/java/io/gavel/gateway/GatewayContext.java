@@ -10,8 +10,7 @@ import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.text.TextException;
-import io.gavel.text.TextFile;
+import io.gavel.settings.Settings;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
@@ -21,7 +20,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -119,6 +117,7 @@ public final class GatewayContext
         WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY));
 
     private final Properties properties = new Properties();
+    private final Settings settings = new Settings(properties::getProperty, GatewayContext::refusal);
     private Members members;
     private ArchiveCredentials credentials;
     private HttpSettings http;
@@ -170,19 +169,7 @@ public final class GatewayContext
             throw new GatewayConfigurationException(
                 "configuration file " + file + (Files.exists(file) ? " is not a file" : " does not exist"));
         }
-        try
-        {
-            properties.putAll(TextFile.properties(file));
-        }
-        catch (final TextException e)
-        {
-            throw new GatewayConfigurationException("configuration file " + e.getMessage(), e);
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException(
-                "configuration file " + file + " cannot be read: " + reason(e) + "; check its permissions", e);
-        }
+        properties.putAll(Settings.read("configuration file", file, GatewayConfigurationException::new));
         for (final String key : properties.stringPropertyNames())
         {
             if (!KEYS.contains(key))
@@ -190,6 +177,18 @@ public final class GatewayContext
                 throw unknownKey("configuration file " + file + ": key", key);
             }
         }
+    }
+
+    private static RuntimeException refusal(
+        final String key, final String value, final Settings.Fault fault, final String expected)
+    {
+        final String problem = switch (fault)
+        {
+            case NO_NUMBER -> " is not a number";
+            case OUT_OF_RANGE -> " is out of range";
+            case OTHER -> "";
+        };
+        return new GatewayConfigurationException(key + "='" + value + "'" + problem + ": expected " + expected);
     }
 
     private static GatewayConfigurationException unknownKey(final String where, final String key)
@@ -208,7 +207,7 @@ public final class GatewayContext
         final String memberText = properties.getProperty(MEMBERS, "");
         try
         {
-            final boolean hasNoNodes = null != events || memberText.isBlank() && !text(FEEDS, "").isEmpty();
+            final boolean hasNoNodes = null != events || memberText.isBlank() && !settings.text(FEEDS, "").isEmpty();
             members = hasNoNodes ? null : Members.parse(memberText);
         }
         catch (final IllegalArgumentException e)
@@ -216,16 +215,13 @@ public final class GatewayContext
             throw new GatewayConfigurationException(
                 MEMBERS + "='" + memberText + "': " + e.getMessage() + "; name every node of the venue", e);
         }
-        if (httpHost().isEmpty())
-        {
-            throw new GatewayConfigurationException(HTTP_HOST + " is empty: expected an address of this machine");
-        }
-        historyDays = historyDays(properties.getProperty(HISTORY_DAYS, "30").trim());
-        historyBytes = historyBytes(text(HISTORY_SIZE, ""));
+        settings.check(!httpHost().isEmpty(), HTTP_HOST, "an address of this machine");
+        historyDays = settings.number(HISTORY_DAYS, 30, 0, 99_999, "0 (for ever) to 99999 days");
+        historyBytes = historyBytes(settings.text(HISTORY_SIZE, ""));
         checkHistoryUrl(historyUrl());
         metricsAddress = new InetSocketAddress(
-            text(METRICS_HOST, "127.0.0.1"), number(METRICS_PORT, 0, 65_535, "0 (none) to 65535"));
-        dataDir = path(DATA_DIR, properties.getProperty(DATA_DIR, "gateway-data").trim());
+            settings.text(METRICS_HOST, "127.0.0.1"), settings.number(METRICS_PORT, 0, 0, 65_535, "0 (none) to 65535"));
+        dataDir = path(DATA_DIR, "gateway-data");
         try
         {
             Files.createDirectories(dataDir);
@@ -238,15 +234,15 @@ public final class GatewayContext
         }
         try
         {
-            final String given = properties.getProperty(CONSUMER, "").trim();
+            final String given = settings.text(CONSUMER, "");
             consumer = ConsumerPlace.nameOf(given.isEmpty() ? null : given, "market-data", dataDir);
         }
         catch (final IllegalArgumentException e)
         {
             throw new GatewayConfigurationException(CONSUMER + ": " + e.getMessage(), e);
         }
-        final String aeronText = properties.getProperty(AERON_DIR, "").trim();
-        aeronDir = aeronText.isEmpty() ? "" : path(AERON_DIR, aeronText).toString();
+        final String aeronText = settings.text(AERON_DIR, "");
+        aeronDir = aeronText.isEmpty() ? "" : path(AERON_DIR, "").toString();
         final String[] names = aeronText.isEmpty() ? null : new File(aeronDir).list();
         if (null != names && names.length > 0 && !new File(aeronDir, CncFileDescriptor.CNC_FILE).exists())
         {
@@ -257,14 +253,14 @@ public final class GatewayContext
         itch = ItchSettings.of(properties);
         for (final String key : List.of(ItchSettings.DESTINATIONS, AERON_DIR, CONSUMER, FOLLOWER_KEY))
         {
-            if (null == members && !text(key, "").isEmpty())
+            if (null == members && !settings.text(key, "").isEmpty())
             {
                 throw new GatewayConfigurationException(key + " has no effect without " + MEMBERS + ": remove it");
             }
         }
-        alertsMax = number(ALERTS_MAX, 1_000_000, 100_000_000, "1 to 100000000");
+        alertsMax = settings.number(ALERTS_MAX, 1_000_000, 0, 100_000_000, "1 to 100000000");
         users = users();
-        feeds = text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, text(FEEDS, "")));
+        feeds = settings.text(FEEDS, "").isEmpty() ? FeedsFile.NONE : FeedsFile.read(path(FEEDS, ""));
         credentials = followerCredentials();
         return this;
     }
@@ -290,15 +286,11 @@ public final class GatewayContext
 
     private HttpSettings httpSettings()
     {
-        final boolean isSelfSigned = "true".equals(text(TLS_SELF_SIGNED, "false"));
-        if (!isSelfSigned && !"false".equals(text(TLS_SELF_SIGNED, "false")))
-        {
-            throw new GatewayConfigurationException(
-                TLS_SELF_SIGNED + "='" + text(TLS_SELF_SIGNED, "") + "': expected true or false");
-        }
-        return new HttpSettings(httpHost(), number(HTTP_PORT, 0, 65_535, "0 (any free port) to 65535"),
+        final boolean isSelfSigned = settings.bool(TLS_SELF_SIGNED, "false");
+        return new HttpSettings(httpHost(), settings.number(HTTP_PORT, 0, 0, 65_535, "0 (any free port) to 65535"),
             tls(isSelfSigned), isSelfSigned,
-            TimeUnit.SECONDS.toMillis(number(STALE_SECONDS_MAX, 60, Integer.MAX_VALUE, "0 or more seconds")),
+            TimeUnit.SECONDS.toMillis(
+                settings.number(STALE_SECONDS_MAX, 60, 0, Integer.MAX_VALUE, "0 or more seconds")),
             new HttpSettings.Limits(limit(CONNECTIONS_MAX, 1_000), limit(REQUESTS_PER_SECOND, 100),
                 limit(USER_REQUESTS_PER_SECOND, 100), limit(SUBSCRIPTIONS_MAX, 10_000),
                 limit(MESSAGES_PER_SECOND, 100)));
@@ -306,32 +298,31 @@ public final class GatewayContext
 
     private SslContext tls(final boolean isSelfSigned)
     {
-        final boolean hasFiles = !text(TLS_CERTIFICATE, "").isEmpty();
-        if (hasFiles == text(TLS_KEY, "").isEmpty() || hasFiles && isSelfSigned)
+        final boolean hasFiles = !settings.text(TLS_CERTIFICATE, "").isEmpty();
+        if (hasFiles == settings.text(TLS_KEY, "").isEmpty() || hasFiles && isSelfSigned)
         {
-            throw new GatewayConfigurationException(TLS_CERTIFICATE + "='" + text(TLS_CERTIFICATE, "") + "' and " +
-                TLS_KEY + "='" + text(TLS_KEY, "") + "': expected both or none, and none with " + TLS_SELF_SIGNED +
-                "=true");
+            throw new GatewayConfigurationException(TLS_CERTIFICATE + "='" + settings.text(TLS_CERTIFICATE, "") +
+                "' and " + TLS_KEY + "='" + settings.text(TLS_KEY, "") + "': expected both or none, and none with " +
+                TLS_SELF_SIGNED + "=true");
         }
-        return hasFiles ? Certificates.ofFiles(
-            path(TLS_CERTIFICATE, text(TLS_CERTIFICATE, "")), path(TLS_KEY, text(TLS_KEY, ""))) :
+        return hasFiles ? Certificates.ofFiles(path(TLS_CERTIFICATE, ""), path(TLS_KEY, "")) :
             isSelfSigned ? Certificates.selfSigned(dataDir, httpHost()) : null;
     }
 
     private Users users()
     {
-        if (text(USERS, "").isEmpty())
+        if (settings.text(USERS, "").isEmpty())
         {
             return null;
         }
         try
         {
-            return Users.read(path(USERS, text(USERS, "")));
+            return Users.read(path(USERS, ""));
         }
         catch (final IOException e)
         {
             throw new GatewayConfigurationException(
-                USERS + "='" + text(USERS, "") + "' cannot be read: " + reason(e), e);
+                USERS + "='" + settings.text(USERS, "") + "' cannot be read: " + reason(e), e);
         }
     }
 
@@ -349,12 +340,11 @@ public final class GatewayContext
         final Webhooks webhooks;
         try
         {
-            webhooks = new Webhooks(text(WEBHOOK_NETWORKS, ""));
+            webhooks = new Webhooks(settings.text(WEBHOOK_NETWORKS, ""));
         }
         catch (final IllegalArgumentException e)
         {
-            throw new GatewayConfigurationException(WEBHOOK_NETWORKS + "='" + text(WEBHOOK_NETWORKS, "") +
-                "': expected networks such as 10.1.0.0/16,fd00::/8", e);
+            throw settings.wrong(WEBHOOK_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8");
         }
         try
         {
@@ -368,43 +358,9 @@ public final class GatewayContext
         }
     }
 
-    private String text(final String key, final String missing)
-    {
-        return properties.getProperty(key, missing).trim();
-    }
-
     private int limit(final String key, final int missing)
     {
-        return number(key, missing, 1_000_000, "0 (any number) to 1000000");
-    }
-
-    private int number(final String key, final int missing, final int max, final String expected)
-    {
-        final String text = text(key, Integer.toString(missing));
-        try
-        {
-            final int number = Integer.parseInt(text);
-            if (number >= 0 && number <= max)
-            {
-                return number;
-            }
-        }
-        catch (final NumberFormatException e)
-        {
-            throw new GatewayConfigurationException(
-                key + "='" + text + "' is not a number: expected " + expected, e);
-        }
-        throw new GatewayConfigurationException(key + "='" + text + "' is out of range: expected " + expected);
-    }
-
-    private static int historyDays(final String text)
-    {
-        if (!text.matches("[0-9]{1,5}"))
-        {
-            throw new GatewayConfigurationException(
-                HISTORY_DAYS + "='" + text + "' is no number of days: expected 0 (for ever) to 99999");
-        }
-        return Integer.parseInt(text);
+        return settings.number(key, missing, 0, 1_000_000, "0 (any number) to 1000000");
     }
 
     private static long historyBytes(final String text)
@@ -419,13 +375,10 @@ public final class GatewayContext
         }
     }
 
-    private static void checkHistoryUrl(final String url)
+    private void checkHistoryUrl(final String url)
     {
-        if (!url.isEmpty() && !url.startsWith("jdbc:postgresql:"))
-        {
-            throw new GatewayConfigurationException(
-                HISTORY_URL + "='" + url + "': expected jdbc:postgresql://host/database?user=name");
-        }
+        settings.check(url.isEmpty() || url.startsWith("jdbc:postgresql:"), HISTORY_URL,
+            "jdbc:postgresql://host/database?user=name");
         if (url.toLowerCase(Locale.ROOT).contains("password="))
         {
             throw new GatewayConfigurationException(HISTORY_URL + " has a password, which others could read: put it " +
@@ -433,20 +386,10 @@ public final class GatewayContext
         }
     }
 
-    private static Path path(final String key, final String text)
+    private Path path(final String key, final String missing)
     {
-        if (text.isEmpty())
-        {
-            throw new GatewayConfigurationException(key + " is empty: expected a directory");
-        }
-        try
-        {
-            return Path.of(text).toAbsolutePath();
-        }
-        catch (final InvalidPathException e)
-        {
-            throw new GatewayConfigurationException(key + "='" + text + "' is no path: " + e.getReason(), e);
-        }
+        settings.check(!settings.text(key, missing).isEmpty(), key, "a directory");
+        return settings.path(key, missing).toAbsolutePath();
     }
 
     /** What the exceptions of the file system leave out of their messages. */
@@ -479,7 +422,7 @@ public final class GatewayContext
     /** Address to serve HTTP on: 127.0.0.1 by default. */
     public String httpHost()
     {
-        return properties.getProperty(HTTP_HOST, "127.0.0.1").trim();
+        return settings.text(HTTP_HOST, "127.0.0.1");
     }
 
     /** Port to serve HTTP on: 0 for any that is free, once concluded. */
@@ -527,7 +470,7 @@ public final class GatewayContext
     /** The history's database; empty for a file in the data directory. */
     public String historyUrl()
     {
-        return text(HISTORY_URL, "");
+        return settings.text(HISTORY_URL, "");
     }
 
     /** Directory of the checkpoint and the history: there and writable, once concluded. */

@@ -2,7 +2,9 @@ package io.gavel.broker.web;
 
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.GavelClient;
+import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -30,6 +32,7 @@ public final class SettingsFile
 
     private final Path file;
     private final Properties values;
+    private final Settings reader;
     private final Set<String> known = new TreeSet<>(List.of("database", "host", "port", "proxies",
         "password.iterations", "requests.per.second", "staff.secret.file", "tls.keystore", "tls.password.file",
         "connections.per.address", "venues"));
@@ -38,6 +41,8 @@ public final class SettingsFile
     {
         this.file = file;
         values = TextFile.properties(file);
+        reader = new Settings(key -> has(key) ? text(key) : null, (key, value, fault, expected) ->
+            wrong(key, value.isEmpty() ? "a value is missing" : "expected " + expected + ", not '" + value + "'"));
     }
 
     /**
@@ -59,13 +64,13 @@ public final class SettingsFile
         final String database = has("database") ? text("database") : "broker.db";
         settings.database = database.startsWith("jdbc:") ? database : "jdbc:sqlite:" + file.resolveSibling(database);
         settings.host = has("host") ? text("host") : settings.host;
-        settings.port = number("port", PORT_DEFAULT, 0, PORT_MAX);
+        settings.port = reader.number("port", PORT_DEFAULT, 0, PORT_MAX);
         settings.proxies = has("proxies") ? addresses("proxies") : Set.of();
         settings.tls = has("tls.keystore") || has("tls.password.file") ? tls() : null;
         settings.connectionsPerAddress =
-            number("connections.per.address", settings.connectionsPerAddress, 1, Port.CONNECTIONS_MAX);
-        settings.requestsPerSecond = number("requests.per.second", settings.requestsPerSecond, 1, 1_000_000);
-        settings.passwordIterations = number("password.iterations", settings.passwordIterations, 1, 10_000_000);
+            reader.number("connections.per.address", settings.connectionsPerAddress, 1, Port.CONNECTIONS_MAX);
+        settings.requestsPerSecond = reader.number("requests.per.second", settings.requestsPerSecond, 1, 1_000_000);
+        settings.passwordIterations = reader.number("password.iterations", settings.passwordIterations, 1, 10_000_000);
         settings.staffSecret = secret("staff.secret.file");
         if (settings.staffSecret.length() < STAFF_SECRET_LENGTH_MIN || !settings.staffSecret.matches("[!-~]+"))
         {
@@ -115,7 +120,8 @@ public final class SettingsFile
         final boolean hasGateway = has(name + ".gateway") || has(name + ".api.key") || has(name + ".api.secret.file");
         final BrokerSettings.Gateway gateway = !hasGateway ? null : new BrokerSettings.Gateway(
             url(name + ".gateway"), text(name + ".api.key"), secret(name + ".api.secret.file"), marketData(name));
-        return new BrokerSettings.Venue(name, logon, number(name + ".account", 1, Long.MAX_VALUE), gateway);
+        return new BrokerSettings.Venue(name, logon,
+            reader.number(name + ".account", 1, Long.MAX_VALUE, "a whole number from 1"), gateway);
     }
 
     private URI marketData(final String name)
@@ -159,21 +165,6 @@ public final class SettingsFile
             throw wrong(key, "write the value without quotes");
         }
         return text;
-    }
-
-    private int number(final String key, final int byDefault, final int min, final int max)
-    {
-        return has(key) ? (int)number(key, min, max) : byDefault;
-    }
-
-    private long number(final String key, final long min, final long max)
-    {
-        final String text = text(key);
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < min || Long.parseLong(text) > max)
-        {
-            throw wrong(key, "expected a whole number from " + min + " to " + max + ", not '" + text + "'");
-        }
-        return Long.parseLong(text);
     }
 
     private URI url(final String key)

@@ -16,9 +16,9 @@ import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
-import io.gavel.ops.venue.VenueFile;
 import io.gavel.ports.OpenPort;
 import io.gavel.schema.Role;
+import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
@@ -160,7 +160,7 @@ public final class VenuePorts implements AutoCloseable
     private void prepareMarketData() throws IOException, InterruptedException
     {
         processes.put("market data gateway", venue.gatewayPid());
-        final Properties settings = VenueFile.load(venue.directory().resolve("gateway.properties"));
+        final Properties settings = TextFile.properties(venue.directory().resolve("gateway.properties"));
         final int metrics = Integer.parseInt(settings.getProperty(GatewayContext.METRICS_PORT));
         final int requests = Integer.parseInt(settings.getProperty(ItchSettings.REQUEST_PORT));
         final int snapshots = Integer.parseInt(settings.getProperty(ItchSettings.SNAPSHOT_PORT));

@@ -3,14 +3,12 @@ package io.gavel.cluster.config;
 import io.aeron.CncFileDescriptor;
 import io.gavel.cluster.logon.ArchiveGuard;
 import io.gavel.cluster.logon.FollowerKeys;
-import io.gavel.text.TextException;
-import io.gavel.text.TextFile;
+import io.gavel.settings.Settings;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
@@ -58,20 +56,7 @@ public final class NodeContext
 
     static NodeContext load(final Path file, final Properties overrides)
     {
-        final Properties properties;
-        try
-        {
-            properties = TextFile.properties(file);
-        }
-        catch (final TextException e)
-        {
-            throw new ConfigurationException("configuration file " + e.getMessage(), e);
-        }
-        catch (final IOException e)
-        {
-            throw new ConfigurationException("configuration file " + file + " cannot be read (" + reason(e) +
-                "): give the path of a readable properties file", e);
-        }
+        final Properties properties = Settings.read("configuration file", file, ConfigurationException::new);
         final NodeContext context = new NodeContext();
         for (final String key : properties.stringPropertyNames())
         {
@@ -84,12 +69,6 @@ public final class NodeContext
             context.set(setting, properties.getProperty(key));
         }
         return context.override(overrides);
-    }
-
-    private static String reason(final Exception e)
-    {
-        return e instanceof java.nio.file.NoSuchFileException ? "there is no such file" :
-            e instanceof java.nio.file.AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     }
 
     private NodeContext override(final Properties overrides)

@@ -1,17 +1,19 @@
 package io.gavel.cluster.config;
 
-import java.util.Locale;
+import io.gavel.settings.Settings;
+import io.gavel.settings.Units;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the text of one setting; each failure names the key, the value and the form that was expected. */
 final class SettingText
 {
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,12})(ns|us|ms|s|m)");
-    private static final Pattern BYTES = Pattern.compile("([0-9]{1,12})([kmg]?)");
+    private static final int DIGITS_MAX = 12;
 
     private final NodeSetting setting;
+    private final Settings settings;
     private final String text;
 
     SettingText(final NodeSetting setting, final String text)
@@ -23,7 +25,14 @@ final class SettingText
                 ", in the configuration file or as a system property");
         }
         this.setting = setting;
-        this.text = text.trim();
+        settings = new Settings(key -> text, (key, given, fault, expected) -> new ConfigurationException(wrong(
+            switch (fault)
+            {
+                case NO_NUMBER -> "is no number";
+                case OUT_OF_RANGE -> "is out of range";
+                case OTHER -> "is neither";
+            })));
+        this.text = settings.text(setting.key(), "");
     }
 
     String text()
@@ -33,63 +42,27 @@ final class SettingText
 
     int integer(final int min, final int max)
     {
-        final long value;
-        try
-        {
-            value = Long.parseLong(text);
-        }
-        catch (final NumberFormatException e)
-        {
-            throw new ConfigurationException(wrong("is no number"), e);
-        }
-        return (int)inRange(value, min, max);
+        return (int)settings.number(setting.key(), min, max, setting.form());
     }
 
     long durationNs(final long minNs, final long maxNs)
     {
-        final Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches())
+        final long ns = Units.time(text, TimeUnit.NANOSECONDS, DIGITS_MAX, "ns", "us", "ms", "s", "m");
+        if (Units.MALFORMED == ns || Long.MAX_VALUE == ns)
         {
-            throw new ConfigurationException(wrong("is no duration"));
+            throw new ConfigurationException(wrong(Units.MALFORMED == ns ? "is no duration" : "is too long"));
         }
-        final long value = Long.parseLong(matcher.group(1));
-        final long unitNs;
-        switch (matcher.group(2))
-        {
-            case "ns" -> unitNs = 1L;
-            case "us" -> unitNs = 1_000L;
-            case "ms" -> unitNs = 1_000_000L;
-            case "s" -> unitNs = 1_000_000_000L;
-            default -> unitNs = 60_000_000_000L;
-        }
-        if (value > Long.MAX_VALUE / unitNs)
-        {
-            throw new ConfigurationException(wrong("is too long"));
-        }
-        if (value * unitNs < minNs || value * unitNs > maxNs)
-        {
-            throw new ConfigurationException(
-                wrong("is out of range") + ", from " + durationText(minNs) + " to " + durationText(maxNs));
-        }
-        return value * unitNs;
+        return inRange(ns, minNs, maxNs, SettingText::durationText);
     }
 
     long bytes(final long min, final long max)
     {
-        final Matcher matcher = BYTES.matcher(text.toLowerCase(Locale.ROOT));
-        if (!matcher.matches())
+        final long bytes = Units.bytes(text, DIGITS_MAX, "", "k", "m", "g");
+        if (Units.MALFORMED == bytes)
         {
             throw new ConfigurationException(wrong("is no number of bytes"));
         }
-        final long value = Long.parseLong(matcher.group(1));
-        final int shift = "kmg".indexOf(matcher.group(2)) + 1;
-        final int bits = matcher.group(2).isEmpty() ? 0 : 10 * shift;
-        if (value > max >> bits || value << bits < min)
-        {
-            throw new ConfigurationException(
-                wrong("is out of range") + ", from " + bytesText(min) + " to " + bytesText(max));
-        }
-        return value << bits;
+        return inRange(bytes, min, max, SettingText::bytesText);
     }
 
     long limit(final ToLongFunction<String> parser, final long min, final String minText)
@@ -133,11 +106,7 @@ final class SettingText
 
     boolean bool()
     {
-        if ("true".equals(text) || "false".equals(text))
-        {
-            return "true".equals(text);
-        }
-        throw new ConfigurationException(wrong("is neither"));
+        return settings.bool(setting.key(), "");
     }
 
     <E extends Enum<E>> E oneOf(final Class<E> type)
@@ -153,11 +122,12 @@ final class SettingText
         throw new ConfigurationException(wrong("is not known"));
     }
 
-    private long inRange(final long value, final long min, final long max)
+    private long inRange(final long value, final long min, final long max, final LongFunction<String> shown)
     {
         if (value < min || value > max)
         {
-            throw new ConfigurationException(wrong("is out of range"));
+            throw new ConfigurationException(
+                wrong("is out of range") + ", from " + shown.apply(min) + " to " + shown.apply(max));
         }
         return value;
     }

@@ -1,8 +1,8 @@
 package io.gavel.gateway.projection;
 
+import io.gavel.settings.Units;
+
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * How much a store keeps. The limit that is reached first counts. Each is 0 for no limit, or {@link #NOT_GIVEN}.
@@ -16,8 +16,6 @@ public record Retention(int days, long bytes)
 
     /** Leaves both limits to the store. */
     public static final Retention DEFAULT = new Retention(NOT_GIVEN, NOT_GIVEN);
-
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([mgt])");
 
     /** By age alone. */
     public static Retention ofDays(final int days)
@@ -37,12 +35,12 @@ public record Retention(int days, long bytes)
         {
             return 0;
         }
-        final Matcher parts = SIZE.matcher(size);
-        if (!parts.matches())
+        final long bytes = Units.bytes(size, 6, "m", "g", "t");
+        if (Units.MALFORMED == bytes)
         {
             throw new IllegalArgumentException("'" + text + "' is no size: write it as 500m, 16g, 2t or unlimited");
         }
-        return Long.parseLong(parts.group(1)) << 20 + 10 * "mgt".indexOf(parts.group(2));
+        return bytes;
     }
 
     /**

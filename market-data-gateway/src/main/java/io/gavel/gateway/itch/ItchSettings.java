@@ -3,6 +3,7 @@ package io.gavel.gateway.itch;
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.itch.SoupBinTcp;
+import io.gavel.settings.Settings;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 
@@ -78,23 +79,27 @@ public final class ItchSettings
     final long storeBytes;
     final String snapshotPassword;
 
-    private final Properties properties;
+    private final Settings settings;
 
     private ItchSettings(final Properties properties)
     {
-        this.properties = properties;
-        destinations = items(text(DESTINATIONS, "")).stream().map(this::destination).distinct().toList();
-        check(destinations.size() <= DESTINATIONS_MAX, DESTINATIONS, "at most " + DESTINATIONS_MAX + " addresses");
+        settings = new Settings(key -> properties.getProperty(key, "").isBlank() ? null : properties.getProperty(key),
+            (key, value, fault, expected) ->
+            new GatewayConfigurationException(key + "='" + value + "': expected " + expected));
+        destinations = items(settings.text(DESTINATIONS, "")).stream().map(this::destination).distinct().toList();
+        settings.check(destinations.size() <= DESTINATIONS_MAX, DESTINATIONS,
+            "at most " + DESTINATIONS_MAX + " addresses");
         multicastInterface = isSet(INTERFACE) ? multicastInterface() : null;
         ttl = number(TTL, 1, 255);
         packetsPerSecond = number(RATE, 20_000, RATE_MAX);
-        host = resolve(text(HOST, "127.0.0.1"), HOST);
+        host = resolve(settings.text(HOST, "127.0.0.1"), HOST);
         requestAddress = serverAddress(REQUEST_PORT);
         snapshotAddress = serverAddress(SNAPSHOT_PORT);
-        requestNetworks = items(text(REQUEST_NETWORKS, "127.0.0.0/8,::1/128")).stream().map(this::network).toList();
+        requestNetworks =
+            items(settings.text(REQUEST_NETWORKS, "127.0.0.0/8,::1/128")).stream().map(this::network).toList();
         requestsPerSecond = number(REQUEST_RATE, 5_000, RATE_MAX);
-        storeBytes = storeBytes(text(STORE_SIZE, "32m"));
-        snapshotPassword = text(SNAPSHOT_PASSWORD, "");
+        storeBytes = storeBytes(settings.text(STORE_SIZE, "32m"));
+        snapshotPassword = settings.text(SNAPSHOT_PASSWORD, "");
         checkNothingIsIgnored();
         checkPassword();
     }
@@ -162,9 +167,9 @@ public final class ItchSettings
     private InetSocketAddress destination(final String text)
     {
         final Matcher parts = ADDRESS.matcher(text);
-        check(parts.matches() && Integer.parseInt(parts.group(2)) <= PORT_MAX, DESTINATIONS, "host:port,...");
+        settings.check(parts.matches() && Integer.parseInt(parts.group(2)) <= PORT_MAX, DESTINATIONS, "host:port,...");
         final InetAddress address = resolve(parts.group(1), DESTINATIONS);
-        check(!address.isAnyLocalAddress(), DESTINATIONS, "addresses of groups or receivers, and no wildcard");
+        settings.check(!address.isAnyLocalAddress(), DESTINATIONS, "addresses of groups or receivers, and no wildcard");
         return new InetSocketAddress(address, Integer.parseInt(parts.group(2)));
     }
 
@@ -176,7 +181,7 @@ public final class ItchSettings
         }
         catch (final UnknownHostException e)
         {
-            throw mistake(key, "an address, or a name that resolves", e);
+            throw settings.wrong(key, "an address, or a name that resolves");
         }
     }
 
@@ -189,13 +194,13 @@ public final class ItchSettings
     {
         try
         {
-            final NetworkInterface found = NetworkInterface.getByName(text(INTERFACE, ""));
-            check(null != found, INTERFACE, "the name of a network interface that has an address");
+            final NetworkInterface found = NetworkInterface.getByName(settings.text(INTERFACE, ""));
+            settings.check(null != found, INTERFACE, "the name of a network interface that has an address");
             return found;
         }
         catch (final SocketException e)
         {
-            throw mistake(INTERFACE, "a network interface that can be looked up", e);
+            throw settings.wrong(INTERFACE, "a network interface that can be looked up");
         }
     }
 
@@ -207,25 +212,23 @@ public final class ItchSettings
         }
         catch (final IllegalArgumentException e)
         {
-            throw mistake(REQUEST_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8", e);
+            throw settings.wrong(REQUEST_NETWORKS, "networks such as 10.1.0.0/16,fd00::/8");
         }
     }
 
     private long storeBytes(final String text)
     {
-        check(text.matches("[1-9][0-9]{0,3}[mg]"), STORE_SIZE, "a size such as 32m or 1g");
+        settings.check(text.matches("[1-9][0-9]{0,3}[mg]"), STORE_SIZE, "a size such as 32m or 1g");
         final long bytes = Retention.parseSize(text);
         final long heapBytes = Runtime.getRuntime().maxMemory();
-        check(!isSet(STORE_SIZE) || bytes <= heapBytes / 2, STORE_SIZE,
+        settings.check(!isSet(STORE_SIZE) || bytes <= heapBytes / 2, STORE_SIZE,
             "at most half of the heap of " + (heapBytes >> 20) + "m");
         return isSet(REQUEST_PORT) ? bytes : 0;
     }
 
     private int number(final String key, final int missing, final int max)
     {
-        final String text = text(key, Integer.toString(missing));
-        check(text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= max, key, "0 to " + max);
-        return Integer.parseInt(text);
+        return settings.number(key, missing, 0, max, "0 to " + max);
     }
 
     private static List<String> items(final String text)
@@ -235,25 +238,7 @@ public final class ItchSettings
 
     private boolean isSet(final String key)
     {
-        return !properties.getProperty(key, "").isBlank();
-    }
-
-    private String text(final String key, final String missing)
-    {
-        return isSet(key) ? properties.getProperty(key).strip() : missing;
-    }
-
-    private void check(final boolean holds, final String key, final String expected)
-    {
-        if (!holds)
-        {
-            throw mistake(key, expected, null);
-        }
-    }
-
-    private GatewayConfigurationException mistake(final String key, final String expected, final Exception cause)
-    {
-        return new GatewayConfigurationException(key + "='" + text(key, "") + "': expected " + expected, cause);
+        return null != settings.text(key, null);
     }
 
     /** The one sentence for a server that cannot listen. */

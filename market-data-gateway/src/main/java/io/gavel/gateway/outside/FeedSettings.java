@@ -1,10 +1,10 @@
 package io.gavel.gateway.outside;
 
 import io.gavel.gateway.GatewayConfigurationException;
+import io.gavel.settings.Settings;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +23,8 @@ final class FeedSettings
     private final String name;
     private final Map<String, String> values;
     private final Set<String> known = new TreeSet<>();
+    private final Settings settings = new Settings(
+        key -> text(key).isEmpty() ? null : text(key), (key, value, fault, expected) -> wrong(key, expected));
 
     /** The keys of the values are without the venue's name. */
     FeedSettings(final Path file, final String name, final Map<String, String> values)
@@ -54,16 +56,7 @@ final class FeedSettings
     /** A whole number from min to max, or the default where there is none. */
     int number(final String key, final int missing, final int min, final int max)
     {
-        final String text = text(key);
-        if (text.isEmpty())
-        {
-            return missing;
-        }
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max)
-        {
-            throw wrong(key, "a whole number from " + min + " to " + max);
-        }
-        return Integer.parseInt(text);
+        return settings.number(key, missing, min, max);
     }
 
     /** A URL that must be there, with one of these schemes. */
@@ -93,14 +86,7 @@ final class FeedSettings
     /** A path, which counts from the folder of the feeds file. */
     Path path(final String key)
     {
-        try
-        {
-            return file.resolveSibling(text(key));
-        }
-        catch (final InvalidPathException e)
-        {
-            throw wrong(key, "a path");
-        }
+        return file.resolveSibling(settings.path(key, ""));
     }
 
     /** Says that a value is missing or not what was expected, and shows it. */

@@ -2,7 +2,7 @@ package io.gavel.gateway.outside;
 
 import io.gavel.gateway.GatewayConfigurationException;
 import io.gavel.gateway.book.OutsideMarkets;
-import io.gavel.text.TextException;
+import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 
 import java.io.IOException;
@@ -87,7 +87,7 @@ public final class FeedsFile
 
     private static Map<String, Map<String, String>> byName(final Path file)
     {
-        final Properties properties = properties(file);
+        final Properties properties = Settings.read("feeds file", file, GatewayConfigurationException::new);
         final Map<String, Map<String, String>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (final String key : new TreeSet<>(properties.stringPropertyNames()))
         {
@@ -112,22 +112,6 @@ public final class FeedsFile
             }
         }
         return byName;
-    }
-
-    private static Properties properties(final Path file)
-    {
-        try
-        {
-            return TextFile.properties(file);
-        }
-        catch (final TextException e)
-        {
-            throw new GatewayConfigurationException("feeds file " + e.getMessage(), e);
-        }
-        catch (final IOException e)
-        {
-            throw new GatewayConfigurationException("feeds file " + file + " cannot be read: " + reason(e), e);
-        }
     }
 
     private static Feed.Config venue(final FeedSettings settings)

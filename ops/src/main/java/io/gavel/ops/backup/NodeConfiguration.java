@@ -4,8 +4,9 @@ import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -18,7 +19,7 @@ record NodeConfiguration(Path file, Path dataDir, Members members, int nodeId)
     {
         try
         {
-            final Properties properties = VenueFile.load(file);
+            final Properties properties = TextFile.properties(file);
             final Members members = Members.parse(value(properties, NodeSetting.MEMBERS));
             final int nodeId = Integer.parseInt(value(properties, NodeSetting.NODE_ID).strip());
             if (nodeId < 0 || nodeId >= members.nodes().size())

@@ -2,17 +2,18 @@ package io.gavel.ops.cli;
 
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.cluster.logon.FollowerKeys;
-import io.gavel.ops.venue.VenueFile;
+import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Properties;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Makes the verifier of a password, which a node's configuration may hold. */
 @Command(
@@ -95,7 +96,7 @@ public final class CredentialCommand extends GavelCommand
     {
         try
         {
-            return VenueFile.load(config);
+            return TextFile.properties(config);
         }
         catch (final IOException | IllegalArgumentException e)
         {

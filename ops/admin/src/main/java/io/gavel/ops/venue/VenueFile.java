@@ -81,7 +81,7 @@ public record VenueFile(
      */
     public static VenueFile read(final Path file) throws IOException
     {
-        final Properties properties = load(file);
+        final Properties properties = TextFile.properties(file);
         final String version = properties.getProperty(FORMAT_VERSION, "1").strip();
         if (!Integer.toString(VERSION).equals(version))
         {
@@ -166,12 +166,6 @@ public record VenueFile(
             properties.setProperty(key, entry.getValue());
         }
         store(properties, file, "A venue's addresses and passwords. Keep it to yourself.");
-    }
-
-    /** Reads any properties file. */
-    public static Properties load(final Path file) throws IOException
-    {
-        return TextFile.properties(file);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.gavel.ops.venue;
 
+import io.gavel.text.TextFile;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +56,7 @@ public final class VenuePointer
         {
             return Optional.empty();
         }
-        final Properties properties = VenueFile.load(pointer);
+        final Properties properties = TextFile.properties(pointer);
         // A venue's own file may stand here as well, for an exchange that is no demo.
         return Optional.of(properties.containsKey(VENUE) ? Path.of(properties.getProperty(VENUE)) : pointer);
     }

@@ -6,6 +6,7 @@ import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.venue.VenueFile;
+import io.gavel.text.TextFile;
 
 import java.io.File;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class OldDirectory
         {
             try
             {
-                properties.putAll(VenueFile.load(entry));
+                properties.putAll(TextFile.properties(entry));
             }
             catch (final CharacterCodingException | IllegalArgumentException e)
             {
