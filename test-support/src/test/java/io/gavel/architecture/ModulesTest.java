@@ -44,7 +44,7 @@ class ModulesTest
         Map.entry("itch", Set.of("schema")),
         Map.entry("market-data-gateway", Set.of("event-stream", "itch")),
         Map.entry("client-gateway", Set.of("client-sdk", "event-stream")),
-        Map.entry("reporter", Set.of("client-gateway")),
+        Map.entry("reporter", Set.of("client-sdk", "event-stream")),
         Map.entry("sandbox", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
         Map.entry("broker", Set.of("client-sdk", "itch", "server-support")),
         Map.entry("admin", Set.of("cluster-node", "market-data-gateway", "client-gateway", "reporter")),
