@@ -1,0 +1,44 @@
+package io.gavel.chaos.drill;
+
+import io.gavel.chaos.drill.catalog.DrillCatalog;
+
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * Runs drills in a test. How long a failover takes is for {@code ./gavel drill}, on a machine that does nothing else:
+ * here no time is held against a bound.
+ */
+final class Drills
+{
+    private static final long SEED = Long.getLong("gavel.drill.seed", 20200130L);
+    private static final int BOUND_FACTOR = Integer.MAX_VALUE;
+
+    private Drills()
+    {
+    }
+
+    /** Runs one round of each, and then executes the logs again. */
+    static void assertPass(final String... names) throws InterruptedException
+    {
+        System.out.println("drill: -Dgavel.drill.seed=" + SEED);
+        try (DrillRun run = new DrillRun(
+            new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line))))
+        {
+            for (final String name : names)
+            {
+                final DrillResult result =
+                    run.run(DrillCatalog.named(name).orElseThrow(() -> new AssertionError(name + " is no drill")));
+                assumeTrue(result.skipped() == null, () -> name + " was skipped: " + result.skipped());
+                assertEquals(List.of(), result.failures(),
+                    () -> "run it again by: ./gavel drill " + name + " --seed " + SEED);
+            }
+            run.end();
+            assertFalse(run.audits().isEmpty(), "no venue was started");
+            run.audits().forEach(audit -> assertEquals(List.of(), audit.faults(), audit::text));
+        }
+    }
+}

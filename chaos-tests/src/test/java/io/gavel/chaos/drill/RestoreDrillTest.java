@@ -1,0 +1,19 @@
+package io.gavel.chaos.drill;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.concurrent.TimeUnit;
+
+/** The one test in which clients of every kind live through a restore. */
+@Tag("slow")
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class RestoreDrillTest
+{
+    @Test
+    void shouldTakeBackWhatARestoreHasLost() throws InterruptedException
+    {
+        Drills.assertPass("restore-with-gateways");
+    }
+}
