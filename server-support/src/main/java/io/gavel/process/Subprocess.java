@@ -151,6 +151,12 @@ public final class Subprocess implements AutoCloseable
         return result.output;
     }
 
+    /** Its program and arguments. */
+    public List<String> command()
+    {
+        return List.copyOf(builder.command());
+    }
+
     /** The newest process, for its pipes and its descendants. */
     public Process process()
     {

@@ -2,11 +2,13 @@ package io.gavel.chaos.drill;
 
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.venue.VenueContext;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs drills one after the other. Those that need no venue of their own share one; after a round that failed the venue
@@ -21,12 +23,20 @@ public final class DrillRun implements AutoCloseable
 
     private final DrillSettings settings;
     private final List<VenueAudit> audits = new ArrayList<>();
+    private final UnaryOperator<VenueContext> venues;
     private DrillVenue current;
 
     /** A run that has started nothing yet. */
     public DrillRun(final DrillSettings settings)
     {
+        this(settings, UnaryOperator.identity());
+    }
+
+    /** The same with a change to each venue before its start. */
+    DrillRun(final DrillSettings settings, final UnaryOperator<VenueContext> venues)
+    {
         this.settings = settings;
+        this.venues = venues;
     }
 
     /** Runs the rounds of a drill. */
@@ -83,7 +93,8 @@ public final class DrillRun implements AutoCloseable
         try
         {
             settings.progress().now(name + ": starting a venue");
-            final VenueContext context = drill.venue().keep(settings.isKept()).startTimeout(START_TIMEOUT);
+            final VenueContext context =
+                venues.apply(drill.venue()).keep(settings.isKept()).startTimeout(START_TIMEOUT);
             current = DrillVenue.start(context, seed, COMMANDS_PER_SECOND, drill.equip(context, seed), drill.clients());
             if (settings.isKept())
             {

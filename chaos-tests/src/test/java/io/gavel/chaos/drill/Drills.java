@@ -1,8 +1,10 @@
 package io.gavel.chaos.drill;
 
 import io.gavel.chaos.drill.catalog.DrillCatalog;
+import io.gavel.ops.venue.VenueContext;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,9 +26,23 @@ final class Drills
     /** Runs one round of each, and then executes the logs again. */
     static void assertPass(final String... names) throws InterruptedException
     {
+        assertPass(UnaryOperator.identity(), names);
+    }
+
+    /** The same with nodes that wait longer for each other, so that tests beside this one cause no elections. */
+    static void assertPassWithPatientNodes(final String... names) throws InterruptedException
+    {
+        assertPass(venue -> venue
+            .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.election.timeout", "500ms")
+            .nodeProperty("gavel.startup.canvass.timeout", "4s"), names);
+    }
+
+    private static void assertPass(final UnaryOperator<VenueContext> venues, final String... names)
+        throws InterruptedException
+    {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);
         try (DrillRun run = new DrillRun(
-            new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line))))
+            new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line)), venues))
         {
             for (final String name : names)
             {

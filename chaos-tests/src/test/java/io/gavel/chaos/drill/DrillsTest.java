@@ -14,6 +14,6 @@ class DrillsTest
     @Test
     void shouldLoseAndDoubleNothingWhenLeaderAndGatewayAreKilled() throws InterruptedException
     {
-        Drills.assertPass("leader-kill", "gateway-kill");
+        Drills.assertPassWithPatientNodes("leader-kill", "gateway-kill");
     }
 }

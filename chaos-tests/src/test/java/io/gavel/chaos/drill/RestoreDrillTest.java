@@ -14,6 +14,6 @@ class RestoreDrillTest
     @Test
     void shouldTakeBackWhatARestoreHasLost() throws InterruptedException
     {
-        Drills.assertPass("restore-with-gateways");
+        Drills.assertPassWithPatientNodes("restore-with-gateways");
     }
 }

@@ -3,7 +3,7 @@ package io.gavel.ops.manual;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.Jvm;
+import io.gavel.process.Jvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,7 +110,7 @@ class WalkTest
     private void writeLauncher() throws IOException
     {
         final Path launcher = Files.writeString(reader.clone.resolve("gavel"),
-            Jvm.command(Gavel.class, "-XX:TieredStopAtLevel=1", "-Dgavel.home=" + reader.clone).stream()
+            new Jvm(Gavel.class, "-Dgavel.home=" + reader.clone).process().command().stream()
                 .collect(Collectors.joining("' '", "#!/bin/sh\nexec '", "' \"$@\"\n")));
         assertTrue(launcher.toFile().setExecutable(true));
     }
