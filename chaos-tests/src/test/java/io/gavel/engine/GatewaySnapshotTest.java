@@ -1,8 +1,5 @@
 package io.gavel.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.gateway.book.CorporateActions.Range;
 import io.gavel.gateway.book.DayStatistics;
 import io.gavel.gateway.book.Market;
@@ -11,12 +8,17 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.schema.Side;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A gateway that begins with a snapshot of the engine, beside one that has seen every event. */
 class GatewaySnapshotTest
@@ -55,7 +57,15 @@ class GatewaySnapshotTest
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @Tag("long")
+    @ValueSource(longs = {3, 4, 5, 6})
+    void shouldHaveTheSameBooksWithMoreSeeds(final long seed)
+    {
+        shouldHaveTheBooksOfAGatewayThatSawEveryEvent(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
     void shouldHaveTheBooksOfAGatewayThatSawEveryEvent(final long seed)
     {
         final List<Republisher> gateways = new ArrayList<>(List.of(new Republisher()));

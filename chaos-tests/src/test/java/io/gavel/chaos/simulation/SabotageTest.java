@@ -1,18 +1,21 @@
 package io.gavel.chaos.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.gavel.engine.EngineOutput;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 /** Whatever is spoiled, a few seeds see it, and say what is wrong; the same seeds pass where nothing is. */
+@Tag("slow")
 class SabotageTest
 {
     private static final int SEEDS = 30;

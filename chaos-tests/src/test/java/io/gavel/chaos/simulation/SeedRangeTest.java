@@ -1,12 +1,14 @@
 package io.gavel.chaos.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SeedRangeTest
 {
@@ -22,6 +24,7 @@ class SeedRangeTest
     }
 
     @Test
+    @Tag("slow")
     void shouldComeToTheSameOnAnyNumberOfThreads() throws InterruptedException
     {
         final SeedRange one = ran(1);
