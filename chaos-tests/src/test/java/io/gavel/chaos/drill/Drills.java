@@ -41,8 +41,9 @@ final class Drills
         throws InterruptedException
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);
-        try (DrillRun run = new DrillRun(
-            new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line)), venues))
+        final DrillSettings settings =
+            new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line));
+        try (DrillRun run = new DrillRun(settings, venues))
         {
             for (final String name : names)
             {

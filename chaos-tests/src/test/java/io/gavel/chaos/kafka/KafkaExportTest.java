@@ -7,6 +7,8 @@ import io.gavel.gateway.EventEncoder;
 import io.gavel.gateway.EventNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Caller;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.schema.*;
 import io.gavel.venue.ArchiveCredentials;
@@ -51,6 +53,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static org.awaitility.Awaitility.await;
+
 import static org.junit.jupiter.api.Assertions.*;
 
 /** The export against one real broker. Each test has topics of its own. The drill kills processes. */
@@ -83,9 +86,9 @@ class KafkaExportTest
     static void startBroker() throws Exception
     {
         final Path keys = directory.resolve("broker.p12");
-        assertEquals(0, new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-            "-genkeypair", "-keyalg", "EC", "-dname", "CN=broker", "-ext", "san=ip:127.0.0.1", "-storepass", SECRET,
-            "-keystore", keys.toString()).start().waitFor());
+        new Subprocess(Jvm.tool("keytool"), "-J" + Jvm.SHORT_LIVED, "-genkeypair", "-keyalg", "EC",
+            "-dname", "CN=broker", "-ext", "san=ip:127.0.0.1", "-storepass", SECRET, "-keystore", keys.toString())
+            .run(Duration.ofMinutes(3));
         broker = new KafkaBroker(directory.resolve("kafka"), "ssl.keystore.location=" + keys,
             "ssl.keystore.password=" + SECRET, "sasl.enabled.mechanisms=PLAIN",
             "listener.name.sasl_ssl.plain.sasl.jaas.config=" + LOGIN + "user_gavel=\"" + SECRET + "\";");

@@ -35,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The export's topics on two real brokers with unsafe defaults, and with the policies of hosted clusters. */
 @Tag("slow")
+@Tag("long")
 @Timeout(180)
 class KafkaReplicationTest
 {

@@ -1,18 +1,21 @@
 package io.gavel.chaos.upgrade;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import io.gavel.process.Jvm;
+import io.gavel.process.Subprocess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
 @Timeout(120)
@@ -53,12 +56,9 @@ class LoadedClassesTest
 
     private long run(final String... arguments) throws Exception
     {
-        final List<String> command = new ArrayList<>(
-            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), LoadedClasses.JVM_FLAG));
-        command.addAll(List.of(arguments));
-        final Process process = new ProcessBuilder(command).directory(directory.toFile()).start();
-        assertEquals(0, process.waitFor());
-        return process.pid();
+        final Subprocess java = new Subprocess(Jvm.tool("java"), LoadedClasses.JVM_FLAG).arguments(List.of(arguments));
+        java.directory(directory).run(Duration.ofMinutes(3));
+        return java.pid();
     }
 
     static final class Program
