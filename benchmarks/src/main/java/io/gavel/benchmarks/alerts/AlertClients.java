@@ -1,162 +1,97 @@
 package io.gavel.benchmarks.alerts;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.ops.cli.Output;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolConfig;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.Histogram;
 
-/** The users' clients, on one thread: they note which alerts they are told of, how late, and whether it was theirs. */
-final class AlertClients implements AutoCloseable
-{
-    private static final int CONNECTING_MAX = 256;
-    private static final int HANDSHAKE_LENGTH_MAX = 8 * 1024;
-    private static final String OF_ALERTS = "{\"channel\":\"alerts\"";
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.concurrent.TimeUnit;
 
-    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final AtomicInteger subscribed = new AtomicInteger();
+/** The users' clients, on one thread: they note which alerts they are told of, how late, and whether it was theirs. */
+final class AlertClients
+{
+    private static final String OF_ALERTS = "{\"channel\":\"alerts\"";
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    private final Wires wires;
     private final AlertTape tape;
-    // Of the event loop.
     private final BitSet told = new BitSet();
-    private Histogram latencyNs = newHistogram();
+    private final Histogram latencyNs = new Histogram(TimeUnit.MINUTES.toNanos(10), 3);
+    private int subscribed;
+    private long lastTriggerNs;
     private long twice;
     private long wrong;
 
     /**
-     * What came so far.
+     * What came.
      *
      * @param told      alert ids.
-     * @param latencyNs since the last time.
+     * @param latencyNs after the warm-up.
      * @param wrong     messages that were another user's.
      */
     record Count(BitSet told, Histogram latencyNs, long twice, long wrong)
     {
     }
 
-    AlertClients(final AlertTape tape)
+    AlertClients(final Wires wires, final AlertTape tape)
     {
+        this.wires = wires;
         this.tape = tape;
     }
 
-    private static Histogram newHistogram()
+    /** Connects one client for each user, and waits until all are subscribed. */
+    void connect(final int port) throws InterruptedException
     {
-        return new Histogram(TimeUnit.MINUTES.toNanos(10), 3);
-    }
-
-    /** Connects one client for each user. */
-    void connect(final int port)
-    {
-        final List<ChannelFuture> connecting = new ArrayList<>();
+        final URI server = URI.create("ws://127.0.0.1:" + port);
         for (int i = 0; i < tape.users(); i++)
         {
             final int user = i;
-            connecting.add(new Bootstrap().group(loop).channel(NioSocketChannel.class)
-                .handler(new ChannelInitializer<SocketChannel>()
-                {
-                    @Override
-                    protected void initChannel(final SocketChannel channel)
-                    {
-                        channel.pipeline().addLast(new HttpClientCodec(),
-                            new HttpObjectAggregator(HANDSHAKE_LENGTH_MAX),
-                            new WebSocketClientProtocolHandler(WebSocketClientProtocolConfig.newBuilder()
-                                .webSocketUri("ws://127.0.0.1:" + port + "/v1/stream").build()),
-                            new Client(user));
-                    }
-                }).connect("127.0.0.1", port));
-            if (CONNECTING_MAX == connecting.size() || i == tape.users() - 1)
-            {
-                connecting.forEach(ChannelFuture::syncUninterruptibly);
-                connecting.clear();
-            }
+            wires.open(server, text -> onMessage(user, text.toString())).upgrade("/v1/stream", wire ->
+                wire.send("{\"op\":\"subscribe\",\"channel\":\"alerts\",\"token\":\"" + AlertTape.user(user) + "\"}"));
         }
+        wires.await("each client to be subscribed", PATIENCE, () -> subscribed >= tape.users());
     }
 
-    /** Users that are told of their alerts. */
-    int subscribed()
+    void endWarmUp()
     {
-        return subscribed.get();
+        latencyNs.reset();
     }
 
-    Count take()
+    /** Reads until nothing more has come for a while: what is late is late, and not lost. */
+    Count awaitSilence() throws InterruptedException
     {
-        return loop.submit(() ->
+        lastTriggerNs = System.nanoTime();
+        wires.await("the last alert", PATIENCE, () -> System.nanoTime() - lastTriggerNs > SILENCE.toNanos());
+        return new Count(told, latencyNs, twice, wrong);
+    }
+
+    private void onMessage(final int user, final String text) throws IOException
+    {
+        final long nowNs = System.nanoTime();
+        if (!text.startsWith(OF_ALERTS))
         {
-            final Count taken = new Count((BitSet)told.clone(), latencyNs, twice, wrong);
-            latencyNs = newHistogram();
-            return taken;
-        }).syncUninterruptibly().getNow();
-    }
-
-    @Override
-    public void close()
-    {
-        loop.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();
-    }
-
-    /** One client. */
-    private final class Client extends SimpleChannelInboundHandler<TextWebSocketFrame>
-    {
-        private final int user;
-
-        private Client(final int user)
-        {
-            this.user = user;
+            // Heartbeats.
+            return;
         }
-
-        @Override
-        public void userEventTriggered(final ChannelHandlerContext context, final Object event)
+        final JsonNode message = Output.JSON.readTree(text);
+        final String type = message.path("type").asText();
+        if ("subscribed".equals(type))
         {
-            if (WebSocketClientProtocolHandler.ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
-            {
-                context.writeAndFlush(new TextWebSocketFrame(
-                    "{\"op\":\"subscribe\",\"channel\":\"alerts\",\"token\":\"" + AlertTape.user(user) + "\"}"));
-            }
+            subscribed++;
         }
-
-        @Override
-        protected void channelRead0(final ChannelHandlerContext context, final TextWebSocketFrame frame)
-            throws JsonProcessingException
+        else if ("trigger".equals(type))
         {
-            final long nowNs = System.nanoTime();
-            final String text = frame.text();
-            if (!text.startsWith(OF_ALERTS))
-            {
-                // Heartbeats.
-                return;
-            }
-            final JsonNode message = Output.JSON.readTree(text);
-            final String type = message.path("type").asText();
-            if ("subscribed".equals(type))
-            {
-                subscribed.incrementAndGet();
-            }
-            else if ("trigger".equals(type))
-            {
-                final int alertId = message.path("alertId").asInt();
-                latencyNs.recordValue(Math.max(0, nowNs - message.path("timeNs").asLong()));
-                twice += told.get(alertId) ? 1 : 0;
-                wrong += user == tape.owner(alertId) ? 0 : 1;
-                told.set(alertId);
-            }
+            final int alertId = message.path("alertId").asInt();
+            lastTriggerNs = nowNs;
+            latencyNs.recordValue(Math.max(0, nowNs - message.path("timeNs").asLong()));
+            twice += told.get(alertId) ? 1 : 0;
+            wrong += user == tape.owner(alertId) ? 0 : 1;
+            told.set(alertId);
         }
     }
 }

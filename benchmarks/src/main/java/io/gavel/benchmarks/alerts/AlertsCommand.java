@@ -3,23 +3,22 @@ package io.gavel.benchmarks.alerts;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.ServerJvm;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.client.Report;
-import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.venue.Patience;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.BitSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.FutureTask;
 
 /** Measures what alerts cost, and how late users are told. */
 @Command(name = "alerts", description = "Alerts of many users: their memory, and the time from a trade to the client.")
@@ -32,9 +31,6 @@ public final class AlertsCommand extends Benchmark
     private static final int RATE_MAX = 100_000;
     private static final int SECONDS_MAX = 3_600;
     private static final int WARM_UP_SECONDS = 10;
-    private static final int POLL_MS = 100;
-    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final Duration SUBSCRIBED = Duration.ofMinutes(30);
 
     @Option(names = "--alerts", defaultValue = "10000000", paramLabel = "COUNT",
         description = "Armed alerts (default: ${DEFAULT-VALUE}).")
@@ -77,8 +73,9 @@ public final class AlertsCommand extends Benchmark
         final AlertTape tape = new AlertTape(alerts, symbols, clients);
         final Path files = Files.createTempDirectory(directory, "gavel-alerts");
         try (ServerJvm server = new ServerJvm(AlertsServer.class, 1_024 + alerts / 8_000 + "m", false,
-            List.of(files, alerts, symbols, clients, rate)); AlertClients all = new AlertClients(tape))
+            List.of(files, alerts, symbols, clients, rate)); Wires wires = new Wires())
         {
+            final AlertClients all = new AlertClients(wires, tape);
             progress.onProgress("arming", 0, 3);
             final long startNs = System.nanoTime();
             final double bytesEach = Long.parseLong(server.readLine()) / (double)alerts;
@@ -86,17 +83,25 @@ public final class AlertsCommand extends Benchmark
             final int port = Integer.parseInt(server.readLine());
             progress.onProgress("connecting", 1, 3);
             all.connect(port);
-            awaitSubscribed(all);
             progress.onProgress("trading", 2, 3);
-            server.ask((long)rate * WARM_UP_SECONDS);
-            final Histogram warmUp = all.take().latencyNs();
-            final long trades = Long.parseLong(server.ask((long)rate * seconds));
-            return report(tape, trades, bytesEach, armingSeconds, awaitSilence(all, warmUp));
+            trade(server, wires, WARM_UP_SECONDS);
+            all.endWarmUp();
+            final long trades = trade(server, wires, seconds);
+            return report(tape, trades, bytesEach, armingSeconds, all.awaitSilence());
         }
         finally
         {
             IoUtil.delete(files.toFile(), false);
         }
+    }
+
+    /** Has the server trade while the clients read, and gives the number of all its trades. */
+    private long trade(final ServerJvm server, final Wires wires, final int time) throws Exception
+    {
+        final FutureTask<String> trades = new FutureTask<>(() -> server.ask((long)rate * time));
+        new Thread(trades, "alerts-trades").start();
+        wires.await("the trades", Wires.PATIENCE.plusSeconds(10L * time), trades::isDone);
+        return Long.parseLong(trades.get());
     }
 
     private Report report(
@@ -140,30 +145,5 @@ public final class AlertsCommand extends Benchmark
     private static String ms(final Histogram latencyNs, final double percentile)
     {
         return Long.toString(Math.round(latencyNs.getValueAtPercentile(percentile) / 1e6));
-    }
-
-    private void awaitSubscribed(final AlertClients all) throws InterruptedException
-    {
-        new Patience(SUBSCRIBED, POLL_MS).await(() -> all.subscribed() >= clients, () -> new CommandFailure(
-            "only " + all.subscribed() + " of " + clients + " clients are subscribed"));
-    }
-
-    /** What came until nothing more did for a while: what is late is late, and not lost. */
-    private static AlertClients.Count awaitSilence(final AlertClients all, final Histogram warmUp)
-        throws InterruptedException
-    {
-        final Histogram latencyNs = warmUp.copy();
-        latencyNs.reset();
-        AlertClients.Count count = all.take();
-        latencyNs.add(count.latencyNs());
-        long lastNs = System.nanoTime();
-        while (System.nanoTime() - lastNs < SILENCE_NS)
-        {
-            Thread.sleep(POLL_MS);
-            count = all.take();
-            lastNs = count.latencyNs().getTotalCount() > 0 ? System.nanoTime() : lastNs;
-            latencyNs.add(count.latencyNs());
-        }
-        return new AlertClients.Count(count.told(), latencyNs, count.twice(), count.wrong());
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.alerts;
 
 import io.gavel.benchmarks.MadeEvents;
+import io.gavel.benchmarks.load.Schedule;
 import io.gavel.gateway.alerts.Alert;
 import io.gavel.gateway.alerts.AlertAccess;
 import io.gavel.gateway.alerts.AlertDesk;
@@ -10,6 +11,7 @@ import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.republish.Republisher;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -133,10 +135,10 @@ public final class AlertsServer
 
     private void trade(final long count, final int perSecond)
     {
-        final long startNs = System.nanoTime();
+        final Schedule schedule = new Schedule(count, perSecond);
         for (long i = 0; i < count; i++)
         {
-            final long dueNs = startNs + i * TimeUnit.SECONDS.toNanos(1) / perSecond;
+            final long dueNs = schedule.dueNs(i);
             while (System.nanoTime() - dueNs < 0)
             {
                 idle();

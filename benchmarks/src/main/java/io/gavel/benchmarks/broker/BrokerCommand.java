@@ -2,9 +2,9 @@ package io.gavel.benchmarks.broker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
-import io.gavel.benchmarks.rest.Wires;
+import io.gavel.benchmarks.ServerRound;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.broker.Broker;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.broker.Router;
@@ -25,7 +25,6 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.Side;
-import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -101,21 +100,16 @@ public final class BrokerCommand extends Benchmark
             {
                 broker.awaitReady();
                 final BrokerLoad load = new BrokerLoad(wires, broker.uri(), omnibus.staffSecret(), connections);
-                progress.onProgress("logging customers on", 0, 1);
-                load.logOn(customers, Math.min(active, customers));
-                progress.onProgress("warming up", 0, 1);
-                load.run(warmUpSeconds);
-                final long beforeNs = ProcessorUse.totalNs(broker.pid());
-                final List<BrokerLoad.Round> all = new ArrayList<>();
+                load.logOn(customers, Math.min(active, customers), progress);
+                load.run(warmUpSeconds, "warming up", progress);
+                final List<ServerRound> all = new ArrayList<>();
                 while (all.size() < rounds)
                 {
-                    progress.onProgress("measuring", all.size(), rounds);
-                    all.add(load.run(seconds));
+                    final String step = "round " + (all.size() + 1) + " of " + rounds;
+                    all.add(ServerRound.measure(broker.pid(), () -> load.run(seconds, step, progress)));
                 }
-                final long processorNs = ProcessorUse.totalNs(broker.pid()) - beforeNs;
-                progress.onProgress("checking the balances", 0, 1);
-                load.check(VenueOptions.await(operator.account(omnibus.accountId())), customers);
-                return report(new Rounds<>(all), processorNs);
+                load.check(VenueOptions.await(operator.account(omnibus.accountId())), customers, progress);
+                return report(ServerRound.Sum.of(new Rounds<>(all)));
             }
         }
     }
@@ -156,22 +150,18 @@ public final class BrokerCommand extends Benchmark
         }
     }
 
-    private Report report(final Rounds<BrokerLoad.Round> all, final long processorNs)
+    private Report report(final ServerRound.Sum sum)
     {
-        final Histogram latencyNs = all.latencyNs(BrokerLoad.Round::latencyNs);
-        final long rate = Math.round(all.median(BrokerLoad.Round::ordersPerSecond));
-        final long processorUs = processorNs / latencyNs.getTotalCount() / 1_000;
         final ObjectNode document = Output.object().put("customers", customers)
             .put("active", Math.min(active, customers)).put("connections", connections).put("seconds", seconds)
-            .put("rounds", rounds).put("ordersPerSecond", rate).put("processorUsPerOrder", processorUs);
-        document.set("latencyMs", Rounds.latencyJson(latencyNs));
+            .put("rounds", rounds);
+        sum.addTo(document);
         return new Report(document, String.format(Locale.ROOT,
             "%d customers in SQLite, of whom %d trade, %d orders under way\n" +
-            "rounds of %.0f to %.0f orders/s; the broker took %d us of a processor for each\n" +
+            "rounds of %d to %d orders/s; the broker took %d us of a processor for each\n" +
             "each order was filled once, and each balance is right\n" +
             "broker: %d orders/s, answered in p50 %s, p99 %s",
-            customers, Math.min(active, customers), connections, all.min(BrokerLoad.Round::ordersPerSecond),
-            all.max(BrokerLoad.Round::ordersPerSecond), processorUs, rate,
-            Rounds.text(latencyNs.getValueAtPercentile(50)), Rounds.text(latencyNs.getValueAtPercentile(99))), null);
+            customers, Math.min(active, customers), connections, sum.slowest(), sum.fastest(),
+            sum.processorUsPerOrder(), sum.median(), sum.text(50), sum.text(99)), null);
     }
 }

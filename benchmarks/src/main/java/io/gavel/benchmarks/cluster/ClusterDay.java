@@ -1,5 +1,7 @@
 package io.gavel.benchmarks.cluster;
 
+import io.gavel.benchmarks.load.LoadLoop;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.capacity.Demand;
 import io.gavel.ops.capacity.GatewayPlan;
@@ -103,7 +105,7 @@ final class ClusterDay
         {
             progress.onProgress("three nodes", tenth * DISK_LOOKS_PER_TENTH + look,
                 DayFigures.TENTHS * DISK_LOOKS_PER_TENTH);
-            new LoadLoop(load, "three nodes", progress).count(WINDOW, commandsPerLook);
+            new LoadLoop(load, "three nodes", ReadingProgress.NONE).count(WINDOW, commandsPerLook);
             figures.size("node disk", nodes.diskBytes()).see(tenth, LiveSizes.diskBytes(venue.nodeData(0)));
             figures.size("backup disk", nodes.diskBytes()).see(tenth, LiveSizes.diskBytes(backupDir(venue)));
             figures.size("gateway disk", gateway.historyBytes())
@@ -112,7 +114,7 @@ final class ClusterDay
         awaitFollowers(venue, load);
         figures.rate(tenth, commandsPerLook * DISK_LOOKS_PER_TENTH, System.nanoTime() - startNs);
         nodeHeap.see(tenth, LiveSizes.heapBytes(venue.nodePid(0)));
-        load.poll(null);
+        load.poll();
         gatewayHeap.see(tenth, LiveSizes.heapBytes(venue.gatewayPid()));
     }
 
@@ -122,7 +124,7 @@ final class ClusterDay
         final VenueStatus now = VenueStatus.ask(venue.members(), null);
         final long eventSeq = now.highest(NodeStatus::eventSeq);
         final long position = now.highest(node -> node.document().path("eventPosition").asLong());
-        new Patience(BOUND, POLL_MS).await(() -> 0 == load.poll(null) && backupPosition(venue) >= position &&
+        new Patience(BOUND, POLL_MS).await(() -> 0 == load.poll() && backupPosition(venue) >= position &&
             NodeStatus.json(venue.gatewayUri().resolve("/v1/status"))
             .filter(status -> status.path("eventSeq").asLong() >= eventSeq).isPresent(),
             () -> new CommandFailure("the gateway or the backup did not reach event " + eventSeq + " within " +

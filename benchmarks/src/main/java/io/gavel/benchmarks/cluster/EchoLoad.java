@@ -3,6 +3,7 @@ package io.gavel.benchmarks.cluster;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
+import io.gavel.benchmarks.load.Load;
 import io.gavel.client.transport.LocalDriver;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.ops.cli.CommandFailure;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * The echo's client: one session of Aeron Cluster's own client, with a media driver that has the settings of the SDK's,
  * both driven by the thread that sends.
  */
-final class EchoLoad implements Load, EgressListener
+final class EchoLoad implements Load, AutoCloseable, EgressListener
 {
     /** That of a new order with an id of seven characters. */
     static final int MESSAGE_LENGTH =
@@ -82,9 +83,14 @@ final class EchoLoad implements Load, EgressListener
     }
 
     @Override
-    public int poll(final Histogram latencyNs)
+    public void begin(final Histogram latencyNs, final long chainedNs)
     {
         latencies = latencyNs;
+    }
+
+    @Override
+    public int poll()
+    {
         final long before = answered;
         session.publisher().flush();
         driver.poll();

@@ -1,9 +1,9 @@
 package io.gavel.benchmarks.cluster;
 
+import io.gavel.benchmarks.load.Disconnects;
+import io.gavel.benchmarks.load.Load;
 import io.gavel.client.Account;
 import io.gavel.client.CommandFuture;
-import io.gavel.client.ConnectionListener;
-import io.gavel.client.Disconnection;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.IdleMode;
@@ -50,7 +50,7 @@ final class OrderLane implements AutoCloseable
     private final long[] orderIds = new long[MixedFlow.places()];
     private final AtomicLong reports = new AtomicLong();
     private final AtomicLong trades = new AtomicLong();
-    private final AtomicLong disconnects = new AtomicLong();
+    private final Disconnects disconnects = new Disconnects();
     private final LaneMembers members;
     private final boolean isDriven;
     private final AnswerTimes times;
@@ -83,14 +83,7 @@ final class OrderLane implements AutoCloseable
         client = GavelClient.connect(context
             .participant(members.name()).password(members.password()).queueCapacity(QUEUE).connectTimeout(BOUND)
             .idleMode(isDriven ? IdleMode.DRIVEN : IdleMode.BACKOFF)
-            .executionListener(this::onExecution).connectionListener(new ConnectionListener()
-            {
-                @Override
-                public void onDisconnected(final Disconnection disconnection)
-                {
-                    disconnects.incrementAndGet();
-                }
-            }));
+            .executionListener(this::onExecution).connectionListener(disconnects));
     }
 
     // Of the client's thread alone.
@@ -206,12 +199,12 @@ final class OrderLane implements AutoCloseable
     /** From now on it counts where the connection is lost; before, nobody drove it while others connected. */
     void onFilled()
     {
-        disconnects.set(0);
+        disconnects.reset();
     }
 
     long disconnects()
     {
-        return disconnects.get();
+        return disconnects.count();
     }
 
     /**
@@ -228,7 +221,7 @@ final class OrderLane implements AutoCloseable
         }
         // Each trades with two, and both sides are told.
         final long expectedTrades = flow.immediates() * 4;
-        if (reconstructed == 0 && disconnects.get() == 0 &&
+        if (reconstructed == 0 && disconnects.count() == 0 &&
             (trades.get() != expectedTrades || reports.get() != answered + expectedTrades))
         {
             throw new CommandFailure("expected " + answered + " answers and " + expectedTrades +

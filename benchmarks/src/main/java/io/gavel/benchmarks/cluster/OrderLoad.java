@@ -1,5 +1,6 @@
 package io.gavel.benchmarks.cluster;
 
+import io.gavel.benchmarks.load.Load;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.CommandFailure;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The exchange's client: some connections, which take turns. */
-final class OrderLoad implements Load
+final class OrderLoad implements Load, AutoCloseable
 {
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final long POLL_MS = 10;
@@ -24,6 +25,8 @@ final class OrderLoad implements Load
     private final LocalVenue venue;
     private final GavelClient operator;
     private final List<OrderLane> lanes = new ArrayList<>();
+    // Null while the books are filled.
+    private Histogram latencyNs;
     private int next;
 
     /**
@@ -69,7 +72,7 @@ final class OrderLoad implements Load
         final long startNs = System.nanoTime();
         while (unanswered() > 0)
         {
-            poll(null);
+            poll();
             if (System.nanoTime() - startNs > BOUND.toNanos())
             {
                 throw new CommandFailure(unanswered() + " orders have no answer for " + BOUND.toSeconds() + " s");
@@ -90,7 +93,13 @@ final class OrderLoad implements Load
     }
 
     @Override
-    public int poll(final Histogram latencyNs)
+    public void begin(final Histogram latencies, final long chainedNs)
+    {
+        latencyNs = latencies;
+    }
+
+    @Override
+    public int poll()
     {
         int count = 0;
         for (final OrderLane lane : lanes)
@@ -109,12 +118,6 @@ final class OrderLoad implements Load
             count += lane.unanswered();
         }
         return count;
-    }
-
-    @Override
-    public long giveUp()
-    {
-        throw new CommandFailure(unanswered() + " commands were not answered, which the venue never lets happen");
     }
 
     /** How often a connection was lost: from 0. */

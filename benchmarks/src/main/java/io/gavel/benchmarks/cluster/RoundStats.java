@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.cluster;
 
 import io.gavel.benchmarks.ProcessorUse;
+import io.gavel.benchmarks.load.StepStats;
 import io.gavel.ops.explain.Explanation;
 
 import java.util.List;

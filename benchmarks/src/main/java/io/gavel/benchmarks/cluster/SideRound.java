@@ -1,6 +1,9 @@
 package io.gavel.benchmarks.cluster;
 
 import io.gavel.benchmarks.ProcessorUse;
+import io.gavel.benchmarks.load.Load;
+import io.gavel.benchmarks.load.LoadLoop;
+import io.gavel.benchmarks.load.StepStats;
 import io.gavel.cluster.EchoNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
@@ -143,8 +146,8 @@ final class SideRound
     {
         warmUp(load);
         final RoundStats.Cost before = cost(venue);
-        final StepStats closed =
-            new LoadLoop(load, step + ", closed loop", progress).closed(shape.window(), shape.seconds());
+        final StepStats closed = new LoadLoop(load, step + ", closed loop", progress)
+            .closed(shape.window(), Duration.ofSeconds(shape.seconds()));
         cost = cost(venue).since(before);
         // The highest rate first: what the JVMs have not compiled yet, they compile then.
         for (int i = shape.rates().size() - 1; i >= 0; i--)
@@ -178,7 +181,7 @@ final class SideRound
                 new LoadLoop(load, step + ", warm-up", progress).open(shape.average(), SLICE_SECONDS);
             }
             final double achieved = new LoadLoop(load, step + ", warm-up", progress)
-                .closed(shape.window(), SLICE_SECONDS).achieved();
+                .closed(shape.window(), Duration.ofSeconds(SLICE_SECONDS)).achieved();
             slicesSinceBest = achieved > best * RISE ? 0 : slicesSinceBest + 1;
             best = Math.max(best, achieved);
         }

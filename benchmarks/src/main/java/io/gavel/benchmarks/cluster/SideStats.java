@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
+import io.gavel.benchmarks.load.StepStats;
 import io.gavel.ops.cli.Output;
 
 import java.util.ArrayList;

@@ -2,12 +2,13 @@ package io.gavel.benchmarks.durability;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.OrderLoop;
 import io.gavel.benchmarks.Rounds;
+import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
-import io.gavel.client.ConnectionListener;
-import io.gavel.client.Disconnection;
+import io.gavel.benchmarks.load.Disconnects;
 import io.gavel.client.GavelClient;
+import io.gavel.cluster.config.Durability;
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
@@ -19,11 +20,9 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures what it costs to force everything to the disk before it is answered. */
 @Command(name = "durability", description = "Orders per second and latency with gavel.durability page-cache and sync.")
@@ -59,11 +58,11 @@ public final class DurabilityCommand extends Benchmark
      * @param elections   that began in the venue meanwhile, warm-up included.
      * @param disconnects of the client meanwhile, warm-up included.
      */
-    private record RoundStats(OrderLoop.Run run, long elections, long disconnects)
+    private record RoundStats(TraderLoad.Run run, long elections, long disconnects)
     {
         double ordersPerSecond()
         {
-            return run.orders() * 1e9 / run.elapsedNs();
+            return run.ordersPerSecond();
         }
 
         ObjectNode json()
@@ -88,8 +87,8 @@ public final class DurabilityCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
-        final Map<DurabilitySetting, Rounds<RoundStats>> figures = Rounds.inTurns(List.of(DurabilitySetting.values()),
-            DurabilitySetting::text, rounds, (setting, step) -> measure(setting, step, progress));
+        final Map<Durability, Rounds<RoundStats>> figures = Rounds.inTurns(List.of(Durability.values()),
+            Durability::text, rounds, (setting, step) -> measure(setting, step, progress));
         final String fileSystem = Files.getFileStore(directory).type();
         final ObjectNode document = Output.object();
         document.set("load", Output.object().put("window", window).put("seconds", seconds).put("warmUpSeconds", warmUp)
@@ -113,8 +112,8 @@ public final class DurabilityCommand extends Benchmark
             row.put("answers", latencyNs.getTotalCount()).put("elections", elections).put("disconnects", disconnects)
                 .set("rounds", stats.json(RoundStats::json));
         });
-        final Rounds<RoundStats> pageCache = figures.get(DurabilitySetting.PAGE_CACHE);
-        final Rounds<RoundStats> sync = figures.get(DurabilitySetting.SYNC);
+        final Rounds<RoundStats> pageCache = figures.get(Durability.PAGE_CACHE);
+        final Rounds<RoundStats> sync = figures.get(Durability.SYNC);
         final double ratio = sync.median(RoundStats::ordersPerSecond) / pageCache.median(RoundStats::ordersPerSecond);
         document.put("syncToPageCache", Math.round(ratio * 1e4) / 1e4).put("answersRight", true)
             .put("statesEqual", true);
@@ -134,46 +133,34 @@ public final class DurabilityCommand extends Benchmark
         return stats.latencyNs(round -> round.run().latencyNs());
     }
 
-    private RoundStats measure(final DurabilitySetting setting, final String step, final Progress progress)
+    private RoundStats measure(final Durability setting, final String step, final Progress progress)
         throws Exception
     {
         progress.onProgress(step + ": starting three nodes", 0, 0);
-        final AtomicLong disconnects = new AtomicLong();
-        try (TraderVenue venue = new TraderVenue(
-            new VenueContext().withGateway(false).directoryIn(directory)
-                .nodeProperty(DurabilitySetting.KEY, setting.text()), step))
+        final Disconnects disconnects = new Disconnects();
+        try (TraderVenue venue = new TraderVenue(new VenueContext().withGateway(false).directoryIn(directory)
+            .nodeProperty(NodeSetting.DURABILITY.key(), setting.text()), step);
+            TraderLoad trader =
+                new TraderLoad(venue, new GavelClient.Context().connectionListener(disconnects), window, false))
         {
             final long term = venue.newestTerm();
-            final OrderLoop loop = new OrderLoop(venue.accountId(), window, false);
-            try (GavelClient client = venue.connect(new GavelClient.Context()
-                .executionListener(loop::onExecution).connectionListener(new ConnectionListener()
-                {
-                    @Override
-                    public void onDisconnected(final Disconnection disconnection)
-                    {
-                        disconnects.incrementAndGet();
-                    }
-                })))
+            if (warmUp > 0)
             {
-                if (warmUp > 0)
-                {
-                    loop.run(client, Duration.ofSeconds(warmUp), Long.MAX_VALUE, step + ", warm-up", progress);
-                }
-                final OrderLoop.Run run =
-                    loop.run(client, Duration.ofSeconds(seconds), Long.MAX_VALUE, step, progress);
-                final long lost = disconnects.get();
-                venue.check(client);
-                venue.forEachStatus(status ->
-                {
-                    if (!setting.text().equals(status.path("durability").asText()) ||
-                        status.path("openOrders").asInt(-1) != 0)
-                    {
-                        throw new CommandFailure(step + ": expected a node to run with " + setting.text() +
-                            " and to have no open order, actual " + status);
-                    }
-                });
-                return new RoundStats(run, venue.newestTerm() - term, lost);
+                trader.closed(warmUp, step + ", warm-up", progress);
             }
+            final TraderLoad.Run run = trader.closed(seconds, step, progress);
+            final long lost = disconnects.count();
+            venue.check(trader.client());
+            venue.forEachStatus(status ->
+            {
+                if (!setting.text().equals(status.path("durability").asText()) ||
+                    status.path("openOrders").asInt(-1) != 0)
+                {
+                    throw new CommandFailure(step + ": expected a node to run with " + setting.text() +
+                        " and to have no open order, actual " + status);
+                }
+            });
+            return new RoundStats(run, venue.newestTerm() - term, lost);
         }
     }
 }

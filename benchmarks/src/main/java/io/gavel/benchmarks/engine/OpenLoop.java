@@ -1,11 +1,14 @@
 package io.gavel.benchmarks.engine;
 
-import java.util.function.IntConsumer;
+import io.gavel.benchmarks.load.Schedule;
 import org.HdrHistogram.Histogram;
+
+import java.util.function.IntConsumer;
 
 /**
  * Runs commands at a fixed rate, whatever they take: what a command takes counts from when it was due, not from when
- * there was time for it.
+ * there was time for it. A command runs on this thread, in less than a microsecond. So this spins on the clock, and
+ * fills the histogram afterwards. The pauses and polls of a {@code LoadLoop} would be most of what it measured.
  */
 final class OpenLoop
 {
@@ -19,13 +22,12 @@ final class OpenLoop
     /** Runs commands: nanoseconds from when each was due until it was done. */
     static Histogram run(final IntConsumer command, final int commands, final double perSecond)
     {
-        final double intervalNs = 1e9 / perSecond;
         final long[] latenciesNs = new long[commands];
-        final long startNs = System.nanoTime();
-        long nowNs = startNs;
+        final Schedule schedule = new Schedule(commands, perSecond);
+        long nowNs = schedule.startNs();
         for (int i = 0; i < commands; i++)
         {
-            final long dueNs = startNs + (long)(i * intervalNs);
+            final long dueNs = schedule.dueNs(i);
             while (nowNs - dueNs < 0)
             {
                 nowNs = System.nanoTime();

@@ -4,20 +4,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.ServerJvm;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.client.Report;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures how many clients the gateway's stream reaches, and how late. */
 @Command(name = "fanout", description = "The gateway's stream to many clients, beside a bare broadcast.")
@@ -120,23 +121,21 @@ public final class FanoutCommand extends Benchmark
 
     private Stats measure(final Side side) throws IOException, InterruptedException
     {
-        try (ServerJvm server = start(side); FanoutClients all = new FanoutClients(symbols, symbolsEach))
+        try (ServerJvm server = start(side); Wires wires = new Wires())
         {
+            final FanoutClients all = new FanoutClients(wires, symbols, symbolsEach);
             final int port = Integer.parseInt(server.readLine());
             final int slow = clients * side.slowPercent / 100;
             final int dead = clients * side.deadPercent / 100;
             all.connect(port, clients - slow - dead, FanoutClients.Manner.FAST);
             all.connect(port, slow, FanoutClients.Manner.SLOW);
             all.connect(port, dead, FanoutClients.Manner.NEVER);
-            Thread.sleep(TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS));
-            all.take();
+            all.read(WARM_UP_SECONDS);
             final long startNs = System.nanoTime();
             final long processorBeforeNs = ProcessorUse.totalNs(server.pid());
-            Thread.sleep(TimeUnit.SECONDS.toMillis(seconds));
-            final FanoutClients.Count count = all.take();
+            final FanoutClients.Count count = all.read(seconds);
             final Stats stats = Stats.of(count, (System.nanoTime() - startNs) / 1e9,
                 (ProcessorUse.totalNs(server.pid()) - processorBeforeNs) / 1e9, memoryMib(server));
-            all.check();
             if (0 == count.updates())
             {
                 throw new CommandFailure(side.text + ": no update came to any client");

@@ -1,10 +1,12 @@
 package io.gavel.benchmarks.fanout;
 
 import io.gavel.benchmarks.MadeEvents;
+import io.gavel.benchmarks.load.Schedule;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.http.HttpServer;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.ops.venue.VenueChild;
+
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -50,11 +52,11 @@ public final class FanoutServer
     private static void run(final Republisher republisher, final int symbols, final long perSecond)
     {
         final MadeEvents events = new MadeEvents(republisher, symbols, PRICE_TICKS, true);
-        final long startNs = System.nanoTime();
+        final Schedule schedule = new Schedule(Long.MAX_VALUE, perSecond);
         long count = 0;
         while (true)
         {
-            final long due = (long)((System.nanoTime() - startNs) / 1e9 * perSecond);
+            final long due = schedule.dueBy(System.nanoTime());
             for (int i = 0; i < EVENTS_AT_ONCE && count < due; i++)
             {
                 events.reduce((int)(count % symbols), MadeEvents.LOTS - count / symbols - 1);

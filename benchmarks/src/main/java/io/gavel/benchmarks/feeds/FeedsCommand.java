@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.ServerJvm;
+import io.gavel.benchmarks.load.Schedule;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.republish.StreamInterval;
 import io.gavel.ops.cli.CommandFailure;
@@ -16,6 +18,10 @@ import io.gavel.ops.venue.Patience;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -26,11 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.agrona.IoUtil;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures how late the updates of another venue reach a client of the gateway. */
 @Command(name = "feeds", description = "Another venue's updates through a gateway to a WebSocket client.")
@@ -59,7 +61,6 @@ public final class FeedsCommand extends Benchmark
 
     private EventLoop loop;
     private MadeVenue venue;
-    private QuoteClient client;
 
     @Override
     protected void check()
@@ -79,23 +80,21 @@ public final class FeedsCommand extends Benchmark
         final Path directory = Files.createTempDirectory("gavel-feeds");
         loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
         venue = new MadeVenue(loop, symbols);
-        client = new QuoteClient(symbols, intervalMs);
-        try (ServerJvm gateway = new ServerJvm(FeedsServer.class, "1g", true, List.of(configure(directory))))
+        try (ServerJvm gateway = new ServerJvm(FeedsServer.class, "1g", true, List.of(configure(directory)));
+            Wires wires = new Wires())
         {
             progress.onProgress("subscribing", 0, 3);
             final URI url = URI.create(gateway.readLine().replaceFirst(".* ", ""));
             awaitBooks(url);
-            client.connect(loop, url);
-            await("a quote of each symbol", 0, client::hasAllQuotes);
+            final QuoteClient client = new QuoteClient(wires, symbols, intervalMs);
+            client.connect(url);
             progress.onProgress("warming up", 1, 3);
-            final Schedule warmUp = run(1, Math.min(seconds, WARM_UP_SECONDS_MAX));
+            run(client, Math.min(seconds, WARM_UP_SECONDS_MAX));
             progress.onProgress("measuring", 2, 3);
             final long processorBeforeNs = ProcessorUse.totalNs(gateway.pid());
-            final Schedule measured = run(warmUp.lastRound() + 1, seconds);
+            final QuoteClient.Count count = run(client, seconds);
             final long processorNs = ProcessorUse.totalNs(gateway.pid()) - processorBeforeNs;
-            loop.execute(client::checkBooks);
-            await("the levels of each book", 0, client::hasAllBooks);
-            return report(measured, loop.submit(client::count).get(), processorNs, feed(url));
+            return report(count, client.wrongBooks(), processorNs, feed(url));
         }
         finally
         {
@@ -142,53 +141,35 @@ public final class FeedsCommand extends Benchmark
     }
 
     /** Sends rounds for some time, and waits until the client has them. */
-    private Schedule run(final int firstRound, final int durationSeconds) throws InterruptedException
+    private QuoteClient.Count run(final QuoteClient client, final int time) throws InterruptedException
     {
-        final int rounds = (int)((long)durationSeconds * rate / symbols);
-        final Schedule schedule = new Schedule(symbols, firstRound, rounds, rate, System.nanoTime());
-        loop.execute(() ->
-        {
-            client.begin(schedule);
-            venue.begin(schedule);
-        });
-        await("all updates", 2 * durationSeconds, client::hasAllUpdates);
-        return schedule;
-    }
-
-    private void await(final String what, final int moreSeconds, final Callable<Boolean> condition)
-        throws InterruptedException
-    {
-        final int limitSeconds = PATIENCE_SECONDS + moreSeconds;
-        new Patience(Duration.ofSeconds(limitSeconds), POLL_MS).await(
-            () -> null != client.failure() || loop.submit(condition).sync().getNow(),
-            () -> new CommandFailure("the client has not got " + what + " in " + limitSeconds + " s"));
-        if (null != client.failure())
-        {
-            throw new CommandFailure(client.failure());
-        }
+        final Schedule schedule = new Schedule((long)time * rate / symbols * symbols, rate);
+        loop.execute(() -> venue.begin(schedule));
+        return client.follow(schedule, Duration.ofSeconds(PATIENCE_SECONDS + 2L * time));
     }
 
     private Report report(
-        final Schedule schedule, final QuoteClient.Count count, final long processorNs, final JsonNode feed)
+        final QuoteClient.Count count, final int wrongBooks, final long processorNs, final JsonNode feed)
     {
+        final Schedule schedule = count.schedule();
         final double wallSeconds = (count.lastNs() - schedule.startNs()) / 1e9;
-        final long updatesPerSecond = Math.round(schedule.updates() / wallSeconds);
+        final long updatesPerSecond = Math.round(schedule.messages() / wallSeconds);
         final double p50Ms = count.latencyUs().getValueAtPercentile(50) / 1e3;
         final double p99Ms = count.latencyUs().getValueAtPercentile(99) / 1e3;
         final double maxMs = count.latencyUs().getMaxValue() / 1e3;
         final double cores = processorNs / 1e9 / wallSeconds;
         final ObjectNode document = Output.object().put("symbols", symbols).put("rate", rate)
-            .put("intervalMs", intervalMs).put("seconds", seconds).put("updates", schedule.updates())
+            .put("intervalMs", intervalMs).put("seconds", seconds).put("updates", schedule.messages())
             .put("updatesPerSecond", updatesPerSecond).put("quotes", count.quotes()).put("p50Ms", p50Ms)
-            .put("p99Ms", p99Ms).put("maxMs", maxMs).put("cores", cores).put("wrongBooks", count.wrongBooks());
+            .put("p99Ms", p99Ms).put("maxMs", maxMs).put("cores", cores).put("wrongBooks", wrongBooks);
         final String text = String.format(Locale.ROOT, """
             %d updates in Kraken's dialect, %d a second, reached one client in %d quotes at an interval of %d ms
             from when each was due: p50 %.0f ms, p99 %.0f ms, max %.0f ms; the gateway took %.2f cores
             %d of %d books are right at the end
             feeds: %d updates/s on %d symbols, p99 %.0f ms""",
-            schedule.updates(), rate, count.quotes(), intervalMs, p50Ms, p99Ms, maxMs, cores,
-            symbols - count.wrongBooks(), symbols, updatesPerSecond, symbols, p99Ms);
-        return new Report(document, text, count.wrongBooks() > 0 ? count.wrongBooks() + " books are wrong" :
+            schedule.messages(), rate, count.quotes(), intervalMs, p50Ms, p99Ms, maxMs, cores,
+            symbols - wrongBooks, symbols, updatesPerSecond, symbols, p99Ms);
+        return new Report(document, text, wrongBooks > 0 ? wrongBooks + " books are wrong" :
             isWhole(feed) && !feed.hasNonNull("problem") ? null : "the feed had a problem: " + feed);
     }
 }

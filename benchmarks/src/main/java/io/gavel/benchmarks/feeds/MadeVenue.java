@@ -1,6 +1,7 @@
 package io.gavel.benchmarks.feeds;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.benchmarks.load.Schedule;
 import io.gavel.ops.cli.Output;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;

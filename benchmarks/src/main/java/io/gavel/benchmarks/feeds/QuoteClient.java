@@ -2,204 +2,125 @@ package io.gavel.benchmarks.feeds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.benchmarks.load.Schedule;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.ops.cli.Output;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoop;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolConfig;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
-import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler.ClientHandshakeStateEvent;
+import org.HdrHistogram.Histogram;
+
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.BitSet;
-import org.HdrHistogram.Histogram;
 
 /**
  * One client of the gateway's stream, with the quotes of all symbols. A quote stands for all updates of its symbol
- * since the last one, and each of those is timed from when it was due. For its event loop, where nothing else is said.
+ * since the last one, and each of those is timed from when it was due. Updates go round, symbol by symbol.
  */
-final class QuoteClient extends SimpleChannelInboundHandler<TextWebSocketFrame>
+final class QuoteClient
 {
     private static final int SYMBOLS_PER_REQUEST = 300;
     private static final String SYMBOL = "\"symbol\":\"" + MadeBooks.VENUE + ":S";
     private static final String BID_SIZE = "\"bidSize\":\"";
 
+    private final Wires wires;
     private final int symbols;
     private final int intervalMs;
     private final int[] rounds;
     private final BitSet quoted = new BitSet();
     private final BitSet checked = new BitSet();
-    private Channel channel;
+    private Wires.Wire stream;
     private Schedule schedule;
-    private Histogram latencyUs = new Histogram(3);
+    private int firstRound;
+    private int lastRound;
+    private Histogram latencyUs;
     private long quotes;
     private long lastNs;
     private int wrongBooks;
-    private volatile String failure;
 
     /** What came of one schedule. */
-    record Count(Histogram latencyUs, long quotes, long lastNs, int wrongBooks)
+    record Count(Schedule schedule, Histogram latencyUs, long quotes, long lastNs)
     {
     }
 
-    QuoteClient(final int symbols, final int intervalMs)
+    QuoteClient(final Wires wires, final int symbols, final int intervalMs)
     {
+        this.wires = wires;
         this.symbols = symbols;
         this.intervalMs = intervalMs;
         rounds = new int[symbols];
     }
 
-    /** Any thread: connects and subscribes. */
-    void connect(final EventLoop loop, final URI gateway)
+    /** Connects, and waits for a quote of each symbol. */
+    void connect(final URI gateway) throws InterruptedException
     {
-        final WebSocketClientProtocolConfig config = WebSocketClientProtocolConfig.newBuilder()
-            .webSocketUri("ws://" + gateway.getAuthority() + "/v1/stream").generateOriginHeader(false)
-            .withUTF8Validator(false).build();
-        new Bootstrap().group(loop).channel(NioSocketChannel.class).handler(new ChannelInitializer<Channel>()
-        {
-            @Override
-            protected void initChannel(final Channel made)
-            {
-                channel = made;
-                made.pipeline().addLast(new HttpClientCodec(), new HttpObjectAggregator(1024),
-                    new WebSocketClientProtocolHandler(config), QuoteClient.this);
-            }
-        }).connect(gateway.getHost(), gateway.getPort()).syncUninterruptibly();
+        wires.open(gateway, text -> onMessage(text.toString())).upgrade("/v1/stream", wire -> stream = wire);
+        wires.await("the stream", () -> null != stream);
+        subscribe("book.l1", quoted);
     }
 
-    /** Any thread: why it can't go on, or null. */
-    String failure()
-    {
-        return failure;
-    }
-
-    boolean hasAllQuotes()
-    {
-        return symbols == quoted.cardinality();
-    }
-
-    void begin(final Schedule next)
+    /** Reads until it has all updates of the next whole rounds. */
+    Count follow(final Schedule next, final Duration patience) throws InterruptedException
     {
         schedule = next;
+        firstRound = lastRound + 1;
+        lastRound += (int)(next.messages() / symbols);
         latencyUs = new Histogram(3);
         quotes = 0;
+        wires.await("all updates", patience, () -> next.messages() == latencyUs.getTotalCount());
+        return new Count(next, latencyUs, quotes, lastNs);
     }
 
-    boolean hasAllUpdates()
+    /** Asks for the levels of each book, and says how many are not those of the last round. */
+    int wrongBooks() throws InterruptedException
     {
-        return schedule.updates() == latencyUs.getTotalCount();
+        subscribe("book.l2", checked);
+        return wrongBooks;
     }
 
-    /** Asks for the levels of each book, to compare them with the last round's. */
-    void checkBooks()
+    private void onMessage(final String text) throws IOException
     {
-        subscribe("book.l2");
-    }
-
-    boolean hasAllBooks()
-    {
-        return symbols == checked.cardinality();
-    }
-
-    Count count()
-    {
-        return new Count(latencyUs.copy(), quotes, lastNs, wrongBooks);
-    }
-
-    @Override
-    public void userEventTriggered(final ChannelHandlerContext context, final Object event)
-    {
-        if (ClientHandshakeStateEvent.HANDSHAKE_COMPLETE == event)
-        {
-            subscribe("book.l1");
-        }
-    }
-
-    @Override
-    public void channelInactive(final ChannelHandlerContext context)
-    {
-        failure = null == failure ? "the gateway has closed the stream" : failure;
-    }
-
-    @Override
-    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
-    {
-        failure = "the stream has failed: " + cause;
-    }
-
-    @Override
-    protected void channelRead0(final ChannelHandlerContext context, final TextWebSocketFrame frame) throws IOException
-    {
-        final String text = frame.text();
+        final int index = (int)Wires.number(text, SYMBOL);
         if (text.startsWith("{\"channel\":\"book.l1\"") && text.contains(BID_SIZE))
         {
-            onQuote(text);
+            onQuote(index, text);
             return;
         }
         final JsonNode message = Output.JSON.readTree(text);
+        Wires.expect(!message.has("error"), "no error of the gateway", text);
         if (message.has("bids"))
         {
-            checked.set(index(text));
-            wrongBooks += MadeBooks.isBook(message, index(text), schedule.lastRound()) ? 0 : 1;
-        }
-        else if (message.has("error"))
-        {
-            failure = "the gateway says " + text;
+            checked.set(index);
+            wrongBooks += MadeBooks.isBook(message, index, lastRound) ? 0 : 1;
         }
     }
 
-    private void onQuote(final String text)
+    private void onQuote(final int index, final String text)
     {
-        final int index = index(text);
-        final int round = MadeBooks.round(index, digits(text, BID_SIZE));
+        final int round = MadeBooks.round(index, Wires.number(text, BID_SIZE));
         lastNs = System.nanoTime();
         quoted.set(index);
         quotes++;
-        if (round < rounds[index] || round > (null == schedule ? 0 : schedule.lastRound()))
-        {
-            failure = "a quote is older than the last, or was never sent: " + text;
-            return;
-        }
+        Wires.expect(round >= rounds[index] && round <= lastRound, "a quote that was sent, and no older one", text);
         while (rounds[index] < round)
         {
-            latencyUs.recordValue((lastNs - schedule.dueNs(index, ++rounds[index])) / 1_000);
+            final long update = (long)(++rounds[index] - firstRound) * symbols + index;
+            latencyUs.recordValue((lastNs - schedule.dueNs(update)) / 1_000);
         }
     }
 
-    private void subscribe(final String name)
+    private void subscribe(final String channel, final BitSet answered) throws InterruptedException
     {
         for (int first = 0; first < symbols; first += SYMBOLS_PER_REQUEST)
         {
+            final int end = Math.min(symbols, first + SYMBOLS_PER_REQUEST);
             final ObjectNode request =
-                Output.object().put("op", "subscribe").put("channel", name).put("intervalMs", intervalMs);
-            for (int index = first; index < Math.min(symbols, first + SYMBOLS_PER_REQUEST); index++)
+                Output.object().put("op", "subscribe").put("channel", channel).put("intervalMs", intervalMs);
+            for (int index = first; index < end; index++)
             {
                 request.withArrayProperty("symbols").add(MadeBooks.VENUE + ":" + MadeBooks.symbol(index));
             }
-            channel.writeAndFlush(new TextWebSocketFrame(request.toString()));
+            stream.send(request.toString());
+            wires.await(channel + " of each symbol", () -> end == answered.cardinality());
         }
-    }
-
-    private static int index(final String text)
-    {
-        return (int)digits(text, SYMBOL);
-    }
-
-    /** The number behind a text, without its point. */
-    private static long digits(final String text, final String before)
-    {
-        long number = 0;
-        for (int at = text.indexOf(before) + before.length(); "\"/".indexOf(text.charAt(at)) < 0; at++)
-        {
-            number = '.' == text.charAt(at) ? number : 10 * number + text.charAt(at) - '0';
-        }
-        return number;
     }
 }

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.ServerJvm;
+import io.gavel.benchmarks.ServerRound;
 import io.gavel.chaos.load.FixInitiator;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -19,7 +19,6 @@ import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.Role;
-import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import quickfix.FixVersions;
@@ -75,14 +74,6 @@ public final class FixCommand extends Benchmark
         }
     }
 
-    private record Stats(FixLoad.Round round, long processorNs)
-    {
-        double ordersPerSecond()
-        {
-            return round.ordersPerSecond();
-        }
-    }
-
     @Override
     protected void check()
     {
@@ -119,17 +110,15 @@ public final class FixCommand extends Benchmark
         // With every load: a JVM throws compiled code away when a load takes a path that is new to it.
         for (final Row row : rows)
         {
-            progress.onProgress(row.name() + ", warming up", 0, 1);
             final int percent = row.sessions == sessions && row.window == window ? 70 : 10;
-            row.side.load.run(row.sessions, row.window, Duration.ofMillis(10L * warmUpSeconds * percent));
+            row.side.load.run(row.sessions, row.window, Duration.ofMillis(10L * warmUpSeconds * percent),
+                row.name() + ", warming up", progress);
         }
         return report(Rounds.inTurns(rows, Row::name, rounds, (row, step) ->
         {
-            progress.onProgress(step, 0, 1);
             final Duration time = Duration.ofSeconds(seconds).dividedBy(row.window == window ? 1 : 4);
-            final long beforeNs = ProcessorUse.totalNs(row.side.pid);
-            return new Stats(row.side.load.run(row.sessions, row.window, time),
-                ProcessorUse.totalNs(row.side.pid) - beforeNs);
+            return ServerRound.measure(row.side.pid,
+                () -> row.side.load.run(row.sessions, row.window, time, step, progress));
         }));
     }
 
@@ -174,24 +163,17 @@ public final class FixCommand extends Benchmark
         return new Side("gateway", gateway.pid(), load);
     }
 
-    private Report report(final Map<Row, Rounds<Stats>> figures)
+    private Report report(final Map<Row, Rounds<ServerRound>> figures)
     {
         final ObjectNode document = Output.object().put("seconds", seconds).put("rounds", rounds);
         final ArrayNode rows = document.putArray("rows");
-        final Table table = new Table("ACCEPTOR", ">SESSIONS", ">UNDER WAY", ">ORDERS/S", ">SLOWEST", ">FASTEST",
-            ">P50", ">P99", ">CPU US/ORDER");
+        final Table table = ServerRound.Sum.table("ACCEPTOR", ">SESSIONS", ">UNDER WAY");
         figures.forEach((row, all) ->
         {
-            final Histogram latencyNs = all.latencyNs(stats -> stats.round.latencyNs());
-            final double rate = all.median(Stats::ordersPerSecond);
-            final long processorUs = all.sum(Stats::processorNs) / latencyNs.getTotalCount() / 1_000;
-            table.row(row.side.name, row.sessions, row.window, Math.round(rate),
-                Math.round(all.min(Stats::ordersPerSecond)), Math.round(all.max(Stats::ordersPerSecond)),
-                Rounds.text(latencyNs.getValueAtPercentile(50)), Rounds.text(latencyNs.getValueAtPercentile(99)),
-                processorUs);
-            rows.addObject().put("acceptor", row.side.name).put("sessions", row.sessions).put("window", row.window)
-                .put("ordersPerSecond", rate).put("processorUsPerOrder", processorUs)
-                .set("latencyMs", Rounds.latencyJson(latencyNs));
+            final ServerRound.Sum sum = ServerRound.Sum.of(all);
+            sum.row(table, row.side.name, row.sessions, row.window);
+            sum.addTo(rows.addObject().put("acceptor", row.side.name).put("sessions", row.sessions)
+                .put("window", row.window));
         });
         final JsonNode gateway = rows.get(rows.size() - 1);
         final double rate = gateway.get("ordersPerSecond").asDouble();

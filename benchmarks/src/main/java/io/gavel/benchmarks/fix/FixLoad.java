@@ -1,10 +1,13 @@
 package io.gavel.benchmarks.fix;
 
+import io.gavel.benchmarks.load.ChainedLoad;
+import io.gavel.benchmarks.load.LoadLoop;
+import io.gavel.benchmarks.load.StepStats;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.chaos.load.FixInitiator;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.Patience;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
@@ -25,27 +28,20 @@ import java.util.concurrent.atomic.AtomicLong;
  * The sessions of one acceptor. Each sends its next order when it has an answer. Nine of ten orders buy a share and
  * rest. The tenth sells one, which trades.
  */
-final class FixLoad implements AutoCloseable
+final class FixLoad extends ChainedLoad implements AutoCloseable
 {
     static final String SYMBOL = "BENCH";
 
     private static final BigDecimal PRICE = new BigDecimal("10.00");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final List<Sender> senders = new ArrayList<>();
     private final boolean hasBook;
     // Answers and reports of trades that have yet to come.
     private final AtomicLong due = new AtomicLong();
-    private volatile long untilNs;
-    private volatile Histogram latencyNs;
+    private volatile int sessions;
 
-    /** What a round measured; it lasts until the last answer and the last trade have come. */
-    record Round(double seconds, Histogram latencyNs)
+    private record Sent(int slot, long sentNs)
     {
-        double ordersPerSecond()
-        {
-            return latencyNs.getTotalCount() / seconds;
-        }
     }
 
     /** Where the acceptor has a book behind it, each sale has to be reported to both sides. */
@@ -60,8 +56,10 @@ final class FixLoad implements AutoCloseable
         senders.add(new Sender(logon));
     }
 
-    /** Keeps so many orders under way, spread over the first sessions, and waits for all that has to come of them. */
-    Round run(final int sessions, final int window, final Duration time) throws InterruptedException
+    /** Keeps so many orders under way, spread over some sessions. The step lasts until the last trade has come. */
+    StepStats run(
+        final int count, final int window, final Duration time, final String step, final ReadingProgress progress)
+        throws InterruptedException
     {
         for (final Sender sender : senders)
         {
@@ -69,20 +67,25 @@ final class FixLoad implements AutoCloseable
         }
         // Sessions take turns at being the only one, as a participant may have only so many open orders.
         Collections.rotate(senders, 1);
-        latencyNs = new ConcurrentHistogram(PATIENCE.plus(time).toNanos(), 3);
+        sessions = count;
         final long startNs = System.nanoTime();
-        untilNs = startNs + time.toNanos();
-        for (int i = 0; i < window; i++)
-        {
-            senders.get(i % sessions).send();
-        }
-        new Patience(PATIENCE.plus(time), 5).await(() ->
-        {
-            senders.forEach(sender -> sender.initiator.check());
-            return due.get() == 0;
-        }, () -> new CommandFailure("expected an answer to each order and two reports of each trade, actual " +
-            due + " too few"));
-        return new Round((System.nanoTime() - startNs) / 1e9, latencyNs);
+        final StepStats stats = new LoadLoop(this, step, progress).closed(window, time);
+        new Patience(Wires.PATIENCE, 5).await(() -> 0 == poll() && 0 == due.get(),
+            () -> new CommandFailure("expected two reports of each trade, actual " + due + " too few"));
+        return stats.since(startNs);
+    }
+
+    @Override
+    protected void sendNext(final int slot)
+    {
+        senders.get(slot % sessions).send(slot);
+    }
+
+    @Override
+    public int poll()
+    {
+        senders.forEach(sender -> sender.initiator.check());
+        return super.poll();
     }
 
     @Override
@@ -93,7 +96,7 @@ final class FixLoad implements AutoCloseable
 
     private final class Sender
     {
-        private final Map<String, Long> sentNs = new HashMap<>();
+        private final Map<String, Sent> unanswered = new HashMap<>();
         private final FixInitiator initiator;
         private long orders;
         private long execId;
@@ -103,12 +106,12 @@ final class FixLoad implements AutoCloseable
             initiator = new FixInitiator(logon, false, this::onReport);
         }
 
-        private synchronized void send()
+        private synchronized void send(final int slot)
         {
             final String clOrdId = "order-" + ++orders;
             final boolean isBuy = orders % 10 != 0;
             due.addAndGet(isBuy || !hasBook ? 1 : 3);
-            sentNs.put(clOrdId, System.nanoTime());
+            unanswered.put(clOrdId, new Sent(slot, System.nanoTime()));
             initiator.send(FixInitiator.request(MsgType.ORDER_SINGLE, clOrdId, SYMBOL, isBuy, 1, PRICE));
         }
 
@@ -117,27 +120,15 @@ final class FixLoad implements AutoCloseable
             final char execType = report.getChar(ExecType.FIELD);
             if (execType != ExecType.TRADE)
             {
-                final Long startNs = sentNs.remove(report.getString(ClOrdID.FIELD));
-                expect(execType == ExecType.NEW && startNs != null, "the acceptance of an unanswered order");
-                final long nowNs = System.nanoTime();
-                latencyNs.recordValue(nowNs - startNs);
-                if (nowNs - untilNs < 0)
-                {
-                    send();
-                }
+                final Sent sent = unanswered.remove(report.getString(ClOrdID.FIELD));
+                Wires.expect(execType == ExecType.NEW && sent != null, "the acceptance of an unanswered order", report);
+                onAnswer(System.nanoTime() - sent.sentNs);
+                onDone(sent.slot);
             }
             final long before = execId;
             execId = Long.parseLong(report.getString(ExecID.FIELD));
-            expect(execId > before, "a later ExecID than the last");
+            Wires.expect(execId > before, "a later ExecID than the last", report);
             due.decrementAndGet();
-        }
-    }
-
-    private static void expect(final boolean isSo, final String expected)
-    {
-        if (!isSo)
-        {
-            throw new CommandFailure("expected " + expected);
         }
     }
 }

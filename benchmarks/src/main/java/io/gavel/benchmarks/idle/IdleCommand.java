@@ -1,9 +1,9 @@
 package io.gavel.benchmarks.idle;
 
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.OrderLoop;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
+import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.cli.Output;
@@ -14,7 +14,6 @@ import io.gavel.ops.venue.VenueContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -59,22 +58,18 @@ public final class IdleCommand extends Benchmark
     {
         final VenueContext context = new VenueContext();
         nodeProperties.forEach(context::nodeProperty);
-        try (TraderVenue venue = new TraderVenue(context, "idle"))
+        try (TraderVenue venue = new TraderVenue(context, "idle");
+            TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), 1, false))
         {
-            final OrderLoop orders = new OrderLoop(venue.accountId(), 1, false);
-            try (GavelClient client = venue.connect(new GavelClient.Context().executionListener(orders::onExecution)))
+            trader.closed(warmUp, "warming up", progress);
+            final List<Round> all = new ArrayList<>();
+            for (int i = 0; i <= rounds; i++)
             {
-                orders.run(client, Duration.ofSeconds(warmUp), Long.MAX_VALUE, "warming up", progress);
-                final List<Round> all = new ArrayList<>();
-                for (int i = 0; i <= rounds; i++)
-                {
-                    progress.onProgress("round " + (i + 1) + " of " + (rounds + 1), i, rounds + 1);
-                    all.add(round(venue.processes(), i > 0,
-                        () -> orders.run(client, Duration.ofMinutes(1), 1, "an order", progress).firstNs()));
-                }
-                venue.check(client);
-                return report(all);
+                progress.onProgress("round " + (i + 1) + " of " + (rounds + 1), i, rounds + 1);
+                all.add(round(venue.processes(), i > 0, () -> trader.count(1, "an order", progress).firstNs()));
             }
+            venue.check(trader.client());
+            return report(all);
         }
     }
 

@@ -2,8 +2,8 @@ package io.gavel.benchmarks.ipc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.OrderLoop;
 import io.gavel.benchmarks.Rounds;
+import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
 import io.gavel.client.GavelClient;
 import io.gavel.client.IdleMode;
@@ -90,15 +90,13 @@ public final class IpcCommand extends Benchmark
         throws InterruptedException
     {
         final boolean isIpc = directory != null;
-        final OrderLoop loop = new OrderLoop(venue.accountId(), 1, false);
-        final GavelClient.Context context = new GavelClient.Context().executionListener(loop::onExecution)
-            .idleMode(spins ? IdleMode.SPIN : IdleMode.YIELD);
-        try (GavelClient client = venue.connect(isIpc ? context.ipcDirectories(directory) : context))
+        final GavelClient.Context context = new GavelClient.Context().idleMode(spins ? IdleMode.SPIN : IdleMode.YIELD);
+        try (TraderLoad trader = new TraderLoad(venue, isIpc ? context.ipcDirectories(directory) : context, 1, false))
         {
+            final GavelClient client = trader.client();
             new Patience(MOVE_BOUND, 1).await(() -> client.isOverIpc() == isIpc,
                 () -> new CommandFailure(step + ": the client did not move to the shared memory in " + directory));
-            final Histogram latencyNs =
-                loop.run(client, Duration.ofSeconds(time), Long.MAX_VALUE, step, progress).latencyNs();
+            final Histogram latencyNs = trader.closed(time, step, progress).latencyNs();
             if (client.isOverIpc() != isIpc)
             {
                 throw new CommandFailure(step + ": the client fell back to UDP");

@@ -3,8 +3,8 @@ package io.gavel.benchmarks.observed;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.OrderLoop;
 import io.gavel.benchmarks.ProcessorUse;
+import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Report;
@@ -17,13 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Measures one venue in short turns with and without an open console and scrapes. */
@@ -31,7 +31,7 @@ import java.util.function.ToDoubleFunction;
 public final class ObservedCommand extends Benchmark
 {
     // As often as the overview refreshes itself, and short enough for the paused console to keep its session.
-    private static final Duration TURN = Duration.ofSeconds(2);
+    private static final int TURN_SECONDS = 2;
     private static final int WINDOW = 512;
     private static final int WARM_UP_LOOKS = 10;
 
@@ -64,28 +64,25 @@ public final class ObservedCommand extends Benchmark
     {
         progress.onProgress("starting three nodes and a console", 0, 0);
         try (TraderVenue venue = new TraderVenue(new VenueContext().withGateway(false), "observed");
-            Observers observers = new Observers(venue.processes()))
+            Observers observers = new Observers(venue.processes());
+            TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), WINDOW, false))
         {
             observers.logOn();
-            final OrderLoop loop = new OrderLoop(venue.accountId(), WINDOW, false);
-            try (GavelClient client = venue.connect(new GavelClient.Context().executionListener(loop::onExecution)))
+            final Rig unpaced = new Rig(venue, observers, step -> trader.closed(TURN_SECONDS, step, progress));
+            for (int i = 0; i < warmUp; i++)
             {
-                final Rig rig = new Rig(venue, observers, loop, client, progress);
-                for (int i = 0; i < warmUp; i++)
-                {
-                    rig.turn(WARM_UP_LOOKS, "warm-up");
-                }
-                final long term = venue.newestTerm();
-                final List<Turn> flatOut = rig.turns(rounds, "flat out");
-                loop.pace(rate);
-                final List<Turn> steady = rig.turns(rounds, "steady");
-                venue.check(client);
-                return report(steady, flatOut, venue.newestTerm() - term);
+                unpaced.turn(WARM_UP_LOOKS, "warm-up");
             }
+            final long term = venue.newestTerm();
+            final List<Turn> flatOut = unpaced.turns(rounds, "flat out");
+            final List<Turn> steady = new Rig(venue, observers, step -> trader.open(rate, TURN_SECONDS, step, progress))
+                .turns(rounds, "steady");
+            venue.check(trader.client());
+            return report(steady, flatOut, venue.newestTerm() - term);
         }
     }
 
-    private record Rig(TraderVenue venue, Observers observers, OrderLoop loop, GavelClient client, Progress progress)
+    private record Rig(TraderVenue venue, Observers observers, Function<String, TraderLoad.Run> trading)
     {
         List<Turn> turns(final int rounds, final String load) throws IOException, InterruptedException
         {
@@ -109,10 +106,10 @@ public final class ObservedCommand extends Benchmark
             {
                 looked = looked.thenCompose(done -> observers.look());
             }
-            final OrderLoop.Run run = loop.run(client, TURN, Long.MAX_VALUE, step, progress);
+            final TraderLoad.Run run = trading.apply(step);
             looked.join();
             final double orders = run.orders();
-            return new Turn(orders * 1e9 / run.elapsedNs(), (nodesCpuUs() - nodesUs) / orders,
+            return new Turn(run.ordersPerSecond(), (nodesCpuUs() - nodesUs) / orders,
                 (cpuUs(observers.pid()) - consoleUs) / orders);
         }
 

@@ -1,7 +1,6 @@
 package io.gavel.benchmarks.recovery;
 
-import io.gavel.client.ConnectionListener;
-import io.gavel.client.Disconnection;
+import io.gavel.benchmarks.load.Disconnects;
 import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
@@ -10,6 +9,7 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,7 @@ final class AnswerProbe implements AutoCloseable
 
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong longestGapNs = new AtomicLong();
-    private final AtomicLong disconnects = new AtomicLong();
+    private final Disconnects disconnects = new Disconnects();
     private final Thread thread = new Thread(this::run, "answer-probe");
     private final GavelClient client;
     private final NewOrder order;
@@ -48,14 +48,7 @@ final class AnswerProbe implements AutoCloseable
     {
         client = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
             .participant(NAME).password(password).connectTimeout(Duration.ofSeconds(30))
-            .connectionListener(new ConnectionListener()
-            {
-                @Override
-                public void onDisconnected(final Disconnection disconnection)
-                {
-                    disconnects.incrementAndGet();
-                }
-            }));
+            .connectionListener(disconnects));
         order = NewOrder.limit(symbol, Side.BUY, 1, "0.01").account(accountId).timeInForce(TimeInForce.IOC);
         lastAnswerNs = System.nanoTime();
         thread.setDaemon(true);
@@ -112,7 +105,7 @@ final class AnswerProbe implements AutoCloseable
     /** How often the connection was lost: from 0. */
     long disconnects()
     {
-        return disconnects.get();
+        return disconnects.count();
     }
 
     /**

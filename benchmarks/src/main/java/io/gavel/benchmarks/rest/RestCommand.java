@@ -2,9 +2,11 @@ package io.gavel.benchmarks.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.ServerJvm;
+import io.gavel.benchmarks.ServerRound;
+import io.gavel.benchmarks.load.Wires;
+import io.gavel.chaos.load.SignedHttp;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -19,10 +21,13 @@ import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.KeyRights;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.NewKey;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +37,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures how many orders the client gateway takes, while it records them and tells their owners. */
 @Command(name = "rest", description = "Orders over REST with private streams open, beside an HTTP echo.")
@@ -74,15 +76,6 @@ public final class RestCommand extends Benchmark
     {
     }
 
-    /** A round, and the processor time that the server's process took for it. */
-    private record Stats(RestLoad.Round round, long processorNs)
-    {
-        double ordersPerSecond()
-        {
-            return round.orders() / round.seconds();
-        }
-    }
-
     @Override
     protected void check()
     {
@@ -106,35 +99,31 @@ public final class RestCommand extends Benchmark
             final List<Side> sides = List.of(echo(echo, wires), gateway(venue, wires, progress));
             for (final Side side : sides)
             {
-                progress.onProgress(side.name + ", warming up", 0, 1);
                 // One order first: the signatures of a crowd would expire while a busy machine loads classes.
-                side.load.run(1, 0);
-                side.load.run(connections, warmUpSeconds);
+                side.load.run(1, 0, side.name + ", the first order", progress);
+                side.load.run(connections, warmUpSeconds, side.name + ", warming up", progress);
+                side.load.behindNs().reset();
             }
             return report(Rounds.inTurns(sides, Side::name, rounds, (side, step) ->
-            {
-                progress.onProgress(step, 0, 1);
-                final long beforeNs = ProcessorUse.totalNs(side.pid);
-                return new Stats(side.load.run(connections, seconds), ProcessorUse.totalNs(side.pid) - beforeNs);
-            }));
+                ServerRound.measure(side.pid, () -> side.load.run(connections, seconds, step, progress))));
         }
     }
 
-    private Side echo(final ServerJvm server, final Wires wires) throws IOException, GeneralSecurityException
+    private Side echo(final ServerJvm server, final Wires wires) throws IOException
     {
-        final List<Signer> signers = new ArrayList<>();
+        final List<SignedHttp> signers = new ArrayList<>();
         while (signers.size() < traders)
         {
             final String[] key = server.readLine().split(" ");
-            signers.add(new Signer(key[0], key[1]));
+            signers.add(new SignedHttp("", key[0], key[1]));
         }
         return new Side("echo", server.pid(), new RestLoad(wires, URI.create(server.readLine()), signers));
     }
 
     private Side gateway(final LocalVenue venue, final Wires wires, final Progress progress)
-        throws IOException, InterruptedException, GeneralSecurityException
+        throws IOException, InterruptedException
     {
-        final List<Signer> signers = new ArrayList<>();
+        final List<SignedHttp> signers = new ArrayList<>();
         try (GavelClient operator = venue.connectOperator())
         {
             Shares.list(operator.operator(), RestLoad.SYMBOL, BigDecimal.valueOf(1, 2));
@@ -143,7 +132,7 @@ public final class RestCommand extends Benchmark
                 progress.onProgress("adding traders", signers.size(), traders);
                 for (final NewKey key : addTraders(operator, venue.clientGateway().sealingKey(), signers.size()))
                 {
-                    signers.add(new Signer(key.key().keyId(), key.secret()));
+                    signers.add(new SignedHttp("", key));
                 }
             }
         }
@@ -182,27 +171,21 @@ public final class RestCommand extends Benchmark
         return results;
     }
 
-    private Report report(final Map<Side, Rounds<Stats>> figures)
+    private Report report(final Map<Side, Rounds<ServerRound>> figures)
     {
         final ObjectNode document = Output.object().put("traders", traders).put("connections", connections)
             .put("balances", wantsBalances).put("seconds", seconds).put("rounds", rounds)
             .put("directEcho", isEchoDirect);
-        final Table table = new Table("SERVER", ">ORDERS/S", ">SLOWEST", ">FASTEST", ">P50", ">P99", ">CPU US/ORDER");
+        final Table table = ServerRound.Sum.table("SERVER");
         figures.forEach((side, all) ->
         {
-            final Histogram latencyNs = all.latencyNs(stats -> stats.round.latencyNs());
-            final long rate = Math.round(all.median(Stats::ordersPerSecond));
-            final long processorUs = all.sum(Stats::processorNs) / latencyNs.getTotalCount() / 1_000;
-            table.row(side.name, rate, Math.round(all.min(Stats::ordersPerSecond)),
-                Math.round(all.max(Stats::ordersPerSecond)), Rounds.text(latencyNs.getValueAtPercentile(50)),
-                Rounds.text(latencyNs.getValueAtPercentile(99)), processorUs);
-            document.putObject(side.name).put("ordersPerSecond", rate).put("processorUsPerOrder", processorUs)
-                .set("latencyMs", Rounds.latencyJson(latencyNs));
+            final ServerRound.Sum sum = ServerRound.Sum.of(all);
+            sum.row(table, side.name);
+            sum.addTo(document.putObject(side.name));
         });
-        final List<Rounds<Stats>> sides = List.copyOf(figures.values());
-        final double rate = sides.get(1).median(Stats::ordersPerSecond);
-        final double ofEcho = rate / sides.get(0).median(Stats::ordersPerSecond);
-        final Histogram behindNs = sides.get(1).latencyNs(stats -> stats.round.behindNs());
+        final double rate = document.at("/gateway/ordersPerSecond").asDouble();
+        final double ofEcho = rate / document.at("/echo/ordersPerSecond").asDouble();
+        final Histogram behindNs = List.copyOf(figures.keySet()).get(1).load.behindNs();
         document.put("ofEcho", ofEcho).set("recordsBehindMs", Rounds.latencyJson(behindNs));
         return new Report(document, String.format(Locale.ROOT,
             "%d traders with a private stream each, %d orders under way\n\n%s\n\n" +

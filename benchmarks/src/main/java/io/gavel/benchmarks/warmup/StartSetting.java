@@ -15,8 +15,4 @@ record StartSetting(String text, boolean isWarmedUp, boolean isCached)
 
     static final List<StartSetting> ALL = List.of(COLD, WARM_UP,
         new StartSetting("cache", false, true), new StartSetting("warm-up and cache", true, true));
-
-    /** A node's setting, and its value for no warm-up. */
-    static final String KEY = "gavel.warm.up";
-    static final String NONE = "0ms";
 }

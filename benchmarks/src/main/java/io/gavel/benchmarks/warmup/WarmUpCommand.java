@@ -2,10 +2,11 @@ package io.gavel.benchmarks.warmup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
-import io.gavel.benchmarks.OrderLoop;
 import io.gavel.benchmarks.Rounds;
+import io.gavel.benchmarks.TraderLoad;
 import io.gavel.benchmarks.TraderVenue;
 import io.gavel.client.GavelClient;
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
@@ -16,7 +17,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class WarmUpCommand extends Benchmark
      * @param warmUpMs of the node that took longest; 0 where there was none.
      * @param waitedMs that a node's start waited for it, at most.
      */
-    private record StartStats(long startMs, OrderLoop.Run run, long warmUpMs, long waitedMs)
+    private record StartStats(long startMs, TraderLoad.Run run, long warmUpMs, long waitedMs)
     {
         ObjectNode json()
         {
@@ -123,31 +123,27 @@ public final class WarmUpCommand extends Benchmark
         final VenueContext context = new VenueContext().aotCache(setting.isCached() ? aotCache : null);
         if (!setting.isWarmedUp())
         {
-            context.nodeProperty(StartSetting.KEY, StartSetting.NONE);
+            context.nodeProperty(NodeSetting.WARM_UP.key(), "0ms");
         }
-        try (TraderVenue venue = new TraderVenue(context.withGateway(false), step))
+        try (TraderVenue venue = new TraderVenue(context.withGateway(false), step);
+            TraderLoad trader = new TraderLoad(venue, new GavelClient.Context(), window, true))
         {
-            final OrderLoop loop = new OrderLoop(venue.accountId(), window, true);
-            try (GavelClient client =
-                venue.connect(new GavelClient.Context().executionListener(loop::onExecution)))
+            trader.client().instrument(TraderVenue.SYMBOL);
+            final TraderLoad.Run run = trader.count(commands, step, progress);
+            venue.check(trader.client());
+            // Of the warm-up and the wait for it, the longest of all nodes.
+            final long[] mostMs = new long[2];
+            venue.forEachStatus(status ->
             {
-                client.instrument(TraderVenue.SYMBOL);
-                final OrderLoop.Run run = loop.run(client, Duration.ofHours(1), commands, step, progress);
-                venue.check(client);
-                // Of the warm-up and the wait for it, the longest of all nodes.
-                final long[] mostMs = new long[2];
-                venue.forEachStatus(status ->
+                if (status.path("warmUpCommands").asLong(-1) > 0 != setting.isWarmedUp())
                 {
-                    if (status.path("warmUpCommands").asLong(-1) > 0 != setting.isWarmedUp())
-                    {
-                        throw new CommandFailure(step + ": expected a node " + (setting.isWarmedUp() ? "to warm up" :
-                            "not to warm up") + ", actual " + status);
-                    }
-                    mostMs[0] = Math.max(mostMs[0], status.path("warmUpMs").asLong(-1));
-                    mostMs[1] = Math.max(mostMs[1], status.path("warmUpWaitedMs").asLong(-1));
-                });
-                return new StartStats(venue.startMs(), run, mostMs[0], mostMs[1]);
-            }
+                    throw new CommandFailure(step + ": expected a node " + (setting.isWarmedUp() ? "to warm up" :
+                        "not to warm up") + ", actual " + status);
+                }
+                mostMs[0] = Math.max(mostMs[0], status.path("warmUpMs").asLong(-1));
+                mostMs[1] = Math.max(mostMs[1], status.path("warmUpWaitedMs").asLong(-1));
+            });
+            return new StartStats(venue.startMs(), run, mostMs[0], mostMs[1]);
         }
     }
 }

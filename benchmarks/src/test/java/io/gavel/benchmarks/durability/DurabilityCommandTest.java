@@ -1,23 +1,25 @@
 package io.gavel.benchmarks.durability;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.benchmarks.BenchCommands;
+import io.gavel.cluster.config.Durability;
 import io.gavel.ops.cli.Output;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("long")
 class DurabilityCommandTest
@@ -37,7 +39,7 @@ class DurabilityCommandTest
         final JsonNode document = Output.JSON.readTree(out.toString());
         assertTrue(document.path("answersRight").asBoolean() && document.path("statesEqual").asBoolean());
         assertEquals(directory.toString(), document.path("load").path("directory").asText());
-        for (final DurabilitySetting setting : DurabilitySetting.values())
+        for (final Durability setting : Durability.values())
         {
             final JsonNode figures = document.path(setting.text());
             assertEquals(1, figures.path("rounds").size(), document::toString);

@@ -2,6 +2,7 @@ package io.gavel.benchmarks.fix;
 
 import io.gavel.benchmarks.BenchCommands;
 import io.gavel.chaos.load.FixInitiator;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.trading.fix.FixAcceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,8 +61,8 @@ class FixCommandTest
             FixLoad load = new FixLoad(false))
         {
             load.add(new FixInitiator.Logon(acceptor.port(), FixVersions.BEGINSTRING_FIX44, "twice", "none"));
-            final String message =
-                assertThrows(IllegalStateException.class, () -> load.run(1, 3, Duration.ZERO)).getMessage();
+            final String message = assertThrows(IllegalStateException.class,
+                () -> load.run(1, 3, Duration.ZERO, "orders", ReadingProgress.NONE)).getMessage();
             assertTrue(message.startsWith("expected the acceptance of an unanswered order"), message);
         }
     }

@@ -1,6 +1,9 @@
 package io.gavel.benchmarks.rest;
 
 import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.load.Wires;
+import io.gavel.chaos.load.SignedHttp;
+import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.trading.http.WebServer;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,14 +38,16 @@ class RestCommandTest
     }
 
     @Test
-    void shouldFailWhereAServerRefusesTheOrders() throws IOException, GeneralSecurityException
+    void shouldFailWhereAServerRefusesTheOrders() throws IOException
     {
         try (WebServer server =
                 new WebServer(new WebServer.Settings(), id -> null, requests -> List.of(new EchoServer(requests)));
             Wires wires = new Wires())
         {
-            final RestLoad load = new RestLoad(wires, URI.create(server.url()), List.of(new Signer("key", "secret")));
-            final String message = assertThrows(CommandFailure.class, () -> load.run(1, 1)).getMessage();
+            final RestLoad load =
+                new RestLoad(wires, URI.create(server.url()), List.of(new SignedHttp("", "key", "secret")));
+            final String message =
+                assertThrows(CommandFailure.class, () -> load.run(1, 1, "orders", ReadingProgress.NONE)).getMessage();
             assertTrue(message.startsWith("expected the order that was sent, actual HTTP/1.1 401"), message);
         }
     }

@@ -1,11 +1,12 @@
 package io.gavel.chaos.hostile;
 
+import io.gavel.mutation.RawCaller;
+
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
+import static io.gavel.mutation.RawCaller.frame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Mutated frames and messages for one WebSocket. Samples have single quotes for double ones. */
@@ -14,7 +15,6 @@ record WebSocketVolleys(int port, String path, String headers)
     static final Logon NOBODY = wire -> {};
 
     private static final int FINAL = 0x80;
-    private static final int MASKED = 0x80;
     private static final int TEXT = 1;
     private static final int BINARY = 2;
     private static final int CLOSE = 8;
@@ -29,12 +29,6 @@ record WebSocketVolleys(int port, String path, String headers)
     interface Logon
     {
         void logOn(Wire wire) throws IOException;
-    }
-
-    static String upgrade(final String path, final String headers)
-    {
-        return "GET " + path + " HTTP/1.1\r\nHost: " + Wire.HOST + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
-            "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n" + headers + "\r\n";
     }
 
     /** Frames with mutated bytes. */
@@ -63,7 +57,7 @@ record WebSocketVolleys(int port, String path, String headers)
 
     private Wire open(final Wire wire) throws IOException
     {
-        wire.write(Wire.bytes(upgrade(path, headers)));
+        wire.write(RawCaller.upgrade(path, headers));
         Wire.expect(" 101 ", wire.readUntil("\r\n\r\n"));
         return wire;
     }
@@ -103,20 +97,5 @@ record WebSocketVolleys(int port, String path, String headers)
                 return wanted == opcode ? new String(payload, UTF_8) : null;
             }
         }
-    }
-
-    // The mask is 0, so the payload stays as it is.
-    private static byte[] frame(final int head, final byte[] payload)
-    {
-        final ByteBuffer frame = ByteBuffer.allocate(Long.BYTES + payload.length).put((byte)head);
-        if (payload.length < LENGTH_IN_16_BITS)
-        {
-            frame.put((byte)(MASKED | payload.length));
-        }
-        else
-        {
-            frame.put((byte)(MASKED | LENGTH_IN_16_BITS)).putShort((short)payload.length);
-        }
-        return Arrays.copyOf(frame.array(), frame.putInt(0).put(payload).position());
     }
 }

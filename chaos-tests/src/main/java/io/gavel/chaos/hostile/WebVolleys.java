@@ -1,6 +1,7 @@
 package io.gavel.chaos.hostile;
 
 import io.gavel.chaos.load.SignedHttp;
+import io.gavel.mutation.RawCaller;
 import io.gavel.ops.cli.Output;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.ScramSha256;
@@ -113,7 +114,7 @@ record WebVolleys(int messages)
             WebSocketVolleys.ask(wire, "{'op':'proof','clientFinal':'" +
                 ScramSha256.clientFinal(password.toCharArray(), first, challenge) + "'}", "ready");
         };
-        final List<byte[]> upgrade = List.of(Wire.bytes(WebSocketVolleys.upgrade(socket.path(), "")));
+        final List<byte[]> upgrade = List.of(RawCaller.upgrade(socket.path(), ""));
         return List.of(socket.messages(SOCKET_LOGGED_ON, messages / 16, logon, () -> requests),
             socket.messages(SOCKET, messages / 2, WebSocketVolleys.NOBODY, () -> requests), socket.raw(messages / 2),
             Wire.volley("raw", messages, port, wire -> wire.raw(() -> upgrade)));

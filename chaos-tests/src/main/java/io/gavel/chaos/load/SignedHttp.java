@@ -1,8 +1,10 @@
 package io.gavel.chaos.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.trading.keys.NewKey;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +31,9 @@ public final class SignedHttp
     private static final String ALGORITHM = "HmacSHA256";
 
     private final String url;
-    private final NewKey key;
+    private final String keyId;
+    private final String secret;
+    private final Mac mac;
 
     /** An answer; its status is 0 where the connection failed. */
     record Reply(int status, JsonNode body)
@@ -54,8 +58,23 @@ public final class SignedHttp
 
     public SignedHttp(final String url, final NewKey key)
     {
+        this(url, key.key().keyId(), key.secret());
+    }
+
+    public SignedHttp(final String url, final String keyId, final String secret)
+    {
         this.url = url;
-        this.key = key;
+        this.keyId = keyId;
+        this.secret = secret;
+        try
+        {
+            mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalStateException("this JDK cannot sign by " + ALGORITHM, e);
+        }
     }
 
     Reply send(final String method, final String path, final String query, final String body)
@@ -68,7 +87,7 @@ public final class SignedHttp
     public String[] headers(final String method, final String path, final String query, final String body)
     {
         final String timeUs = nowUs();
-        return new String[]{ "Gavel-Key", key.key().keyId(), "Gavel-Time", timeUs,
+        return new String[]{ "Gavel-Key", keyId, "Gavel-Time", timeUs,
             "Gavel-Signature", sign(method, path, query, timeUs, body) };
     }
 
@@ -76,12 +95,12 @@ public final class SignedHttp
     Reply binance(final String method, final String path, final String query) throws InterruptedException
     {
         final String target = path + "?" + query + "&signature=" + sign(query);
-        return exchange(method, target, "", "X-MBX-APIKEY", key.key().keyId());
+        return exchange(method, target, "", "X-MBX-APIKEY", keyId);
     }
 
     Reply alpaca(final String method, final String path, final String body) throws InterruptedException
     {
-        return exchange(method, path, body, "APCA-API-KEY-ID", key.key().keyId(), "APCA-API-SECRET-KEY", key.secret());
+        return exchange(method, path, body, "APCA-API-KEY-ID", keyId, "APCA-API-SECRET-KEY", secret);
     }
 
     private Reply exchange(final String method, final String target, final String body, final String... headers)
@@ -112,10 +131,15 @@ public final class SignedHttp
     /** The private stream's first message, signed now. */
     public String logon(final long afterSeq)
     {
+        return logon(false).put("afterSeq", afterSeq).toString();
+    }
+
+    /** The same for a stream that begins now. */
+    public ObjectNode logon(final boolean wantsBalances)
+    {
         final String timeUs = nowUs();
-        return Output.object().put("op", "logon").put("key", key.key().keyId()).put("time", timeUs)
-            .put("signature", sign("GET", STREAM, "", timeUs, "")).put("afterSeq", afterSeq).put("balances", false)
-            .toString();
+        return Output.object().put("op", "logon").put("key", keyId).put("time", timeUs)
+            .put("signature", sign("GET", STREAM, "", timeUs, "")).put("balances", wantsBalances);
     }
 
     private static String nowUs()
@@ -123,17 +147,8 @@ public final class SignedHttp
         return Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
     }
 
-    private String sign(final String... lines)
+    private synchronized String sign(final String... lines)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key.secret().getBytes(StandardCharsets.UTF_8), ALGORITHM));
-            return HexFormat.of().formatHex(mac.doFinal(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)));
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("this JDK cannot sign by " + ALGORITHM, e);
-        }
+        return HexFormat.of().formatHex(mac.doFinal(String.join("\n", lines).getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,4 +1,4 @@
-package io.gavel.benchmarks.cluster;
+package io.gavel.benchmarks.load;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
@@ -12,23 +12,29 @@ import org.HdrHistogram.Histogram;
  * @param elapsedNs from the first message's due time to the last answer.
  * @param latencyNs from each message's due time to its answer.
  */
-record StepStats(int rate, long answers, long lost, long elapsedNs, Histogram latencyNs)
+public record StepStats(int rate, long answers, long lost, long elapsedNs, Histogram latencyNs)
 {
     /** Of the rate, that is reached where it is held: what is late at the end of a step is no backlog. */
     private static final double SUSTAINED = 0.98;
 
-    double achieved()
+    public double achieved()
     {
         return answers * 1e9 / Math.max(1, elapsedNs);
     }
 
-    boolean isSustained()
+    public boolean isSustained()
     {
         return lost == 0 && achieved() >= SUSTAINED * rate;
     }
 
+    /** The same for a step that began at a time, and whose work the server has only now finished. */
+    public StepStats since(final long startNs)
+    {
+        return new StepStats(rate, answers, lost, System.nanoTime() - startNs, latencyNs);
+    }
+
     /** Adds another round's. */
-    StepStats plus(final StepStats other)
+    public StepStats plus(final StepStats other)
     {
         final Histogram both = latencyNs.copy();
         both.add(other.latencyNs);
@@ -36,7 +42,7 @@ record StepStats(int rate, long answers, long lost, long elapsedNs, Histogram la
             rate, answers + other.answers, lost + other.lost, elapsedNs + other.elapsedNs, both);
     }
 
-    ObjectNode json()
+    public ObjectNode json()
     {
         final ObjectNode document = Output.object().put("achieved", Math.round(achieved()));
         if (rate > 0)
@@ -49,7 +55,7 @@ record StepStats(int rate, long answers, long lost, long elapsedNs, Histogram la
         return document;
     }
 
-    double microsAt(final double percentile)
+    public double microsAt(final double percentile)
     {
         return latencyNs.getValueAtPercentile(percentile) / 1e3;
     }
