@@ -26,6 +26,13 @@ public record Environment(int cores, String processor, long memoryMib, String sy
             ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
+    /** What a full collection leaves of this process's heap. */
+    public static long usedHeapBytes()
+    {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
     private static String field(final String file, final String name, final String absent)
     {
         try (var lines = Files.lines(Path.of(file)))

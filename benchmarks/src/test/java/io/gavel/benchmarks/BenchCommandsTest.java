@@ -1,11 +1,14 @@
 package io.gavel.benchmarks;
 
 import io.gavel.ops.Gavel;
-import java.io.PrintWriter;
-import java.io.Writer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
+import java.io.PrintWriter;
+import java.io.Writer;
+
+@Tag("slow")
 class BenchCommandsTest
 {
     @Test

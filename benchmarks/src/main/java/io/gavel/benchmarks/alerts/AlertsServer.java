@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
+import static io.gavel.benchmarks.Environment.usedHeapBytes;
+
 /**
  * The server's process: a gateway's stream and alerts over trades that are made here. It says on standard output how
  * many bytes of memory all alerts take, then its port; for each line of standard input that has a number it makes so
@@ -61,9 +63,9 @@ public final class AlertsServer
             new AlertTape(Integer.parseInt(args[1]), Integer.parseInt(args[2]), Integer.parseInt(args[3]));
         try (AlertDesk desk = new AlertDesk(directory, tape.alerts(), new Webhooks("")))
         {
-            final long before = usedBytes();
+            final long before = usedHeapBytes();
             arm(desk, tape);
-            System.out.println(usedBytes() - before);
+            System.out.println(usedHeapBytes() - before);
             final Republisher republisher = new Republisher();
             republisher.add(desk);
             try (HttpServer server = new HttpServer(HttpSettings.plain("127.0.0.1", 0), republisher, new FeedCounters(),
@@ -91,12 +93,6 @@ public final class AlertsServer
             }
         }
         waiting.forEach(CompletableFuture::join);
-    }
-
-    private static long usedBytes()
-    {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     /** Each user's token is the user's name. */

@@ -5,10 +5,13 @@ import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 /** What a process or a directory really takes. */
 final class LiveSizes
@@ -26,9 +29,25 @@ final class LiveSizes
     /** The objects that a JVM can reach. It stops that JVM for a full collection. */
     static long heapBytes(final long pid) throws IOException, InterruptedException
     {
-        final String histogram = run(Jvm.tool("jcmd"), Long.toString(pid), "GC.class_histogram");
+        final String histogram = ProcessHandle.current().pid() == pid ? ownHistogram() :
+            run(Jvm.tool("jcmd"), Long.toString(pid), "GC.class_histogram");
         final Matcher filler = FILLER.matcher(histogram);
         return number(HEAP_TOTAL, histogram) - (filler.find() ? Long.parseLong(filler.group(1)) : 0);
+    }
+
+    // The same command, without a JVM for jcmd.
+    private static String ownHistogram()
+    {
+        try
+        {
+            return (String)ManagementFactory.getPlatformMBeanServer().invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram",
+                new Object[]{ new String[0] }, new String[]{ String[].class.getName() });
+        }
+        catch (final JMException e)
+        {
+            throw new CommandFailure("the heap can't be measured: " + e.getMessage(), e);
+        }
     }
 
     /** Allocated blocks, as a recording's files are sparse. A file that goes meanwhile is left out. */

@@ -14,6 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class CommandTape
 {
+    // Most tapes are short.
+    private static final int FIRST_CHUNK_BYTES = 1 << 20;
     private static final int CHUNK_BYTES = 32 << 20;
     private static final int SESSION_AT = 0;
     private static final int TIME_AT = 8;
@@ -22,7 +24,7 @@ public final class CommandTape
     private static final int END = -1;
 
     private final List<UnsafeBuffer> chunks = new ArrayList<>();
-    private int at = CHUNK_BYTES;
+    private int at;
     private long commands;
 
     /**
@@ -34,10 +36,10 @@ public final class CommandTape
         final long sessionId, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {
         final int padded = HEADER + (length + 7 & ~7);
-        if (CHUNK_BYTES - at < padded + HEADER)
+        if (chunks.isEmpty() || chunks.get(chunks.size() - 1).capacity() - at < padded + HEADER)
         {
             end();
-            chunks.add(new UnsafeBuffer(ByteBuffer.allocateDirect(CHUNK_BYTES)));
+            chunks.add(new UnsafeBuffer(ByteBuffer.allocateDirect(chunks.isEmpty() ? FIRST_CHUNK_BYTES : CHUNK_BYTES)));
             at = 0;
         }
         final UnsafeBuffer chunk = chunks.get(chunks.size() - 1);

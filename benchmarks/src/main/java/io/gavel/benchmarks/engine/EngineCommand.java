@@ -3,14 +3,16 @@ package io.gavel.benchmarks.engine;
 import io.gavel.benchmarks.Benchmark;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Measures the engine alone beside exchange-core and parity-match. */
 @Command(name = "engine", description = "The engine alone beside exchange-core and parity-match, on the same flows.")
@@ -78,7 +80,8 @@ public final class EngineCommand extends Benchmark
         final List<FlowStats> whole = wholePaths.isEmpty() ? List.of() : eachFlow(read, progress, flow ->
             new EngineRounds(wholePaths, flow, rounds, new RunProgress(progress, "whole paths, flow " + flow.name(),
                 EngineRounds.rateRuns(wholePaths.size(), rounds))).measureRates());
-        return new EngineResult(settings(), flows, new WholePathResult(whole), OpenLoop.alone()).report();
+        final Histogram alone = OpenLoop.alone(flows.get(0).flow().commands());
+        return new EngineResult(settings(), flows, new WholePathResult(whole), alone).report();
     }
 
     /**

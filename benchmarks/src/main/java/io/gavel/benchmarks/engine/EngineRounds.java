@@ -20,6 +20,8 @@ final class EngineRounds
     private static final int PACED_ROUNDS = 3;
     // Books that take so many commands to fill are slow enough for one round, and fill too slowly for three.
     private static final int PACED_ONCE_FILL_MIN = 1_000_000;
+    // A shorter flow is over long before a full collection would be, and too short for a figure that could gain by one.
+    private static final int COLLECTED_COMMANDS_MIN = 50_000;
 
     private final com.sun.management.ThreadMXBean threads =
         (com.sun.management.ThreadMXBean)ManagementFactory.getThreadMXBean();
@@ -93,7 +95,7 @@ final class EngineRounds
         final List<Histogram> counted = new ArrayList<>();
         // Half of the rate that it has where the clock is read behind each command: to a fast side that is half as much
         // again, and at half of its bare rate more would come than the two together can take.
-        final double perSecond = 1 / (2 * (1 / figures.get(side).median() + OpenLoop.clockSeconds()));
+        final double perSecond = 1 / (2 * (1 / figures.get(side).median() + OpenLoop.clockSeconds(flow.size())));
         for (int round = -PACED_WARM_UP_ROUNDS; round < pacedRounds(flow); round++)
         {
             final boolean isCounted = round >= 0;
@@ -146,7 +148,10 @@ final class EngineRounds
         {
             final FlowDigest digest = new FlowDigest();
             fill(engine, digest);
-            System.gc();
+            if (flow.size() >= COLLECTED_COMMANDS_MIN)
+            {
+                System.gc();
+            }
             run.of(side, engine, digest);
         }
         catch (final IllegalStateException e)

@@ -44,30 +44,37 @@ final class OpenLoop
         return histogram;
     }
 
-    /** What it takes to read the clock: seconds, the mean of many times. */
-    static double clockSeconds()
+    /** What it takes to read the clock: seconds, the mean of as many times as suit a flow of so many commands. */
+    static double clockSeconds(final int commands)
     {
+        final int times = times(commands);
         final long startNs = System.nanoTime();
         long nowNs = startNs;
-        for (int i = 0; i < ALONE_COMMANDS; i++)
+        for (int i = 0; i < times; i++)
         {
             nowNs = System.nanoTime();
         }
-        return (nowNs - startNs) / 1e9 / ALONE_COMMANDS;
+        return (nowNs - startNs) / 1e9 / times;
     }
 
     /**
-     * The same with nothing to execute, a second long: what the machine takes away from any side.
+     * The same with nothing to execute, a second long unless the flows are short: what the machine takes away from any
+     * side.
      *
      * @return nanoseconds.
      */
-    static Histogram alone()
+    static Histogram alone(final int commands)
     {
         final IntConsumer nothing = command ->
         {
         };
         // Once for the compiler.
-        run(nothing, ALONE_COMMANDS / 10, ALONE_PER_SECOND);
-        return run(nothing, ALONE_COMMANDS, ALONE_PER_SECOND);
+        run(nothing, times(commands) / 10, ALONE_PER_SECOND);
+        return run(nothing, times(commands), ALONE_PER_SECOND);
+    }
+
+    private static int times(final int commands)
+    {
+        return (int)Math.min(ALONE_COMMANDS, 10L * commands);
     }
 }

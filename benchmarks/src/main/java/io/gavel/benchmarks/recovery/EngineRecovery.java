@@ -7,6 +7,8 @@ import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.ops.cli.CommandFailure;
 
+import static io.gavel.benchmarks.Environment.usedHeapBytes;
+
 /** Replays, snapshots and loads through the state machine alone. */
 final class EngineRecovery
 {
@@ -31,12 +33,12 @@ final class EngineRecovery
         for (int i = 0; i < REPLAYS; i++)
         {
             exchange = null;
-            final long before = usedHeap();
+            final long before = usedHeapBytes();
             exchange = VenueCommands.withSessions(EngineOutput.NONE, flow.participants());
             final long startNs = System.nanoTime();
             log.replay(exchange);
             replayNs = System.nanoTime() - startNs;
-            heapBytes = usedHeap() - before;
+            heapBytes = usedHeapBytes() - before;
         }
         check(exchange, flow, orders, "after the replay");
         final long[] bytes = new long[1];
@@ -70,11 +72,5 @@ final class EngineRecovery
                 " open orders and " + exchange.venue().accounts().count() + " accounts: expected " + orders + " and " +
                 flow.accounts());
         }
-    }
-
-    private static long usedHeap()
-    {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

@@ -12,12 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+
+import static io.gavel.benchmarks.Environment.usedHeapBytes;
 
 /** Measures whether what comes after the trade keeps up with a venue, and stays small and quick as its data grows. */
 @Command(name = "reports", description = "The reporter and the export to Kafka, fed from a recording.")
@@ -118,11 +119,11 @@ public final class ReportsCommand extends Benchmark
         try (ReporterRun run = new ReporterRun(recording, data, progress))
         {
             run.await(lastSeq / 10);
-            add("heapMibAtATenth", "MiB of heap after a tenth of the executions", "%.1f", heapBytes() / MIB);
+            add("heapMibAtATenth", "MiB of heap after a tenth of the executions", "%.1f", usedHeapBytes() / MIB);
             recording.holdAt(lastSeq);
             add("executionsPerSecond", "orders a second where each one trades", "%,.0f",
                 recording.executions() / run.await(lastSeq));
-            add("heapMibAtTheEnd", "MiB of heap after all", "%.1f", heapBytes() / MIB);
+            add("heapMibAtTheEnd", "MiB of heap after all", "%.1f", usedHeapBytes() / MIB);
             add("ledgerBytesPerExecution", "bytes of ledger for an order that trades", "%.0f",
                 (double)run.diskBytes(Ledger.FILE_NAME) / recording.executions());
             add("statementSeconds", String.format(Locale.ROOT, "seconds for the slowest statement, of %,d executions",
@@ -139,20 +140,13 @@ public final class ReportsCommand extends Benchmark
         {
             run.export(0);
             double seconds = run.export(recording.events() / 10);
-            add("kafkaHeapMibAtATenth", "MiB of the export's heap after a tenth", "%.1f", heapBytes() / MIB);
+            add("kafkaHeapMibAtATenth", "MiB of the export's heap after a tenth", "%.1f", usedHeapBytes() / MIB);
             seconds += run.export(recording.events());
-            add("kafkaHeapMibAtTheEnd", "MiB of the export's heap after all", "%.1f", heapBytes() / MIB);
+            add("kafkaHeapMibAtTheEnd", "MiB of the export's heap after all", "%.1f", usedHeapBytes() / MIB);
             run.check();
             add("kafkaOrdersPerSecond", "orders a second into Kafka", "%,.0f", recording.orders() / seconds);
             add("kafkaEventsPerSecond", "events a second into Kafka", "%,.0f", recording.events() / seconds);
         }
-    }
-
-    /** What a full collection leaves. */
-    static long heapBytes()
-    {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     private void add(final String key, final String what, final String format, final double value)

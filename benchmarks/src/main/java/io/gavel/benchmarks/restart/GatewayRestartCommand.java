@@ -6,6 +6,10 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.venue.Members;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.nio.file.Files;
@@ -17,9 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.IoUtil;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+
+import static io.gavel.benchmarks.Rounds.median;
 
 /** Kills a gateway of a venue that has recorded many events, and holds it against one that lives on. */
 @Command(name = "gateway-restart", description = "Kill a gateway of a venue with a long history: time until it lives.")
@@ -157,11 +160,6 @@ public final class GatewayRestartCommand extends Benchmark
             }
         }
         return differences;
-    }
-
-    private static double median(final double[] values)
-    {
-        return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 
     private Report report(

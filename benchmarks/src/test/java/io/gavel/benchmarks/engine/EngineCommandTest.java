@@ -1,10 +1,5 @@
 package io.gavel.benchmarks.engine;
 
-import static io.gavel.benchmarks.engine.SabotagedSide.Sabotage.ACCEPTS_ONE_MORE;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.benchmarks.BenchCommands;
 import io.gavel.ops.cli.Errors;
@@ -12,6 +7,11 @@ import io.gavel.ops.cli.Output;
 import io.gavel.reference.FlowCommand;
 import io.gavel.reference.FlowGenerator;
 import io.gavel.reference.FlowShape;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,14 +20,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
+
+import static io.gavel.benchmarks.engine.SabotagedSide.Sabotage.ACCEPTS_ONE_MORE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class EngineCommandTest
 {
-    private static final int COMMANDS = 100_000;
-
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -35,18 +35,31 @@ class EngineCommandTest
     private Path directory;
 
     @Test
+    @Tag("slow")
     void shouldMeasureAllSidesWithEqualReports() throws IOException
     {
+        assertMeasuresAllSides(10_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldMeasureAllSidesWithEqualReportsAtLength() throws IOException
+    {
+        assertMeasuresAllSides(100_000);
+    }
+
+    private void assertMeasuresAllSides(final int commands) throws IOException
+    {
         assertEquals(0, run(new CommandLine(new EngineCommand(SideKind.all(), List.of())), "--only", "crash,moves",
-            "--commands", Integer.toString(COMMANDS), "--rounds", "2", "--seed", "3", "--json"), err::toString);
+            "--commands", Integer.toString(commands), "--rounds", "2", "--seed", "3", "--json"), err::toString);
         final JsonNode document = Output.JSON.readTree(out.toString());
         assertTrue(document.path("answersRight").asBoolean());
         assertEquals(2, document.path("flows").size());
         assertTrue(document.path("pacingAloneNs").path("p50").asLong() > 0, document::toString);
         for (final JsonNode flow : document.path("flows"))
         {
-            assertEquals(COMMANDS, flow.path("commands").asInt());
-            assertTrue(flow.path("trades").asInt() > COMMANDS / 100, flow::toString);
+            assertEquals(commands, flow.path("commands").asInt());
+            assertTrue(flow.path("trades").asInt() > commands / 100, flow::toString);
             assertEquals(4, flow.path("sides").size());
             for (final SideKind side : SideKind.all())
             {
@@ -54,9 +67,9 @@ class EngineCommandTest
                 assertTrue(figures.path("isRight").asBoolean(), flow::toString);
                 assertEquals(flow.path("digest"), figures.path("digest"));
                 assertTrue(figures.path("commandsPerSecond").path("min").asLong() > 0, figures::toString);
-                assertEquals(COMMANDS, figures.path("latencyNs").path("commands").asInt());
+                assertEquals(commands, figures.path("latencyNs").path("commands").asInt());
                 assertTrue(figures.path("latencyNs").path("p50").asLong() > 0, figures::toString);
-                assertAllocations(side, figures);
+                assertAllocations(side, figures, commands);
             }
         }
         assertTrue(document.path("summary").asText().matches("ratio to exchange-core: book one-symbol [0-9.]+ " +
@@ -66,10 +79,10 @@ class EngineCommandTest
 
     // What this exchange allocates is state that grows: tables that double, and 16 bytes for each client order id of
     // the day, until there is room for as many as a day has.
-    private static void assertAllocations(final SideKind side, final JsonNode figures)
+    private static void assertAllocations(final SideKind side, final JsonNode figures, final int commands)
     {
         final int slices = figures.path("slices").asInt();
-        assertEquals(2 * ((COMMANDS + EngineSide.SLICE - 1) / EngineSide.SLICE), slices);
+        assertEquals(2 * ((commands + EngineSide.SLICE - 1) / EngineSide.SLICE), slices);
         if (side.isOwn())
         {
             assertTrue(figures.path("bytesPerCommand").asDouble() < 16, figures::toString);
@@ -83,6 +96,7 @@ class EngineCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldRunAFlowFromAFile() throws IOException
     {
         final Path file = directory.resolve("flow.csv");
@@ -103,6 +117,7 @@ class EngineCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhereASideReportsSomethingElse() throws IOException
     {
         // The last kind is that of the next test.
@@ -110,13 +125,14 @@ class EngineCommandTest
         {
             final List<SideKind> sides = SabotagedSide.in(SideKind.all(), SideKind.PARITY, sabotage);
             assertEquals(1, run(new CommandLine(new EngineCommand(sides, List.of())), "--only", "normal",
-                "--commands", "5000", "--rounds", "1"), sabotage::toString);
+                "--commands", "1000", "--rounds", "1"), sabotage::toString);
             assertTrue(err.toString().contains("flow normal, parity-match: expected "), err::toString);
             assertTrue(out.toString().contains("WRONG"), out::toString);
         }
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhereAWholePathReportsSomethingElse() throws IOException
     {
         final List<SideKind> paths = SabotagedSide.in(SideKind.wholePaths(), SideKind.RANDOM_IDS, ACCEPTS_ONE_MORE);

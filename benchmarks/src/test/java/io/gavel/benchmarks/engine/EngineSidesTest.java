@@ -1,22 +1,24 @@
 package io.gavel.benchmarks.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.reference.FlowCommand;
 import io.gavel.reference.FlowGenerator;
 import io.gavel.reference.FlowShape;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class EngineSidesTest
 {
@@ -25,11 +27,25 @@ class EngineSidesTest
 
     static LongStream seeds()
     {
-        return LongStream.rangeClosed(1, 24);
+        return LongStream.rangeClosed(1, 6);
+    }
+
+    static LongStream moreSeeds()
+    {
+        return LongStream.rangeClosed(7, 24);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("moreSeeds")
+    @Tag("long")
+    void shouldReportAsNaiveBooksDoWithMoreSeeds(final long seed)
+    {
+        shouldReportAsNaiveBooksDo(seed);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("slow")
     void shouldReportAsNaiveBooksDo(final long seed)
     {
         final FlowBuilder builder = new FlowBuilder();
@@ -52,6 +68,7 @@ class EngineSidesTest
 
     @ParameterizedTest
     @EnumSource(MarketShape.Path.class)
+    @Tag("slow")
     void shouldReportAlikeOnEveryPathOfThePrice(final MarketShape.Path path)
     {
         final OrderFlow flow = MarketFlow.draw(SEED, new MarketShape(path.name(), MarketShape.Kind.ONE_SYMBOL, 3,
@@ -64,6 +81,7 @@ class EngineSidesTest
     }
 
     @Test
+    @Tag("slow")
     void shouldDrawTheMixThatWasAskedForAndKeepTheBooksFilled()
     {
         final int commands = 100_000;

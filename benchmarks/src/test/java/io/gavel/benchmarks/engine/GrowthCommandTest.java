@@ -1,15 +1,15 @@
 package io.gavel.benchmarks.engine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.benchmarks.BenchCommands;
 import io.gavel.benchmarks.engine.VenueSize.Dimension;
 import io.gavel.engine.Limits;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,13 +19,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class GrowthCommandTest
 {
     private static final int COMMANDS = 5_000;
     private static final int USED = 3_000;
+    private static final List<String> SIDES = List.of(SideKind.COMMAND_PATH, SideKind.BOOK, SideKind.EXCHANGE_CORE);
     private static final List<GrowthSeries> SMALL = List.of(
         new GrowthSeries(Dimension.OPEN_ORDERS, new VenueSize(0, 10, 100, 5), List.of(500, 8_000), USED),
         new GrowthSeries(Dimension.SYMBOLS, new VenueSize(1_000, 0, 1_000, 5), List.of(1, 10, 100), USED),
@@ -36,6 +39,7 @@ class GrowthCommandTest
     private final StringWriter err = new StringWriter();
 
     @Test
+    @Tag("slow")
     void shouldMeasureEveryVenueOfEverySeries() throws IOException
     {
         assertEquals(0, run(small(), "--commands", Integer.toString(COMMANDS), "--rounds", "2", "--seed", "3",
@@ -111,6 +115,7 @@ class GrowthCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldSayInALineHowMuchMoreACommandCosts()
     {
         assertEquals(0, run(small(), "--commands", "2000", "--rounds", "1", "--only", "sessions,open-orders"),
@@ -134,20 +139,30 @@ class GrowthCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhereASideReportsSomethingElse()
     {
-        for (final String name : List.of(SideKind.COMMAND_PATH, SideKind.BOOK, SideKind.EXCHANGE_CORE))
+        for (final SabotagedSide.Sabotage sabotage : SabotagedSide.Sabotage.values())
         {
-            for (final SabotagedSide.Sabotage sabotage : SabotagedSide.Sabotage.values())
-            {
-                final GrowthCommand command = new GrowthCommand(venue ->
-                    SabotagedSide.in(SideKind.in(venue), name, sabotage), SMALL);
-                assertEquals(1, run(new CommandLine(command), "--only", "symbols", "--commands", "2000", "--rounds",
-                    "1"), sabotage::toString);
-                assertTrue(err.toString().contains("flow symbols 100, " + name + ": expected "), err::toString);
-                assertTrue(out.toString().contains("WRONG"), out::toString);
-            }
+            assertFails(SIDES.get(sabotage.ordinal() % SIDES.size()), sabotage);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldFailWhereAnySideHasAnyFault()
+    {
+        SIDES.forEach(name -> List.of(SabotagedSide.Sabotage.values()).forEach(fault -> assertFails(name, fault)));
+    }
+
+    private void assertFails(final String name, final SabotagedSide.Sabotage sabotage)
+    {
+        final GrowthCommand command =
+            new GrowthCommand(venue -> SabotagedSide.in(SideKind.in(venue), name, sabotage), SMALL);
+        assertEquals(1, run(new CommandLine(command), "--only", "symbols", "--commands", "2000", "--rounds", "1"),
+            sabotage::toString);
+        assertTrue(err.toString().contains("flow symbols 100, " + name + ": expected "), err::toString);
+        assertTrue(out.toString().contains("WRONG"), out::toString);
     }
 
     @Test

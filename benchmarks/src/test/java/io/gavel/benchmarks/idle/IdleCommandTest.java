@@ -14,7 +14,7 @@ import java.io.StringWriter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-@Tag("slow")
+@Tag("long")
 @Timeout(300)
 class IdleCommandTest
 {

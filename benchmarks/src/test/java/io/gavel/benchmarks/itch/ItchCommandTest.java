@@ -3,6 +3,7 @@ package io.gavel.benchmarks.itch;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.io.StringWriter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("slow")
 class ItchCommandTest
 {
     @Test

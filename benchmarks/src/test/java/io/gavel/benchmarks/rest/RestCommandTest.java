@@ -38,6 +38,7 @@ class RestCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhereAServerRefusesTheOrders() throws IOException
     {
         try (WebServer server =

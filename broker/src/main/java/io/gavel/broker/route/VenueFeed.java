@@ -1,10 +1,9 @@
 package io.gavel.broker.route;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.schema.Side;
-import io.gavel.text.MessageParts;
+import io.gavel.text.TextListener;
 
 import java.lang.System.Logger;
 import java.net.URI;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 import static java.lang.System.Logger.Level.INFO;
@@ -127,9 +125,8 @@ final class VenueFeed implements AutoCloseable
     }
 
     /** One WebSocket. Whatever goes wrong ends it, and the next one begins with snapshots. */
-    private final class Connection implements WebSocket.Listener
+    private final class Connection
     {
-        private final MessageParts parts = new MessageParts(MessageParts.LENGTH_MAX);
         private CompletableFuture<WebSocket> opened;
         // A WebSocket sends one message at a time.
         private CompletableFuture<WebSocket> sent;
@@ -138,7 +135,10 @@ final class VenueFeed implements AutoCloseable
 
         void open()
         {
-            opened = http.newWebSocketBuilder().connectTimeout(SILENCE_MAX).buildAsync(uri, this);
+            final TextListener messages = new TextListener(text -> onMessage(JSON.readTree(text)));
+            messages.end().whenComplete(
+                (status, failure) -> lose(failure == null ? "it was closed with " + status : failure.toString()));
+            opened = http.newWebSocketBuilder().connectTimeout(SILENCE_MAX).buildAsync(uri, messages);
             sent = opened;
             books.keySet().forEach(this::subscribe);
             opened.whenComplete((socket, failure) -> loseBy(failure));
@@ -156,25 +156,6 @@ final class VenueFeed implements AutoCloseable
         {
             sent = sent.thenCompose(socket -> socket.sendText(JSON.valueToTree(request).toString(), true));
             sent.whenCompleteAsync((socket, failure) -> loseBy(failure));
-        }
-
-        @Override
-        public CompletionStage<?> onText(final WebSocket socket, final CharSequence part, final boolean isLast)
-        {
-            final String text = parts.add(part, isLast);
-            if (text != null)
-            {
-                try
-                {
-                    onMessage(JSON.readTree(text));
-                }
-                catch (final JsonProcessingException e)
-                {
-                    loseBy(e);
-                }
-            }
-            socket.request(1);
-            return null;
         }
 
         private void onMessage(final JsonNode message)
@@ -210,19 +191,6 @@ final class VenueFeed implements AutoCloseable
                 LOG.log(INFO, "the market data of {0} is back", venue);
                 isLost = false;
             }
-        }
-
-        @Override
-        public CompletionStage<?> onClose(final WebSocket socket, final int status, final String reason)
-        {
-            lose("it was closed with " + status);
-            return null;
-        }
-
-        @Override
-        public void onError(final WebSocket socket, final Throwable failure)
-        {
-            loseBy(failure);
         }
 
         private void loseBy(final Throwable failure)

@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import static io.gavel.chaos.load.TradingLoad.done;
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /** Fills log, events and history quickly, by trades between two accounts and by cancels that find no order. */
 public final class BulkTrader implements AutoCloseable

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import static io.gavel.chaos.load.TradingLoad.done;
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
  * A seller on the SDK, a buyer on REST with a private stream, and a buyer on FIX. Each does after a restore what the

@@ -1,15 +1,14 @@
 package io.gavel.chaos.load;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.cli.Output;
-import java.io.UncheckedIOException;
+import io.gavel.text.TextListener;
+
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -83,14 +82,16 @@ final class ResumingStream implements AutoCloseable
         thread.interrupt();
     }
 
-    private final class Connection implements WebSocket.Listener
+    private final class Connection
     {
-        private final StringBuilder text = new StringBuilder();
         private final CountDownLatch ended = new CountDownLatch(1);
 
         void follow() throws InterruptedException
         {
-            final CompletableFuture<WebSocket> socket = http.follow(seq, this);
+            final TextListener messages = new TextListener(text -> onMessage(Output.JSON.readTree(text)));
+            messages.end().whenComplete(
+                (status, error) -> end(error == null ? "closed with " + status : error.toString()));
+            final CompletableFuture<WebSocket> socket = http.follow(seq, messages);
             try
             {
                 // The JDK's client may miss an end that comes right behind a message. A ping finds it.
@@ -108,26 +109,6 @@ final class ResumingStream implements AutoCloseable
             {
                 socket.thenAccept(WebSocket::abort);
             }
-        }
-
-        @Override
-        public CompletionStage<?> onText(final WebSocket socket, final CharSequence part, final boolean isLast)
-        {
-            text.append(part);
-            if (isLast)
-            {
-                try
-                {
-                    onMessage(Output.JSON.readTree(text.toString()));
-                }
-                catch (final JsonProcessingException e)
-                {
-                    throw new UncheckedIOException(e);
-                }
-                text.setLength(0);
-            }
-            socket.request(1);
-            return null;
         }
 
         private void onMessage(final JsonNode message)
@@ -149,19 +130,6 @@ final class ResumingStream implements AutoCloseable
                     seq = message.path("seq").asLong();
                 }
             }
-        }
-
-        @Override
-        public CompletionStage<?> onClose(final WebSocket socket, final int status, final String reason)
-        {
-            end("closed with " + status + " " + reason);
-            return null;
-        }
-
-        @Override
-        public void onError(final WebSocket socket, final Throwable error)
-        {
-            end(error.toString());
         }
 
         private void end(final String why)

@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-import static io.gavel.chaos.load.TradingLoad.done;
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
  * Clients of each dialect that buy from one large offer, call after call. No two calls ask for the same quantity, so

@@ -1,6 +1,5 @@
 package io.gavel.chaos.load;
 
-import io.gavel.client.AdminReport;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
@@ -18,9 +17,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
  * Brokers that trade with each other through the SDK, and keep journals of what they sent and what they were told.
@@ -161,16 +161,6 @@ public final class TradingLoad implements AutoCloseable
     public void watch(final Consumer<String> newWatcher)
     {
         watcher = newWatcher;
-    }
-
-    static long done(final CompletableFuture<AdminReport> future) throws Exception
-    {
-        final AdminReport report = future.get(30, TimeUnit.SECONDS);
-        if (report.isRejected())
-        {
-            throw new IllegalStateException("the venue refused the set-up: " + report);
-        }
-        return report.resultId();
     }
 
     /** The operator's connection: open until this is closed. */

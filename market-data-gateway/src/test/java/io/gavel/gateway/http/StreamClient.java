@@ -1,26 +1,26 @@
 package io.gavel.gateway.http;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.gateway.GatewayRig;
 import io.gavel.gateway.ServedMarkets;
+import io.gavel.text.TextListener;
+
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** A client of the stream that keeps what it gets. */
-final class StreamClient implements WebSocket.Listener
+final class StreamClient
 {
     private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final CompletableFuture<Integer> closed = new CompletableFuture<>();
-    private final StringBuilder part = new StringBuilder();
+    private final TextListener listener = new TextListener(received::add);
     private final WebSocket socket;
 
     private final JsonNode feed;
@@ -32,7 +32,7 @@ final class StreamClient implements WebSocket.Listener
 
     StreamClient(final HttpClient client, final URI stream)
     {
-        socket = client.newWebSocketBuilder().buildAsync(stream, this).join();
+        socket = client.newWebSocketBuilder().buildAsync(stream, listener).join();
         feed = next();
         assertEquals("feed", feed.get("type").asText());
     }
@@ -41,32 +41,6 @@ final class StreamClient implements WebSocket.Listener
     JsonNode feed()
     {
         return feed;
-    }
-
-    @Override
-    public CompletionStage<?> onText(final WebSocket webSocket, final CharSequence data, final boolean isLast)
-    {
-        part.append(data);
-        if (isLast)
-        {
-            received.add(part.toString());
-            part.setLength(0);
-        }
-        webSocket.request(1);
-        return null;
-    }
-
-    @Override
-    public CompletionStage<?> onClose(final WebSocket webSocket, final int statusCode, final String reason)
-    {
-        closed.complete(statusCode);
-        return null;
-    }
-
-    @Override
-    public void onError(final WebSocket webSocket, final Throwable error)
-    {
-        closed.completeExceptionally(error);
     }
 
     StreamClient send(final String text)
@@ -112,7 +86,7 @@ final class StreamClient implements WebSocket.Listener
 
     CompletableFuture<Integer> closed()
     {
-        return closed;
+        return listener.end();
     }
 
     static String subscribe(final String channel, final String symbol)

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
-import io.gavel.text.MessageParts;
+import io.gavel.text.TextListener;
 
 import java.io.IOException;
 import java.net.URI;
@@ -15,11 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /** Follows one book over a gateway's WebSocket, and its trades where they are asked for. */
-public final class BookStream implements WebSocket.Listener, AutoCloseable
+public final class BookStream implements AutoCloseable
 {
     /** The channel of the book. */
     public static final String BOOK = "book.l2";
@@ -30,7 +29,6 @@ public final class BookStream implements WebSocket.Listener, AutoCloseable
     private static final List<Integer> DEPTHS = List.of(10, 25, DEPTH_MAX);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    private final MessageParts parts = new MessageParts(MessageParts.LENGTH_MAX);
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final BookView view;
     private final BiConsumer<BookStream, JsonNode> listener;
@@ -52,10 +50,14 @@ public final class BookStream implements WebSocket.Listener, AutoCloseable
         this.listener = listener;
         view = new BookView(symbol, depth);
         final URI uri = URI.create("ws://" + gateway.getHost() + ":" + gateway.getPort() + "/v1/stream");
+        final TextListener messages = new TextListener(this::onText);
+        messages.end().whenComplete((status, error) -> end.completeExceptionally(new IllegalStateException(
+            null == error ? "the gateway closed the stream (" + status + ")" :
+            "the stream broke: " + Errors.describe(error), error)));
         try
         {
             socket = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT)
-                .build().newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT).buildAsync(uri, this).join();
+                .build().newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT).buildAsync(uri, messages).join();
         }
         catch (final CompletionException e)
         {
@@ -89,23 +91,16 @@ public final class BookStream implements WebSocket.Listener, AutoCloseable
         return view.text();
     }
 
-    @Override
-    public CompletionStage<?> onText(final WebSocket from, final CharSequence data, final boolean isLast)
+    private void onText(final String text)
     {
-        final String text = parts.add(data, isLast);
-        if (text != null)
+        try
         {
-            try
-            {
-                onMessage(Output.JSON.readTree(text));
-            }
-            catch (final IOException | RuntimeException e)
-            {
-                end.completeExceptionally(e);
-            }
+            onMessage(Output.JSON.readTree(text));
         }
-        from.request(1);
-        return null;
+        catch (final IOException | RuntimeException e)
+        {
+            end.completeExceptionally(e);
+        }
     }
 
     private void onMessage(final JsonNode message)
@@ -130,19 +125,6 @@ public final class BookStream implements WebSocket.Listener, AutoCloseable
             }
         }
         listener.accept(this, message);
-    }
-
-    @Override
-    public CompletionStage<?> onClose(final WebSocket from, final int statusCode, final String reason)
-    {
-        end.completeExceptionally(new IllegalStateException("the gateway closed the stream (" + statusCode + ")"));
-        return null;
-    }
-
-    @Override
-    public void onError(final WebSocket from, final Throwable error)
-    {
-        end.completeExceptionally(new IllegalStateException("the stream broke: " + Errors.describe(error), error));
     }
 
     @Override

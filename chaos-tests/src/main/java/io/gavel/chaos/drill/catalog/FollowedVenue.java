@@ -2,7 +2,6 @@ package io.gavel.chaos.drill.catalog;
 
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.load.TradingLoad;
-import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
@@ -16,12 +15,14 @@ import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+
+import static io.gavel.ops.cli.VenueOptions.done;
 
 /**
  * Three nodes of their own under load, with a backup that follows them: what a backup does not have yet is lost with
@@ -146,16 +147,6 @@ final class FollowedVenue implements AutoCloseable
     {
         return GavelClient.connect(new GavelClient.Context().members(members).participant(name).password(password)
             .connectionId(connectionId).connectTimeout(PATIENCE));
-    }
-
-    private static long done(final CompletableFuture<AdminReport> future) throws Exception
-    {
-        final AdminReport report = future.get(30, TimeUnit.SECONDS);
-        if (report.isRejected())
-        {
-            throw new IllegalStateException("the restored venue refused: " + report);
-        }
-        return report.resultId();
     }
 
     @Override
