@@ -92,8 +92,8 @@ public final class Settings
 
     public boolean bool(final String key, final String missing)
     {
-        check(text(key, missing).matches("true|false"), key, "true or false");
-        return "true".equals(text(key, missing));
+        check(text(key, missing).matches("(?i)true|false"), key, "true or false");
+        return Boolean.parseBoolean(text(key, missing));
     }
 
     public Path path(final String key, final String missing)
