@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.ops.Gavel;
 import io.gavel.ops.Run;
+import io.gavel.process.Jvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import static org.awaitility.Awaitility.await;
@@ -87,13 +89,10 @@ class UpCommandTest
 
     private void up(final Path folder) throws IOException
     {
-        final List<String> command = Jvm.command(Gavel.class, "-XX:TieredStopAtLevel=1", "-Dgavel.home=" + home);
-        command.addAll(List.of("up", folder.toString(), "--for", "10m"));
-        final ProcessBuilder builder =
-            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(home.resolve("up.log").toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));
-        builder.environment().put("XDG_CONFIG_HOME", home.toString());
-        up = builder.start();
+        Files.deleteIfExists(home.resolve("up.log"));
+        up = new Jvm(Gavel.class, "-Dgavel.home=" + home).cached().process("up", folder, "--for", "10m")
+            .without(name -> name.startsWith("GAVEL_")).environment(Map.of("XDG_CONFIG_HOME", home.toString()))
+            .log(home.resolve("up.log")).start().process();
         await().atMost(PATIENCE).until(() -> !up.isAlive() || log().contains("It ends by itself"));
         assertTrue(up.isAlive(), log());
     }
