@@ -33,7 +33,7 @@ class FailoverTest
         final List<ExecutionReport> reports = new CopyOnWriteArrayList<>();
         final List<String> events = new CopyOnWriteArrayList<>();
         final List<NodeAttempt> unreachable = new CopyOnWriteArrayList<>();
-        try (TradingVenue venue = new TradingVenue();
+        try (TradingVenue venue = new TradingVenue(3);
             GavelClient alice = GavelClient.connect(venue.context("alice")
                 .executionListener(reports::add)
                 .backPressureTimeout(Duration.ofSeconds(60))

@@ -51,7 +51,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Two brokers and an operator against three nodes. */
+/** Two brokers and an operator against a node. */
 @Tag("slow")
 @Timeout(120)
 class GavelClientTest

@@ -1,17 +1,21 @@
 package io.gavel.client;
 
-import static io.gavel.client.TradingVenue.done;
-import static io.gavel.client.TradingVenue.get;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.cluster.ProcessCluster;
+import io.gavel.cluster.StatusClient;
 import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.Members;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,12 +24,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.stream.LongStream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static io.gavel.client.TradingVenue.done;
+import static io.gavel.client.TradingVenue.get;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Clients on the nodes' machine use the leader's shared memory. */
 @Tag("slow")
@@ -39,8 +45,29 @@ class IpcTest
     private final List<CompletableFuture<ExecutionReport>> answers = new ArrayList<>();
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();
 
+    @TempDir
+    private Path dir;
+
     @Test
-    void shouldAnswerEachOrderOnceOverUdpWhenTheLeaderIsKilled(@TempDir final Path dir)
+    void shouldAnswerEachOrderOnceOverUdpWhenTheLeaderStops()
+    {
+        try (TestCluster nodes = TestCluster.stopped(3))
+        {
+            final Path[] directories = new Path[3];
+            for (int id = 0; id < directories.length; id++)
+            {
+                final NodeContext node = nodes.context(id).set(NodeSetting.IPC, "true")
+                    .set(NodeSetting.IDLE, "backoff").set(NodeSetting.IDLE_PARK_MAX, "4ms").conclude();
+                directories[id] = Path.of(node.aeronDir());
+                nodes.start(node);
+            }
+            tradeOverAFailover(nodes.members(), nodes.statusClient(), directories, nodes::stop);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldAnswerEachOrderOnceOverUdpWhenTheLeaderIsKilled()
     {
         try (DriverDirectory memory = DriverDirectory.create();
             ProcessCluster nodes = new ProcessCluster(dir, 3))
@@ -49,33 +76,39 @@ class IpcTest
                 .toArray(Path[]::new);
             nodes.settings((id) -> "gavel.ipc=true\ngavel.idle=backoff\ngavel.warm.up=0ms\n" +
                 "gavel.aeron.dir=" + directories[id]).startAll();
-            nodes.status().awaitLeader();
-            try (GavelClient operator = GavelClient.connect(context(nodes, "operator")
-                .password(TestCluster.OPERATOR_PASSWORD.toCharArray()).ipcDirectories(directories)))
-            {
-                final long accountId = openAlice(operator);
-                final NewOrder order = NewOrder.limit("AAPL", Side.BUY, 1, "1.00").account(accountId);
-                final int leader = nodes.status().awaitLeader();
-                assertNoReportIsLostInTheMove(context(nodes, "alice").ipcDirectories(directories), accountId);
-                try (GavelClient alice = GavelClient.connect(context(nodes, "alice").executionListener(reports::add)
-                    .ipcDirectories(directories[leader], dir.resolve("slip")).errorHandler(errors::add)))
-                {
-                    // These are under way while it moves.
-                    place(alice, order);
-                    Awaitility.await().atMost(BOUND).until(() -> alice.isOverIpc() && operator.isOverIpc());
-                    get(place(alice, order));
-                    place(alice, order);
-                    nodes.kill(leader);
-                    get(place(alice, order));
+            tradeOverAFailover(nodes.members(), nodes.status(), directories, nodes::kill);
+        }
+    }
 
-                    assertFalse(alice.isOverIpc());
-                    assertEachWasAnsweredOnce(alice);
-                }
-                get(operator.self());
-                Awaitility.await("the new leader's memory").atMost(BOUND).until(operator::isOverIpc);
-                assertEquals(answers.size(), get(operator.account(reports.get(0).accountId()))
-                    .balance("USD").held().intValueExact());
+    private void tradeOverAFailover(
+        final Members members, final StatusClient status, final Path[] directories, final IntConsumer end)
+    {
+        status.awaitLeader();
+        try (GavelClient operator = GavelClient.connect(context(members, "operator")
+            .password(TestCluster.OPERATOR_PASSWORD.toCharArray()).ipcDirectories(directories)))
+        {
+            final long accountId = openAlice(operator);
+            final NewOrder order = NewOrder.limit("AAPL", Side.BUY, 1, "1.00").account(accountId);
+            final int leader = status.awaitLeader();
+            assertNoReportIsLostInTheMove(context(members, "alice").ipcDirectories(directories), accountId);
+            try (GavelClient alice = GavelClient.connect(context(members, "alice").executionListener(reports::add)
+                .ipcDirectories(directories[leader], dir.resolve("slip")).errorHandler(errors::add)))
+            {
+                // These are under way while it moves.
+                place(alice, order);
+                Awaitility.await().atMost(BOUND).until(() -> alice.isOverIpc() && operator.isOverIpc());
+                get(place(alice, order));
+                place(alice, order);
+                end.accept(leader);
+                get(place(alice, order));
+
+                assertFalse(alice.isOverIpc());
+                assertEachWasAnsweredOnce(alice);
             }
+            get(operator.self());
+            Awaitility.await("the new leader's memory").atMost(BOUND).until(operator::isOverIpc);
+            assertEquals(answers.size(), get(operator.account(reports.get(0).accountId()))
+                .balance("USD").held().intValueExact());
         }
         assertEquals(1, errors.size(), errors::toString);
         assertTrue(errors.get(0).getMessage().contains("slip is not used: no node runs there"), errors::toString);
@@ -132,9 +165,9 @@ class IpcTest
         return accountId;
     }
 
-    private static GavelClient.Context context(final ProcessCluster nodes, final String participant)
+    private static GavelClient.Context context(final Members members, final String participant)
     {
-        return new GavelClient.Context().members(nodes.members().toString()).participant(participant)
+        return new GavelClient.Context().members(members.toString()).participant(participant)
             .password(TradingVenue.PASSWORD).connectTimeout(BOUND);
     }
 }

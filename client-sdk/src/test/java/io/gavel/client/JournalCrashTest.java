@@ -1,14 +1,16 @@
 package io.gavel.client;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.client.RecoveredCommand.Outcome;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.session.CommandFlow;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -22,9 +24,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A broker that dies at random stores of its journal, in its listener and between, over a way that loses, delays and
@@ -34,7 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class JournalCrashTest
 {
-    private static final int RUNS = Integer.getInteger("gavel.test.journal.runs", 60);
+    // So many meet each kind of death.
+    private static final int RUNS_MIN = 6;
+    private static final int RUNS = Integer.getInteger("gavel.test.journal.runs", RUNS_MIN);
     private static final int LIVES = 8;
 
     @TempDir
@@ -43,9 +47,21 @@ class JournalCrashTest
     @Test
     void shouldLoseAndRepeatNothingWhereverTheProcessDies() throws IOException
     {
+        play(RUNS);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldLoseAndRepeatNothingWhereverTheProcessDiesAtLength() throws IOException
+    {
+        play(60);
+    }
+
+    private void play(final int runs) throws IOException
+    {
         final long firstSeed = Long.getLong("gavel.test.seed", 1);
         final TreeMap<String, Integer> seen = new TreeMap<>();
-        for (long seed = firstSeed; seed < firstSeed + RUNS; seed++)
+        for (long seed = firstSeed; seed < firstSeed + runs; seed++)
         {
             try
             {
@@ -56,11 +72,11 @@ class JournalCrashTest
                 throw new AssertionError("again by -Dgavel.test.seed=" + seed + " -Dgavel.test.journal.runs=1", e);
             }
         }
-        System.out.println("seeds " + firstSeed + ".." + (firstSeed + RUNS - 1) + ": " + seen);
+        System.out.println("seeds " + firstSeed + ".." + (firstSeed + runs - 1) + ": " + seen);
         for (final String what : List.of("killed", "recovered EXECUTED", "recovered NOT_EXECUTED", "report again",
             "killed in placeOrder"))
         {
-            assertTrue(RUNS < 50 || seen.getOrDefault(what, 0) > 0, "never seen: " + what + " in " + seen);
+            assertTrue(runs < RUNS_MIN || seen.getOrDefault(what, 0) > 0, "never seen: " + what + " in " + seen);
         }
     }
 

@@ -195,12 +195,24 @@ class SessionJournalTest
     @Test
     void shouldRefuseOrReadTheSameWhateverByteIsChanged() throws IOException
     {
+        changeBytes(7);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRefuseOrReadTheSameWhateverByteIsChangedAtLength() throws IOException
+    {
+        changeBytes(1);
+    }
+
+    private void changeBytes(final int stride) throws IOException
+    {
         final List<String> content = writeThree();
         final Random random = new Random(4);
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw"))
         {
             int refusals = 0;
-            for (int at = 0; at < JournalHeader.LENGTH + 400; at++)
+            for (int at = 0; at < JournalHeader.LENGTH + 400; at += stride)
             {
                 bytes.seek(at);
                 final int before = bytes.read();
@@ -221,7 +233,7 @@ class SessionJournalTest
                 bytes.seek(at);
                 bytes.write(before);
             }
-            assertTrue(refusals > 9_000, "refusals=" + refusals);
+            assertTrue(refusals > 9_000 / stride, "refusals=" + refusals);
         }
         assertEquals(content, contentOfFile());
     }

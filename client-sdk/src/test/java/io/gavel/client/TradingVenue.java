@@ -18,13 +18,20 @@ final class TradingVenue implements AutoCloseable
     static final long CASH = 1_000_000;
     static final long SHARES = 10_000;
 
-    private final TestCluster cluster = TestCluster.launch();
+    private final TestCluster cluster;
     private final GavelClient operator;
     private final long aliceAccount;
     private final long bobAccount;
 
+    /** Of one node. */
     TradingVenue()
     {
+        this(1);
+    }
+
+    TradingVenue(final int nodes)
+    {
+        cluster = TestCluster.launch(nodes);
         operator = GavelClient.connect(context("operator").password(cluster.operatorPassword()));
         done(operator.operator().addAsset("USD", 2));
         list(SYMBOL, "0.01", 1);

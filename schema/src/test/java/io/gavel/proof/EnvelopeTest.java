@@ -1,12 +1,13 @@
 package io.gavel.proof;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Random;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,8 +18,20 @@ class EnvelopeTest
     @Test
     void shouldSealWithTheJdksHmacAndNoticeAnyChangedBit() throws GeneralSecurityException
     {
+        seal(140);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldSealWithTheJdksHmacAndNoticeAnyChangedBitAtLength() throws GeneralSecurityException
+    {
+        seal(300);
+    }
+
+    private void seal(final int lengthMax) throws GeneralSecurityException
+    {
         final Random random = new Random(1);
-        for (int length = Envelope.HEADER_LENGTH; length < 300; length++)
+        for (int length = Envelope.HEADER_LENGTH; length < lengthMax; length++)
         {
             final byte[] key = new byte[32];
             final byte[] frame = new byte[length + Envelope.MAC_LENGTH];

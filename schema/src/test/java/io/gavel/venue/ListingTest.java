@@ -1,5 +1,6 @@
 package io.gavel.venue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +50,20 @@ class ListingTest
     @Test
     void shouldConvertAsBigDecimalDoesAtEverySize()
     {
+        convertAtRandom(2_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldConvertAsBigDecimalDoesAtEverySizeAtLength()
+    {
+        convertAtRandom(20_000);
+    }
+
+    private void convertAtRandom(final int count)
+    {
         final Random random = new Random(2);
-        for (int i = 0; i < 20_000; i++)
+        for (int i = 0; i < count; i++)
         {
             final Listing listing = new Listing(1, "A/B", new Asset(1, "A", random.nextInt(13)),
                 new Asset(2, "B", random.nextInt(13)), round(random), round(random));

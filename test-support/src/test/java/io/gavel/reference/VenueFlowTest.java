@@ -1,17 +1,19 @@
 package io.gavel.reference;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.reference.VenueReport.Type;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.TradingPhase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class VenueFlowTest
 {
@@ -64,7 +66,19 @@ class VenueFlowTest
     @Test
     void shouldHoldWhatAlwaysHolds()
     {
-        for (long seed = 0; seed < SEEDS; seed++)
+        follow(6);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldHoldWhatAlwaysHoldsAtLength()
+    {
+        follow(SEEDS);
+    }
+
+    private void follow(final int seeds)
+    {
+        for (long seed = 0; seed < seeds; seed++)
         {
             final FollowedVenue venue = new FollowedVenue();
             for (final VenueCommand command : VenueFlow.flow(seed, COMMANDS))
