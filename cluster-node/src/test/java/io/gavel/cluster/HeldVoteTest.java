@@ -61,6 +61,8 @@ class HeldVoteTest
                 Subscription toLeader = aeron.addSubscription(
                     UDP + cluster.members().nodes().get(leader).consensusEndpoint(), STREAM_ID))
             {
+                // The node gives its vote only once.
+                Awaitility.await("the node's streams").until(() -> toCandidate.isConnected() && toLeader.isConnected());
                 Awaitility.await("a vote").until(() ->
                 {
                     requestVote(toNode, termId, termId + 5, candidate);
