@@ -129,7 +129,10 @@ public final class Certificates
         final Subprocess.Result keytool = new Subprocess(Jvm.tool("keytool"), "-genkeypair", "-alias", "gateway",
             "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "825", "-dname", "CN=" + host + ",O=Gavel",
             "-ext", "san=dns:localhost,ip:127.0.0.1," + (isAddress ? "ip:" : "dns:") + host,
-            "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", STORE_PASSWORD)
+            "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", STORE_PASSWORD,
+            // The password is no secret, so stretching it would only slow down this and each start of a server.
+            "-J-Dkeystore.pkcs12.keyPbeIterationCount=1", "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+            "-J-Dkeystore.pkcs12.macIterationCount=1", "-J-XX:TieredStopAtLevel=1")
             .call(Duration.ofSeconds(KEYTOOL_TIMEOUT_SECONDS));
         if (0 != keytool.status())
         {

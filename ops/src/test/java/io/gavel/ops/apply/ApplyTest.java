@@ -1,9 +1,10 @@
 package io.gavel.ops.apply;
 
+import io.gavel.client.GavelClient;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.VenueContext;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -73,12 +74,14 @@ class ApplyTest
 
     @TempDir
     private static Path folder;
-    private static LocalVenue venue;
+    private static JvmVenue venue;
+    private static GavelClient operator;
 
     @BeforeAll
     static void start() throws Exception
     {
-        venue = blank();
+        venue = new JvmVenue(1);
+        operator = venue.connectOperator();
         final String planned = ok(apply(MARKET, "--dry-run"));
         assertTrue(planned.contains("  list NO: tick 0.1 USD, lot 1 NO\n"), planned);
         assertEquals("no instruments", ok(gavel(venue, "instrument", "list")).strip());
@@ -89,7 +92,7 @@ class ApplyTest
     @AfterAll
     static void stop()
     {
-        venue.close();
+        CloseHelper.closeAll(operator, venue);
     }
 
     @Test
@@ -125,7 +128,7 @@ class ApplyTest
         final String exported = export(venue);
         assertEquals("nothing to do\n", ok(apply(exported)));
         assertEquals("nothing to do\n", ok(apply(ok(gavel(venue, "export", "--json", "--fix-dir", fix(venue))))));
-        try (LocalVenue other = blank())
+        try (JvmVenue other = new JvmVenue(1))
         {
             ok(gavel(other, "apply", write("exported.yaml", exported), "--fix-dir", fix(other)));
             assertEquals(exported, export(other));
@@ -188,9 +191,15 @@ class ApplyTest
         }
         final String file = write("listings.csv", csv + ";;\r\n");
 
-        assertTrue(ok(gavel(venue, "apply", file)).endsWith("\n3600 changes made\n"));
-        assertTrue(ok(apply("instruments: listings.csv")).endsWith("\nnothing to do\n"));
-        assertTrue(export(venue).contains("base: S1199, quote: USD, tick: 0.05, lot: 1, group: 0, feeClass: 1"));
+        // Not at the shared venue, where each later command would read all these instruments.
+        try (JvmVenue large = new JvmVenue(1))
+        {
+            ok(gavel(large, "asset", "add", "USD", "--decimals", "4"));
+            assertTrue(ok(gavel(large, "apply", file)).endsWith("\n3600 changes made\n"));
+            assertTrue(ok(gavel(large, "apply", write("market.yaml", "instruments: listings.csv")))
+                .endsWith("\nnothing to do\n"));
+            assertTrue(export(large).contains("base: S1199, quote: USD, tick: 0.05, lot: 1, group: 0, feeClass: 1"));
+        }
     }
 
     @ParameterizedTest
@@ -234,7 +243,7 @@ class ApplyTest
         assertEquals(2, run.status(), run.err());
         assertTrue(run.err().contains("market.yaml line 2: ") && run.err().contains(cause), run.err());
         assertEquals(1, run.err().lines().count(), run.err());
-        assertFalse(ok(gavel(venue, "asset", "list")).contains("NEVER"));
+        assertFalse(operator.assets().join().stream().anyMatch(asset -> "NEVER".equals(asset.symbol())));
     }
 
     @ParameterizedTest
@@ -252,11 +261,6 @@ class ApplyTest
         assertTrue(run.err().contains(cause), run.err());
     }
 
-    private static LocalVenue blank() throws IOException, InterruptedException
-    {
-        return LocalVenue.start(new VenueContext().nodes(1).withGateway(false));
-    }
-
     private static Run apply(final String yaml, final String... options) throws IOException
     {
         final List<String> arguments = new ArrayList<>(List.of("apply", write("market.yaml", yaml)));
@@ -265,14 +269,14 @@ class ApplyTest
         return gavel(venue, arguments.toArray(String[]::new));
     }
 
-    private static String export(final LocalVenue of)
+    private static String export(final JvmVenue of)
     {
         return ok(gavel(of, "export", "--fix-dir", fix(of)));
     }
 
-    private static String fix(final LocalVenue of)
+    private static String fix(final JvmVenue of)
     {
-        return of.directory().resolve("fix").toString();
+        return of.cluster().dir().resolve("fix").toString();
     }
 
     private static String write(final String name, final String text) throws IOException
@@ -280,10 +284,10 @@ class ApplyTest
         return Files.writeString(folder.resolve(name), text).toString();
     }
 
-    private static Run gavel(final LocalVenue at, final String... words)
+    private static Run gavel(final JvmVenue at, final String... words)
     {
         final List<String> arguments = new ArrayList<>(List.of(words));
-        arguments.addAll(List.of("--venue", at.directory().toString()));
+        arguments.addAll(List.of("--venue", at.cluster().dir().toString()));
         return Run.of(arguments.toArray(String[]::new));
     }
 

@@ -28,6 +28,7 @@ import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
 import io.gavel.venue.Listing;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Starts an upgraded venue, and compares it with what release b0dbf227 answered before and after the same trading. */
+@Tag("slow")
 class UpgradedVenueTest
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

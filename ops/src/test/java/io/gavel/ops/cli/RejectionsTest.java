@@ -39,8 +39,9 @@ class RejectionsTest
             }
         }
         assertTrue(named.size() > 5, named::toString);
+        final String help = Run.of("--help").out();
         named.forEach((command, reason) -> assertTrue(
-            Run.of("--help").out().lines().anyMatch(line -> line.matches(" +" + command + "  +\\S.*")),
+            help.lines().anyMatch(line -> line.matches(" +" + command + "  +\\S.*")),
             () -> reason + " names " + command));
     }
 }

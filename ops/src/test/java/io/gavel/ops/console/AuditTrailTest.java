@@ -6,8 +6,8 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.schema.AdjustBalanceEncoder;
 import io.gavel.ops.storage.RecordedEvents;
+import io.gavel.schema.AdjustBalanceEncoder;
 import io.gavel.schema.AdminReportEncoder;
 import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.RejectReason;
@@ -81,6 +81,7 @@ class AuditTrailTest
     }
 
     @Test
+    @Tag("slow")
     void shouldNotLetATraderPushOutWhatOthersDid(@TempDir final Path directory) throws IOException
     {
         try (AuditTrail trail = new AuditTrail(directory.resolve("audit.db"), new Retention(0, 1 << 20)))

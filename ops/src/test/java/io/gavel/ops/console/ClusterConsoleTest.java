@@ -3,11 +3,13 @@ package io.gavel.ops.console;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.cluster.GavelNode;
+import io.gavel.cluster.TestCluster;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.Reports;
@@ -28,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +38,7 @@ import java.util.stream.Stream;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An operator looks after three real nodes with the console alone. Each test leaves them whole. */
@@ -51,7 +55,7 @@ class ClusterConsoleTest extends ConsoleFixture
 
     @TempDir
     private static Path directory;
-    private static LocalVenue venue;
+    private static JvmVenue venue;
     private static Console console;
     private static GavelClient broker;
     private static long accountId;
@@ -60,17 +64,14 @@ class ClusterConsoleTest extends ConsoleFixture
     static void start() throws Exception
     {
         // A busy machine must not bring elections of its own about.
-        final VenueContext context = new VenueContext().withGateway(false).startTimeout(Duration.ofMinutes(3))
-            .nodeProperty("gavel.leader.heartbeat.timeout", "3s").nodeProperty("gavel.election.timeout", "1s")
-            .nodeProperty("gavel.startup.canvass.timeout", "6s").nodeProperty("gavel.warm.up", "0ms");
-        IntStream.range(0, 3).forEach(nodeId -> context.node(nodeId).jvmFlag("-XX:TieredStopAtLevel=1"));
-        venue = LocalVenue.start(context);
+        venue = new JvmVenue(3, Map.of(NodeSetting.LEADER_HEARTBEAT_TIMEOUT, "3s", NodeSetting.ELECTION_TIMEOUT, "1s",
+            NodeSetting.STARTUP_CANVASS_TIMEOUT, "6s"));
         final Console.Settings settings = new Console.Settings();
         settings.venue = VenueFile.read(venue.venueFile());
         settings.directory = directory;
         settings.logonTimeout = Duration.ofSeconds(30);
         settings.supervisor = venue;
-        settings.follower = venue.follower();
+        settings.follower = TestCluster.FOLLOWER;
         settings.reports = Reports.at(directory.resolve("reporter").toString());
         settings.backup = directory.toUri();
         settings.drillCommand = List.of("sh", "-c", DRILL);
@@ -87,7 +88,7 @@ class ClusterConsoleTest extends ConsoleFixture
         }
         broker = GavelClient.connect(new GavelClient.Context().members(venue.members().toString()).participant("bob")
             .password("bob's secret".toCharArray()).connectTimeout(Duration.ofMinutes(1)));
-        logOn(console.url(), VenueFile.OPERATOR, new String(venue.operatorPassword()));
+        logOn(console.url(), VenueFile.OPERATOR, TestCluster.OPERATOR_PASSWORD);
     }
 
     @BeforeEach
@@ -112,7 +113,7 @@ class ClusterConsoleTest extends ConsoleFixture
     void shouldTellThatAFollowerIsDeadAndBringItBack() throws Exception
     {
         final int follower = followers().get(0);
-        venue.killNode(follower);
+        venue.cluster().stop(follower);
         see(".sentence", "Node " + follower + " is down: the venue trades, but one more failure stops it.");
         await().atMost(Duration.ofMinutes(1)).until(() ->
         {
@@ -128,7 +129,7 @@ class ClusterConsoleTest extends ConsoleFixture
         see("h1", "Overview");
         click("Start node " + follower);
         assertDone("Node " + follower + " is back and has caught up.", null);
-        assertTrue(venue.isNodeAlive(follower));
+        assertNotNull(venue.cluster().node(follower));
         until(0, () -> displayed(".tag[data-tone=BAD]"));
         picture("console-overview");
     }
@@ -137,8 +138,8 @@ class ClusterConsoleTest extends ConsoleFixture
     void shouldSayWhatIsSafeWithoutAQuorumAndBringItBack() throws Exception
     {
         final List<Integer> followers = followers();
-        venue.killNode(followers.get(0));
-        venue.killNode(followers.get(1));
+        venue.cluster().stop(followers.get(0));
+        venue.cluster().stop(followers.get(1));
         see(".sentence", "The venue has lost its quorum and does not trade.");
         see(".banner", "Delete and restore nothing");
         picture("console-overview-no-quorum");
@@ -182,7 +183,8 @@ class ClusterConsoleTest extends ConsoleFixture
     {
         final long eventSeq = broker.self().get().eventSeq();
         try (Reporter reporter = Reporter.launch(
-            new Reporter.Context().directory(directory.resolve("reporter")).venue(venue.members(), venue.follower())))
+            new Reporter.Context().directory(directory.resolve("reporter"))
+            .venue(venue.members(), TestCluster.FOLLOWER)))
         {
             until(true, () -> reporter.eventSeq() >= eventSeq);
             click("Reports");
@@ -221,8 +223,8 @@ class ClusterConsoleTest extends ConsoleFixture
     @Test
     void shouldGuideARollingRestartWithTheLeaderLast() throws Exception
     {
-        final List<Long> pids = IntStream.range(0, 3).mapToObj(venue::nodePid).toList();
-        final int leader = venue.leader().orElseThrow();
+        final List<GavelNode> before = IntStream.range(0, 3).mapToObj(venue.cluster()::node).toList();
+        final int leader = venue.cluster().awaitLeader();
         click("Cluster");
         click("Begin a rolling restart");
         assertDone("Every node took the snapshot", null);
@@ -238,7 +240,7 @@ class ClusterConsoleTest extends ConsoleFixture
         assertDone("is back and has caught up", "node " + leader);
         click("End the rolling restart");
         assertDone("All nodes agree", null);
-        assertTrue(IntStream.range(0, 3).mapToObj(venue::nodePid).noneMatch(pids::contains));
+        assertTrue(IntStream.range(0, 3).mapToObj(venue.cluster()::node).noneMatch(before::contains));
         placeOrder();
     }
 
@@ -278,9 +280,9 @@ class ClusterConsoleTest extends ConsoleFixture
         click("Close");
     }
 
-    private static List<Integer> followers() throws InterruptedException
+    private static List<Integer> followers()
     {
-        final int leader = venue.awaitLeader(Duration.ofMinutes(1));
+        final int leader = venue.cluster().awaitLeader();
         return IntStream.range(0, 3).filter(nodeId -> nodeId != leader).boxed().toList();
     }
 

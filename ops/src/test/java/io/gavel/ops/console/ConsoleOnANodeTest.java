@@ -74,25 +74,42 @@ class ConsoleOnANodeTest
     @Test
     void shouldRefuseAnInjectionInEveryField()
     {
+        assertInjectionsAreRefused(5);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRefuseEveryInjectionInEveryField()
+    {
+        assertInjectionsAreRefused(1);
+    }
+
+    /** Each field gets one in so many of the injections, and the fields take turns. */
+    private static void assertInjectionsAreRefused(final int oneIn)
+    {
         final Map<String, Map<String, String>> examples = examples(trader);
         List.of("halt", "resume").forEach(name -> examples.put(name, AAPL));
         List.of("bust", "correct").forEach(name -> examples.put(name, Map.of("trade", "1")));
         final long before = eventSeq();
+        int turn = 0;
         for (final JsonNode action : actions)
         {
             final String name = action.path("name").asText();
             final Map<String, String> good = examples.getOrDefault(name, Map.of());
             final Set<String> fields = new TreeSet<>(good.keySet());
             fields.addAll(action.path("fields").findValuesAsText("name"));
-            for (final String injection : INJECTIONS)
+            for (final String field : fields)
             {
-                for (final String field : fields)
+                for (final String injection : injections(turn++, oneIn))
                 {
                     final Map<String, String> arguments = new HashMap<>(good);
                     // An outside id is any short printable text without a space, as some of these are.
                     arguments.put(field, "outsideId".equals(field) ? injection + " x" : injection);
                     assertRefused(olga.act(name, arguments, INJECTIONS.get(0), injection));
                 }
+            }
+            for (final String injection : injections(turn++, oneIn))
+            {
                 assertNoCrash(olga.post("/api/plans/" + name, Map.of("arguments", Map.of("node", injection))));
             }
             List.of("", "null", "[".repeat(5_000), "{\"arguments\":{\"a\":{}}}", "{\"role\":\"OPERATOR\"}")
@@ -100,6 +117,11 @@ class ConsoleOnANodeTest
         }
         assertEquals(before, eventSeq());
         assertFalse(olga.audited("DROP+TABLE").isEmpty());
+    }
+
+    private static List<String> injections(final int turn, final int oneIn)
+    {
+        return INJECTIONS.stream().filter(each -> INJECTIONS.indexOf(each) % oneIn == turn % oneIn).toList();
     }
 
     @Test

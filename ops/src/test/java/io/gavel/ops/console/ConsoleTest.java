@@ -285,7 +285,18 @@ class ConsoleTest
     @Test
     void shouldGoOnUnderSlowClientsAndAThousandLogonsASecond() throws Exception
     {
-        final Console.Settings settings = rig.settings(5);
+        assertGoesOnUnderLogons(600, rig.settings(5));
+    }
+
+    @Test
+    @Tag("long")
+    void shouldGoOnUnderSuchAFloodForSeconds() throws Exception
+    {
+        assertGoesOnUnderLogons(3_000, rig.settings(12));
+    }
+
+    private static void assertGoesOnUnderLogons(final int count, final Console.Settings settings) throws Exception
+    {
         settings.requestsPerSecond = 100;
         final List<Socket> slow = new ArrayList<>();
         final ScheduledExecutorService flood = Executors.newScheduledThreadPool(16);
@@ -301,10 +312,10 @@ class ConsoleTest
             }
             final long startNs = System.nanoTime();
             final List<Future<Integer>> guesses = new ArrayList<>();
-            IntStream.range(0, 3_000).forEach(i -> guesses.add(flood.schedule(
+            IntStream.range(0, count).forEach(i -> guesses.add(flood.schedule(
                 () -> stranger.tryLogOn("user" + i, "guess").statusCode(), i, TimeUnit.MILLISECONDS)));
 
-            guesses.get(2_000).get();
+            guesses.get(count * 2 / 3).get();
             person.carryOut("halt", AAPL, "under attack");
             person.carryOut("resume", AAPL, "under attack");
 

@@ -2,6 +2,7 @@ package io.gavel.ops.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
+import io.gavel.monitoring.LogFormat;
 import io.gavel.ops.Gavel;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
@@ -22,6 +23,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -41,6 +43,8 @@ class DemoProcessTest
     // Levels of compilers, which the demo hands on. The optimizing one doubles its work, and counts for its memory.
     private static final int QUICK = 1;
     private static final int OPTIMIZING = 4;
+    private static final List<String> ROOM = List.of(
+        "unshare", "--mount", "sh", "-c", "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$@\"", "sh");
 
     @TempDir
     private Path temporary;
@@ -68,7 +72,7 @@ class DemoProcessTest
             "-Dgavel.home=" + temporary, "-Djava.io.tmpdir=" + temporary);
         process = (QUICK == compilerLevel ? jvm.cached() : jvm)
             .process("demo", "--symbols", "1", "--rate", "20").arguments(List.of(options)).behind(prefix)
-            .log(temporary.resolve("demo.log")).start().process();
+            .environment(Map.of(LogFormat.VARIABLE, "json")).log(temporary.resolve("demo.log")).start().process();
         await().atMost(PATIENCE).until(() -> Files.exists(pointer()) || !process.isAlive());
         assertTrue(process.isAlive(), () -> "the demo ended: " + log());
         final List<ProcessHandle> children = process.children().toList();
@@ -91,7 +95,7 @@ class DemoProcessTest
     @Test
     void shouldLeaveNothingBehindWhenItIsAskedToEnd() throws Exception
     {
-        final List<ProcessHandle> children = startDemo(List.of(), QUICK, "--tls");
+        final List<ProcessHandle> children = startDemo(canRun(ROOM) ? ROOM : List.of(), QUICK, "--tls");
         final Path directory = VenuePointer.read(pointer()).orElseThrow().getParent();
         assertTrue(Files.isDirectory(directory));
         final Path file = temporary.resolve(".gavel/demo.json");
@@ -108,6 +112,9 @@ class DemoProcessTest
         GavelClient.connect(new GavelClient.Context().members(printed("SDK over TLS:"))
             .trust(Path.of(printed("  trust"))).participant("operator").password(printed("  password").toCharArray())
             .connectionId(9).connectTimeout(PATIENCE)).close();
+        await().atMost(PATIENCE).until(
+            () -> Files.readString(directory.resolve("reporter.log")).contains("\"message\":\"event feed: LIVE"));
+        assertFalse(log().contains("space is running low"), this::log);
         process.destroy();
         assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         await().atMost(PATIENCE).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
@@ -131,12 +138,11 @@ class DemoProcessTest
     }
 
     @Test
+    @Tag("long")
     void shouldRunInAContainersRoom() throws Exception
     {
-        final List<String> room = List.of(
-            "unshare", "--mount", "sh", "-c", "mount -t tmpfs -o size=64m tmpfs /dev/shm && exec \"$@\"", "sh");
-        assumeTrue(canRun(room), "skipped: a /dev/shm of its own takes Linux, unshare and root");
-        final List<ProcessHandle> processes = new ArrayList<>(startDemo(room, OPTIMIZING, "--for", "10s"));
+        assumeTrue(canRun(ROOM), "skipped: a /dev/shm of its own takes Linux, unshare and root");
+        final List<ProcessHandle> processes = new ArrayList<>(startDemo(ROOM, OPTIMIZING, "--for", "10s"));
         processes.add(process.toHandle());
         final AtomicLong mostKiB = new AtomicLong();
         await().atMost(PATIENCE).until(() ->

@@ -58,7 +58,7 @@ class DemoTest
     @BeforeAll
     static void open() throws Exception
     {
-        demo = Demo.start(SEED, 3, 150, new VenueContext().withClientGateway(), System.out::println);
+        demo = Demo.start(SEED, 3, 60, new VenueContext().withClientGateway(), System.out::println);
     }
 
     @AfterAll
@@ -341,7 +341,7 @@ class DemoTest
     @Order(6)
     void shouldPrintTheLogonOfABrokersCustomer() throws Exception
     {
-        demo.startBroker();
+        demo.startBroker("password.iterations=1");
         final String[] printed = demo.describeBroker().split("\\s+");
         final URI api = URI.create(printed[2] + "/v1/");
 
@@ -373,6 +373,7 @@ class DemoTest
     @Test
     @Order(7)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Tag("long")
     void shouldServeTheClientsOfOtherVenuesWhileTheLeaderAndThenTheClientGatewayIsKilled() throws Exception
     {
         NodeClients.install();

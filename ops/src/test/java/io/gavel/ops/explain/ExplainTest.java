@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.AdminReport;
 import io.gavel.client.GavelClient;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.LocalVenue;
@@ -46,6 +47,29 @@ class ExplainTest
 
     @Test
     @Tag("slow")
+    void shouldRecordARunningNodeAndReadWhatWasKept() throws Exception
+    {
+        try (JvmVenue venue = new JvmVenue(1); GavelClient client = venue.connectOperator())
+        {
+            final CompletableFuture<Integer> live = CompletableFuture.supplyAsync(
+                () -> explain("--members=" + venue.members(), "--for=1s", "--keep=" + directory));
+            await().atMost(Duration.ofMinutes(2)).until(() -> client.self().join() != null && live.isDone());
+            assertEquals(0, live.join(), err::toString);
+            assertTrue(out.toString().contains("slowest 1 %"), out::toString);
+        }
+        out.getBuffer().setLength(0);
+        assertEquals(0, explain(directory.resolve("node0.jfr").toString(), "--json"), err::toString);
+        assertHopsAddUp(Output.JSON.readTree(out.toString()).findParent("eventSeq"));
+    }
+
+    private static void assertHopsAddUp(final JsonNode answer)
+    {
+        assertEquals(answer.get("totalMs").asDouble(),
+            answer.get("hopsMs").properties().stream().mapToDouble(hop -> hop.getValue().asDouble()).sum(), 0.01);
+    }
+
+    @Test
+    @Tag("long")
     void shouldBlameTheFollowersThatWereStopped() throws Exception
     {
         try (LocalVenue venue = LocalVenue.start(new VenueContext().withGateway(false)
@@ -76,12 +100,12 @@ class ExplainTest
             final JsonNode answer = Output.JSON.readTree(out.toString()).findParents("eventSeq").stream()
                 .filter(each -> each.get("eventSeq").asLong() >= stalled.join().eventSeq()).findFirst().orElseThrow();
             assertTrue(answer.at("/hopsMs/FOLLOWER").asDouble() > STALL_MS / 2, answer::toString);
-            assertEquals(answer.get("totalMs").asDouble(),
-                answer.get("hopsMs").properties().stream().mapToDouble(hop -> hop.getValue().asDouble()).sum(), 0.01);
+            assertHopsAddUp(answer);
         }
     }
 
     @Test
+    @Tag("slow")
     void shouldSeeACollectionOnlyWhileItLasted() throws IOException
     {
         final Path file = directory.resolve("own.jfr");

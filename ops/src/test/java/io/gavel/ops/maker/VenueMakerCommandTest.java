@@ -4,12 +4,13 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.Shares;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.awaitility.Awaitility.await;
@@ -72,20 +74,21 @@ class VenueMakerCommandTest
     @Tag("slow")
     void shouldLoseItsQuotesByTheTimerWhenItIsKilled() throws Exception
     {
-        try (LocalVenue venue = LocalVenue.start(new VenueContext().nodes(1).withItch().directoryIn(folder));
-            GavelClient operator = venue.connectOperator())
+        try (JvmVenue venue = new JvmVenue(1); GavelClient operator = venue.connectOperator())
         {
+            final int port = FreePorts.blocks(1);
+            venue.startGateway(Map.of(ItchSettings.DESTINATIONS, "127.0.0.1:" + port,
+                ItchSettings.REQUEST_PORT, "" + (port + 1), ItchSettings.SNAPSHOT_PORT, "" + (port + 2)));
             final GavelOperator desk = operator.operator();
             Shares.list(desk, "AAPL", new BigDecimal("0.01"));
             final long own = fund(desk, VenueOptions.done(desk.addParticipant("alice", PASSWORD, Role.TRADER)));
             final long others = fund(desk, operator.participantId());
             operator.placeOrder(NewOrder.limit("AAPL", Side.BUY, 1, "319.00").account(others)).join();
             operator.placeOrder(NewOrder.limit("AAPL", Side.SELL, 1, "321.00").account(others)).join();
-            venue.putPassword("alice", PASSWORD, true);
-            venue.awaitGateway(BOUND);
+            final Path password = Files.writeString(folder.resolve("password"), new String(PASSWORD));
 
             final Process maker = start("maker", "AAPL", "--timer", "1s", "--venue", venue.venueFile().toString(),
-                "--audit", folder.toString());
+                "--participant", "alice", "--password-file", password.toString(), "--audit", folder.toString());
             try (GavelClient alice = GavelClient.connect(logon(venue)))
             {
                 await().atMost(BOUND).failFast(() -> assertTrue(maker.isAlive(), Files.readString(log())))
@@ -113,7 +116,7 @@ class VenueMakerCommandTest
         return accountId;
     }
 
-    private static GavelClient.Context logon(final LocalVenue venue)
+    private static GavelClient.Context logon(final JvmVenue venue)
     {
         return new GavelClient.Context().members(venue.members().toString()).participant("alice").password(PASSWORD);
     }

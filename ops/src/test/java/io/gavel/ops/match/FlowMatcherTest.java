@@ -1,8 +1,5 @@
 package io.gavel.ops.match;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
@@ -13,6 +10,11 @@ import io.gavel.reference.FlowShape;
 import io.gavel.reference.ReferenceMatcher;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,17 +25,32 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class FlowMatcherTest
 {
     private static final int COMMANDS = 4_000;
 
+    /** One of each shape. */
     static LongStream seeds()
     {
-        return LongStream.rangeClosed(1, 120);
+        return LongStream.rangeClosed(1, 6);
+    }
+
+    static LongStream moreSeeds()
+    {
+        return LongStream.rangeClosed(7, 120);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("moreSeeds")
+    @Tag("long")
+    void shouldDoTheSameWithManySeeds(final long seed)
+    {
+        shouldReportWhatTheNaiveMatcherReports(seed);
+        shouldKeepInvariantsAfterEveryCommandAndGoOnAfterARestoreAtAnyPoint(seed);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -13,7 +13,9 @@ import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -40,6 +42,8 @@ abstract class PageFixture extends BrowserFixture
     private static final Instant OPEN = Instant.parse("2020-01-30T14:30:00Z");
     private static final BigDecimal PLENTY = BigDecimal.valueOf(100_000_000);
 
+    private static Map<String, Object> polls;
+
     Sandbox sandbox;
     Line line;
 
@@ -47,6 +51,24 @@ abstract class PageFixture extends BrowserFixture
     private Path directory;
     private Gateway gateway;
     private Trader trader;
+
+    /** The page asks for status and instruments every few seconds. Here it asks four times as often. */
+    @BeforeAll
+    static void hurryPolls()
+    {
+        polls = browser().executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", """
+            const every = window.setInterval;
+            window.setInterval = (task, ms) => every(task, ms >= 2000 && ms <= 5000 ? ms / 4 : ms);"""));
+    }
+
+    @AfterAll
+    static void leavePolls()
+    {
+        if (polls != null)
+        {
+            browser().executeCdpCommand("Page.removeScriptToEvaluateOnNewDocument", polls);
+        }
+    }
 
     @BeforeEach
     void start() throws IOException
@@ -140,7 +162,7 @@ abstract class PageFixture extends BrowserFixture
         for (int x = chart.getSize().width / 2; !text("#candles-legend").startsWith(time); x -= 3)
         {
             assertTrue(x > 0, text("#candles-legend"));
-            new Actions(browser()).moveToElement(chart, x, 0).perform();
+            new Actions(browser(), Duration.ZERO).moveToElement(chart, x, 0).perform();
         }
     }
 

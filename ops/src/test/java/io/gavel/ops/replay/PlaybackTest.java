@@ -19,6 +19,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,6 +220,7 @@ class PlaybackTest
     }
 
     @Test
+    @Tag("slow")
     void shouldSayWhatIsWrongWithAFile() throws Exception
     {
         assertUnreadable("no such file", directory.resolve("none"), null);

@@ -2,19 +2,11 @@ package io.gavel.ops.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.itch.ItchWriter;
-import io.gavel.ops.venue.LocalVenue;
 import io.gavel.schema.Side;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -22,16 +14,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Replays at three node processes and a gateway process, as the command line does it. */
+/** Replays at three nodes and a gateway, as the command line does it. */
 @Tag("slow")
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 class ReplayVenueTest
 {
-    private static LocalVenue venue;
+    private static JvmVenue venue;
 
     @TempDir
     private Path directory;
@@ -40,9 +42,10 @@ class ReplayVenueTest
     private final StringWriter err = new StringWriter();
 
     @BeforeAll
-    static void startVenue() throws IOException, InterruptedException
+    static void startVenue() throws IOException
     {
-        venue = LocalVenue.start();
+        venue = new JvmVenue(3);
+        venue.startGateway(Map.of());
     }
 
     @AfterAll

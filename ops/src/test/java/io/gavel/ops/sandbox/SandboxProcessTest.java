@@ -2,6 +2,7 @@ package io.gavel.ops.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.ops.Gavel;
+import io.gavel.ops.Run;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.demo.DemoAccess;
 import io.gavel.process.Jvm;
@@ -42,6 +43,7 @@ class SandboxProcessTest
     @AfterEach
     void end() throws InterruptedException
     {
+        System.clearProperty("gavel.home");
         if (process != null)
         {
             process.destroyForcibly().waitFor();
@@ -92,7 +94,7 @@ class SandboxProcessTest
     }
 
     @Test
-    void shouldGiveARunningDemoItsFileBack() throws IOException, InterruptedException
+    void shouldGiveARunningDemoItsFileBack() throws IOException
     {
         try (ServerSocket demo = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
@@ -100,9 +102,9 @@ class SandboxProcessTest
                 .write(home.resolve(".gavel/demo.json"));
             final String before = read(".gavel/demo.json");
 
-            start("--rate", "0", "--for", "1s");
-
-            assertEquals(0, process.waitFor(), read("err"));
+            System.setProperty("gavel.home", home.toString());
+            final Run run = Run.of("sandbox", "--rate", "0", "--for", "1ms");
+            assertEquals(0, run.status(), run.err());
             assertEquals(before, read(".gavel/demo.json"));
         }
     }

@@ -1,8 +1,8 @@
 package io.gavel.ops.security;
 
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.venue.FreePorts;
-import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.VenueContext;
 import io.gavel.ports.OpenPort;
 import io.gavel.venue.Members;
 import org.awaitility.Awaitility;
@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,8 @@ class PortsTest
 
     // The port that the table names, by the one that this venue has in its place.
     private final Map<Integer, Integer> deployed = new HashMap<>();
+    private final Set<String> sockets = new HashSet<>();
+    private final Set<String> open = new TreeSet<>();
     private int nextPort;
 
     @TempDir
@@ -62,39 +65,29 @@ class PortsTest
     @EnabledOnOs(OS.LINUX)
     void shouldListenOnlyWhereTheTableSays() throws Exception
     {
-        nextPort = FreePorts.blocks(1);
-        try (LocalVenue venue = LocalVenue.start(new VenueContext().directoryIn(dir).startTimeout(BOUND)
-            .gatewayProperty("gavel.gateway.metrics.port", Integer.toString(port(9101)))
-            .withFix().withClientGateway("--metrics-port=" + port(9102), "--tls-self-signed")))
+        nextPort = FreePorts.blocks(2);
+        OpenPort.of(ProcessHandle.current().pid()).forEach(port -> sockets.add(port.socket()));
+        try (JvmVenue venue = new JvmVenue(3))
         {
-            deployed.put(venue.gatewayUri().getPort(), 8080);
-            deployed.put(URI.create(venue.clientGateway().url()).getPort(), 8091);
-            deployed.put(venue.clientGateway().fixPort(), 9878);
-            deployed.put(venue.clientGateway().sdkPort(), 8443);
-            final Map<Long, String> processes = new HashMap<>(Map.of(
-                venue.gatewayPid(), "market data gateway",
-                venue.clientGateway().pid(), "client gateway",
-                serve(venue, 9103, "console", "--port=" + port(8070), "--data=" + dir.resolve("console")), "console",
-                serve(venue, 9104, "backup", "--dir=" + dir.resolve("backup")), "backup",
-                serve(venue, 9106, "reporter", "--data=" + dir.resolve("reporter")), "reporter",
-                serve(venue, 9105, "drop-copy", "serve", "--port=" + port(8090)), "drop copy"));
             for (final Members.Node node : venue.members().nodes())
             {
-                processes.put(venue.nodePid(node.nodeId()), "node");
                 for (int offset = 0; offset < Members.PORTS_PER_NODE; offset++)
                 {
                     deployed.put(node.basePort() + offset, NODE_BASE + offset);
                 }
             }
-
-            final Set<String> open = new TreeSet<>();
-            for (final Map.Entry<Long, String> process : processes.entrySet())
-            {
-                for (final OpenPort port : OpenPort.of(process.getKey()))
-                {
-                    open.add(process.getValue() + " " + port.protocol() + " " + name(port.number()));
-                }
-            }
+            noteNewPorts("node");
+            final int metrics = port(9101);
+            venue.startGateway(
+                Map.of(GatewayContext.HTTP_PORT, "" + port(8080), GatewayContext.METRICS_PORT, "" + metrics));
+            awaitReady(metrics, "market data gateway");
+            final int tradingMetrics = port(9102);
+            venue.startClientGateway(port(8091), port(9878), port(8443), tradingMetrics);
+            awaitReady(tradingMetrics, "client gateway");
+            serve(venue, 9103, "console", "--port=" + port(8070), "--data=" + dir.resolve("console"));
+            serve(venue, 9104, "backup", "--dir=" + dir.resolve("backup"));
+            serve(venue, 9106, "reporter", "--data=" + dir.resolve("reporter"));
+            serve(venue, 9105, "drop-copy", "serve", "--port=" + port(8090));
 
             assertTrue(open.containsAll(
                 List.of("node UDP 9004", "console TCP 8070", "client gateway TCP 8443", "backup UDP any")), "" + open);
@@ -115,15 +108,31 @@ class PortsTest
         return nextPort++;
     }
 
-    /** Returns the process id once the server is ready. */
-    private long serve(final LocalVenue venue, final int metricsInTable, final String... command) throws IOException
+    private void serve(final JvmVenue venue, final int metricsInTable, final String... command) throws IOException
     {
         final int metrics = port(metricsInTable);
-        final long pid = venue.addService(
-            command[0], Stream.concat(Stream.of(command), Stream.of("--metrics-port=" + metrics)).toList());
-        Awaitility.await(command[0]).atMost(BOUND).ignoreExceptions()
+        venue.serve(Stream.concat(Stream.of(command), Stream.of("--metrics-port=" + metrics)).toArray(String[]::new));
+        awaitReady(metrics, command[0].replace('-', ' '));
+    }
+
+    private void awaitReady(final int metrics, final String server) throws IOException
+    {
+        Awaitility.await(server).atMost(BOUND).ignoreExceptions()
             .until(() -> URI.create("http://127.0.0.1:" + metrics + "/health/ready").toURL().getContent() != null);
-        return pid;
+        noteNewPorts(server);
+    }
+
+    /** The servers start one by one in this process, so a new port is the newest server's, or a node's by number. */
+    private void noteNewPorts(final String server) throws IOException
+    {
+        for (final OpenPort port : OpenPort.of(ProcessHandle.current().pid()))
+        {
+            if (sockets.add(port.socket()))
+            {
+                final boolean isOfANode = deployed.getOrDefault(port.number(), 0) / 10 == NODE_BASE / 10;
+                open.add((isOfANode ? "node" : server) + " " + port.protocol() + " " + name(port.number()));
+            }
+        }
     }
 
     private String name(final int port) throws IOException

@@ -5,6 +5,7 @@ import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class InitCommandTest
     private Path folder;
 
     @Test
+    @Tag("slow")
     void shouldWriteAFolderForEachMachine() throws IOException
     {
         final List<String> hosts = List.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
@@ -76,6 +78,7 @@ class InitCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveAllNodesOneRandomFollowerKeyThatCanBeChanged() throws IOException
     {
         assertEquals(0, Run.of("init", folder.toString(), "--hosts", "127.0.0.1,127.0.0.2,127.0.0.3").status());
@@ -92,6 +95,7 @@ class InitCommandTest
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveAServiceTheFollowerKeyThatTheNodesHaveAtItsStart() throws IOException
     {
         Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(10)));
@@ -115,6 +119,7 @@ class InitCommandTest
         gavel.operator.verifier= | gavel.operator.verifier=x | gavel.operator.verifier: expected a verifier
         gavel.follower.key=      | gavel.follower.key=x      | gavel.follower.key: expected 64 hexadecimal digits
         """)
+    @Tag("slow")
     void shouldNameTheOneFaultOfAFileThatGivesNoFollowerKey(final String line, final String wrong, final String fault)
         throws IOException
     {

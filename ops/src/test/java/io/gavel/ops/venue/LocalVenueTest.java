@@ -97,9 +97,8 @@ class LocalVenueTest
                 .contains("gavel.sessions.max=101"));
             assertTrue(Files.exists(data.resolve("node").resolve("archive")));
 
-            venue.killNode(0);
             venue.placement(0).jvmFlag("-Dgavel.flag=another");
-            venue.restartNode(0);
+            venue.restart(venue.members().nodes().get(0));
             venue.awaitLeader(PATIENCE);
             assertTrue(words(Path.of("/proc", Long.toString(venue.nodePid(0)), "cmdline"))
                 .contains("-Dgavel.flag=another"));

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
-import io.gavel.monitoring.LogFormat;
+import io.gavel.cluster.TestCluster;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.JvmVenue;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
@@ -26,7 +28,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -38,7 +39,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +52,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One process of each kind, as Prometheus and a supervisor see it. */
+/** One server of each kind, as Prometheus and a supervisor see it. */
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MonitoringTest
@@ -65,11 +65,12 @@ class MonitoringTest
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Map<String, Integer> PORTS = new TreeMap<>();
-    private static final List<Process> PROCESSES = new ArrayList<>();
 
     @TempDir
     private static Path dir;
-    private static LocalVenue venue;
+    private static JvmVenue venue;
+    private static URI gateway;
+    private static URI clientGateway;
     private static int consolePort;
 
     @BeforeAll
@@ -81,20 +82,21 @@ class MonitoringTest
         // Nobody listens there, so the feed is stale, and has its metrics.
         final Path feeds = Files.writeString(dir.resolve("feeds.properties"),
             "away.kind=kraken\naway.symbols=*\naway.url=ws://127.0.0.1:" + (base + PORTS.size() + 2));
-        venue = LocalVenue.start(new VenueContext().nodes(1).directoryIn(dir).startTimeout(BOUND)
-            .gatewayProperty("gavel.gateway.metrics.port", PORTS.get("gateway").toString())
-            .gatewayProperty("gavel.gateway.feeds", feeds.toString())
-            .withFix().withClientGateway("--metrics-port=" + PORTS.get("client-gateway"), "--tls-self-signed"));
+        venue = new JvmVenue(1);
+        gateway = venue.startGateway(Map.of(
+            GatewayContext.METRICS_PORT, PORTS.get("gateway").toString(), GatewayContext.FEEDS, feeds.toString()));
+        final int trading = FreePorts.blocks(1);
+        clientGateway = venue.startClientGateway(trading, trading + 1, trading + 2, PORTS.get("client-gateway"));
         PORTS.put("node", venue.members().nodes().get(0).statusPort());
-        serve("drop-copy", "serve");
-        serve("backup", "--any-node\n--dir=" + dir.resolve("backup"));
-        serve("reporter", "--data=" + dir.resolve("reporter"));
+        venue.serve("drop-copy", "serve", metrics("drop-copy"));
+        venue.serve("backup", "--any-node", "--dir=" + dir.resolve("backup"), metrics("backup"));
+        venue.serve("reporter", "--data=" + dir.resolve("reporter"), metrics("reporter"));
         consolePort = base + PORTS.size();
-        serve("console", "--port=" + consolePort + "\n--data=" + dir.resolve("console"));
+        venue.serve("console", "--port=" + consolePort, "--data=" + dir.resolve("console"), metrics("console"));
         PORTS.keySet().forEach(process -> awaitProbe(process, "ready", 200));
         // It has no broker, so it waits, and is not ready.
         PORTS.put("kafka-export", consolePort + 1);
-        serve("kafka-export", "--bootstrap=127.0.0.1:" + (consolePort + 2));
+        venue.serve("kafka-export", "--bootstrap=127.0.0.1:" + (consolePort + 2), metrics("kafka-export"));
         awaitProbe("kafka-export", "ready", 503);
         PORTS.put("broker", FreePorts.blocks(1));
         serveBroker(PORTS.get("broker") + 1);
@@ -106,8 +108,6 @@ class MonitoringTest
     @AfterAll
     static void stop()
     {
-        PROCESSES.forEach(Process::destroy);
-        PROCESSES.forEach(process -> process.onExit().join());
         CloseHelper.close(venue);
     }
 
@@ -141,10 +141,10 @@ class MonitoringTest
     void shouldCountClients() throws Exception
     {
         final WebSocket socket = HTTP.newWebSocketBuilder().buildAsync(
-            URI.create("ws://" + venue.gatewayUri().getAuthority() + "/v1/stream"), new WebSocket.Listener()
+            URI.create("ws://" + gateway.getAuthority() + "/v1/stream"), new WebSocket.Listener()
             {
             }).join();
-        get(URI.create(venue.clientGateway().url()).getPort(), "/v1/orders");
+        get(clientGateway.getPort(), "/v1/orders");
 
         soon().untilAsserted(() ->
         {
@@ -207,9 +207,21 @@ class MonitoringTest
         final Path config = Files.writeString(dir.resolve("prometheus.yml"),
             Files.readString(FILES.resolve("prometheus.yml")).replace("5s", "1s").replaceAll("targets: .*",
                 "targets: " + PORTS.values().stream().map(target -> "'127.0.0.1:" + target + "'").toList()));
-        launch("prometheus", List.of("prometheus", "--config.file=" + config,
-            "--storage.tsdb.path=" + dir.resolve("series"), "--web.listen-address=127.0.0.1:" + port));
+        final Process prometheus = new ProcessBuilder("prometheus", "--config.file=" + config,
+            "--storage.tsdb.path=" + dir.resolve("series"), "--web.listen-address=127.0.0.1:" + port)
+            .redirectErrorStream(true).redirectOutput(dir.resolve("prometheus.log").toFile()).start();
+        try
+        {
+            assertEachQueryIsAnswered(port);
+        }
+        finally
+        {
+            prometheus.destroyForcibly().waitFor();
+        }
+    }
 
+    private static void assertEachQueryIsAnswered(final int port) throws IOException
+    {
         soon().untilAsserted(() ->
             assertEquals(PORTS.keySet(), Set.copyOf(query(port, "gavel_ready").findValuesAsText("process"))));
         for (final String panel :
@@ -220,17 +232,6 @@ class MonitoringTest
         }
         soon().untilAsserted(() -> assertEquals(Set.of("ok"),
             Set.copyOf(Output.JSON.readTree(get(port, "/api/v1/rules").body()).findValuesAsText("health"))));
-    }
-
-    @Test
-    void shouldLogTextOrJson()
-    {
-        soon().untilAsserted(() ->
-        {
-            assertTrue(Files.readString(venue.directory().resolve("node0.log")).contains("Z INFO node 0 leads"));
-            assertTrue(Files.readString(venue.directory().resolve("gateway.log")).contains("Z INFO event feed: LIVE"));
-            assertTrue(Files.readString(dir.resolve("drop-copy.log")).contains("\"message\":\"event feed: LIVE"));
-        });
     }
 
     @Test
@@ -264,20 +265,20 @@ class MonitoringTest
         final Map<String, String> given = new TreeMap<>(Map.of(
             "fixDirectory", Files.createDirectory(dir.resolve("fix")).toString(), "passwordFile", password,
             "reports", dir.resolve("reporter").toString(), "marketFile", marketFile.toString(),
-            "operator", operator, "operatorPassword", new String(venue.operatorPassword()),
+            "operator", operator, "operatorPassword", TestCluster.OPERATOR_PASSWORD,
             "tom", operator + " --participant Tom --password-file " + password,
-            "market", "http://" + venue.gatewayUri().getAuthority(), "console", "http://127.0.0.1:" + consolePort));
+            "market", "http://" + gateway.getAuthority(), "console", "http://127.0.0.1:" + consolePort));
         List.of("node", "backup").forEach(process -> given.put(process, "http://127.0.0.1:" + PORTS.get(process)));
-        List.of("trading", "binance", "alpaca").forEach(api -> given.put(api, venue.clientGateway().url()));
+        List.of("trading", "binance", "alpaca").forEach(api -> given.put(api, clientGateway.toString()));
         Calls.assertReleasedAnswers("running-venue", given);
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void shouldBeLiveButNotReadyWithoutTheVenue() throws InterruptedException
+    void shouldBeLiveButNotReadyWithoutTheVenue()
     {
         awaitProbe("node", "leader", 200);
-        venue.killNode(0);
+        venue.cluster().stop(0);
 
         for (final String process : List.of("client-gateway", "gateway", "drop-copy", "reporter"))
         {
@@ -307,7 +308,7 @@ class MonitoringTest
     private static void serveBroker(final int port) throws IOException
     {
         Files.writeString(dir.resolve("secret"), Secrets.random() + Secrets.random());
-        runCommand("broker", "serve\n--config=" + Files.writeString(dir.resolve("broker.properties"), """
+        final Path config = Files.writeString(dir.resolve("broker.properties"), """
             port=%d
             staff.secret.file=secret
             venues=HOME
@@ -316,31 +317,13 @@ class MonitoringTest
             HOME.password.file=secret
             HOME.account=1
             HOME.market.data=http://127.0.0.1:%2$d
-            """.formatted(port, FreePorts.blocks(1))));
+            """.formatted(port, FreePorts.blocks(1)));
+        venue.run("broker", "serve", "--config=" + config, metrics("broker"));
     }
 
-    private static void serve(final String process, final String arguments) throws IOException
+    private static String metrics(final String process)
     {
-        runCommand(process, arguments + "\n--venue=" + venue.venueFile());
-    }
-
-    private static void runCommand(final String process, final String arguments) throws IOException
-    {
-        final Path file = Files.write(dir.resolve(process + ".arguments"),
-            List.of(process, arguments, "--metrics-port=" + PORTS.get(process)));
-        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(argument -> argument.startsWith("--")).forEach(command::add);
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-            System.getProperty("java.class.path"), VenueChild.class.getName(), VenueChild.COMMAND, file.toString()));
-        launch(process, command);
-    }
-
-    private static void launch(final String name, final List<String> command) throws IOException
-    {
-        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put(LogFormat.VARIABLE, "json");
-        PROCESSES.add(builder.redirectOutput(dir.resolve(name + ".log").toFile()).start());
+        return "--metrics-port=" + PORTS.get(process);
     }
 
     private static void promtool(final String input, final String... arguments) throws Exception

@@ -14,6 +14,14 @@ class RehearsalTest
     @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void shouldTradeWithANodeAGatewayAndAClientInOneProcess() throws Exception
     {
-        assertTrue(Rehearsal.run() > 100);
+        assertTrue(Rehearsal.run(200, 1) > 100);
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(value = 3, unit = TimeUnit.MINUTES)
+    void shouldDoSoAsLongAsTheLauncherAsks() throws Exception
+    {
+        assertTrue(Rehearsal.run(Rehearsal.ORDERS_MAX, Rehearsal.SNAPSHOTS) > 100);
     }
 }

@@ -46,6 +46,7 @@ class UpCommandTest
     {
         System.setProperty("gavel.home", home.toString());
         final Path folder = home.resolve("my venue");
+        final Path logs = folder.resolve("logs");
         ok("init \"" + folder + "\" --nodes 1 --port " + FreePorts.blocks(2));
         up(folder);
         assertTrue(log().contains("The venue is open."), log());
@@ -55,6 +56,9 @@ class UpCommandTest
             .until(() -> Run.of("report", "statement").out().matches("(?s).* alice .* AAPL +10 .*"));
         // Three times the node's 256m, and its heap.
         assertTrue(Files.readString(folder.resolve("data/reporter.arguments")).contains("--space-min=2816m"));
+        assertTrue(Files.readString(logs.resolve("node0.log")).contains("Z INFO node 0 leads"));
+        await().atMost(PATIENCE)
+            .until(() -> Files.readString(logs.resolve("gateway.log")).contains("Z INFO event feed: LIVE"));
         ok("fees set --maker 7 --taker 7 --auction 7 --why changed");
         assertTrue(ok("fix session list").contains("ALICE"));
         assertTrue(ok("apply \"" + folder.resolve(VenueFolder.MARKET) + "\" --dry-run").contains("1 change planned"));

@@ -150,14 +150,14 @@ final class Demo implements AutoCloseable
         console = new Console(settings);
     }
 
-    /** Starts a retail broker that is a member of this venue and of the others. */
-    void startBroker() throws IOException, InterruptedException
+    /** Starts a retail broker that is a member of this venue and of the others, with more lines of settings. */
+    void startBroker(final String... settings) throws IOException, InterruptedException
     {
         progress.accept("starting the retail broker");
         final Map<String, LocalVenue> all = new LinkedHashMap<>(Map.of("HOME", venue));
         all.putAll(others.byName());
         broker = new DemoBroker(market, venue.directory().resolve("broker"));
-        broker.start(all);
+        broker.start(all, settings);
     }
 
     /** Lines about the retail broker; empty where there is none. */

@@ -36,7 +36,7 @@ final class DemoBroker implements AutoCloseable
     }
 
     /** Becomes a member of each venue, of which the first is its home. Where that fails, the caller closes this. */
-    void start(final Map<String, LocalVenue> venues) throws IOException, InterruptedException
+    void start(final Map<String, LocalVenue> venues, final String... more) throws IOException, InterruptedException
     {
         Secrets.write(Secrets.directory(directory).resolve("staff.secret"), Secrets.random() + Secrets.random());
         final StringBuilder settings = new StringBuilder("port=0\nstaff.secret.file=staff.secret\n")
@@ -45,6 +45,7 @@ final class DemoBroker implements AutoCloseable
         {
             settings.append(join(venue.getKey(), venue.getValue()));
         }
+        settings.append(String.join("\n", more));
         server = BrokerServer.start(
             SettingsFile.read(Files.writeString(directory.resolve("broker.properties"), settings)));
         new Patience(START_TIMEOUT, 20).await(server.broker()::isReady,

@@ -60,8 +60,8 @@ public final class Rehearsal
     private static final char[] PASSWORD = "rehearsal".toCharArray();
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final long TRADING_NS = TimeUnit.SECONDS.toNanos(6);
-    private static final int ORDERS_MAX = 40_000;
-    private static final int SNAPSHOTS = 10;
+    static final int ORDERS_MAX = 40_000;
+    static final int SNAPSHOTS = 10;
     private static final int WINDOW = 32;
     private static final int OPEN = 16;
     private static final int MID_TICKS = 10_000;
@@ -86,7 +86,7 @@ public final class Rehearsal
             // The command line itself, too.
             final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
             Commands.load().execute(Caller.PROGRAM, nowhere, nowhere, "--help");
-            run();
+            run(ORDERS_MAX, SNAPSHOTS);
         }
         catch (final IOException | RuntimeException e)
         {
@@ -98,14 +98,14 @@ public final class Rehearsal
     }
 
     /** Starts a venue of one node, trades, starts it again from its log, takes a snapshot, and starts it from that. */
-    static long run() throws IOException, InterruptedException
+    static long run(final int ordersMax, final int snapshots) throws IOException, InterruptedException
     {
         final ProcessDirectory directory = ProcessDirectory.create(
             Path.of(System.getProperty("java.io.tmpdir")), "gavel-rehearsal-");
         final Members members = new Members(List.of(new Members.Node(0, HOST, FreePorts.blocks(1))));
         try
         {
-            final long commands = trade(members, directory);
+            final long commands = trade(members, directory, ordersMax);
             // Again, from the log, and then from a snapshot.
             try (GavelNode node = GavelNode.launch(node(members, directory)))
             {
@@ -116,7 +116,7 @@ public final class Rehearsal
             {
                 awaitLeader(node);
             }
-            SnapshotRehearsal.run(SNAPSHOTS);
+            SnapshotRehearsal.run(snapshots);
             return commands;
         }
         finally
@@ -125,7 +125,7 @@ public final class Rehearsal
         }
     }
 
-    private static long trade(final Members members, final ProcessDirectory directory)
+    private static long trade(final Members members, final ProcessDirectory directory, final int ordersMax)
         throws IOException, InterruptedException
     {
         try (GavelNode node = GavelNode.launch(node(members, directory)))
@@ -134,7 +134,7 @@ public final class Rehearsal
             try (Gateway gateway = Gateway.launch(gateway(members, directory)))
             {
                 final URI url = URI.create(gateway.url());
-                final long commands = trade(members, url);
+                final long commands = trade(members, url, ordersMax);
                 serveClients(members, url, directory);
                 if (!COMMAND_CACHE.isEmpty())
                 {
@@ -201,7 +201,7 @@ public final class Rehearsal
             () -> new CommandFailure("the node did not start: " + node.failure()));
     }
 
-    private static long trade(final Members members, final URI gateway) throws InterruptedException
+    private static long trade(final Members members, final URI gateway, final int ordersMax) throws InterruptedException
     {
         try (GavelClient operator = connect(members, OPERATOR))
         {
@@ -215,7 +215,7 @@ public final class Rehearsal
             final long answered;
             try (GavelClient trader = connect(members, TRADER))
             {
-                answered = trade(trader, account);
+                answered = trade(trader, account, ordersMax);
                 VenueOptions.await(trader.openOrders(0));
                 VenueOptions.await(trader.account(account));
             }
@@ -248,13 +248,14 @@ public final class Rehearsal
     }
 
     // Buys and sells around one price: some orders rest, and are replaced and cancelled, some trade.
-    private static long trade(final GavelClient trader, final long account) throws InterruptedException
+    private static long trade(final GavelClient trader, final long account, final int ordersMax)
+        throws InterruptedException
     {
         final Deque<CommandFuture<ExecutionReport>> window = new ArrayDeque<>();
         final Deque<String> open = new ArrayDeque<>();
         final long startNs = System.nanoTime();
         long commands = 0;
-        while (commands < ORDERS_MAX && System.nanoTime() - startNs < TRADING_NS)
+        while (commands < ordersMax && System.nanoTime() - startNs < TRADING_NS)
         {
             if (window.size() == WINDOW)
             {
