@@ -23,7 +23,6 @@ import io.gavel.monitoring.LogFormat;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.io.File;
-import java.lang.management.ManagementFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -155,7 +154,7 @@ final class NodeStatus implements AutoCloseable
             .append(strictness.refusedFollowers().stream().map(LogFormat::quote).toList())
             .append(",\"errors\":").append(errors.count())
             .append(",\"pid\":").append(ProcessHandle.current().pid())
-            .append(",\"uptimeMs\":").append(ManagementFactory.getRuntimeMXBean().getUptime())
+            .append(",\"uptimeMs\":").append(figures.startTimes().uptimeMs())
             .append(",\"retention\":").append(retention.json())
             .append('}').toString();
     }

@@ -44,6 +44,7 @@ final class StartTimes
     private static final long NOT_YET = -1;
 
     private final AtomicLongArray durationsMs = new AtomicLongArray(Phase.values().length);
+    private final long launchNs = System.nanoTime();
     // Of the thread that is at it: each is started by, or hears of, the one before.
     private volatile long phaseNs = System.nanoTime();
     private volatile long logCommands;
@@ -60,6 +61,12 @@ final class StartTimes
             durationsMs.set(i, NOT_YET);
         }
         durationsMs.set(Phase.PROCESS.ordinal(), processMs);
+    }
+
+    /** The age of the node: that of its process, where it has one to itself. */
+    long uptimeMs()
+    {
+        return durationsMs.get(Phase.PROCESS.ordinal()) + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - launchNs);
     }
 
     /** A phase is over, and the next begins. It is counted once: what comes again comes of a later election. */

@@ -196,8 +196,8 @@ class ApplyTest
         {
             ok(gavel(large, "asset", "add", "USD", "--decimals", "4"));
             assertTrue(ok(gavel(large, "apply", file)).endsWith("\n3600 changes made\n"));
-            assertTrue(ok(gavel(large, "apply", write("market.yaml", "instruments: listings.csv")))
-                .endsWith("\nnothing to do\n"));
+            assertEquals(
+                "nothing to do\n", ok(gavel(large, "apply", write("market.yaml", "instruments: listings.csv"))));
             assertTrue(export(large).contains("base: S1199, quote: USD, tick: 0.05, lot: 1, group: 0, feeClass: 1"));
         }
     }

@@ -2,23 +2,36 @@ package io.gavel.ops.console;
 
 import io.gavel.gateway.page.BrowserFixture;
 import org.awaitility.core.ConditionFactory;
-import org.openqa.selenium.By;
 import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Uses the console as a person does: by the words on the screen. */
 abstract class ConsoleFixture extends BrowserFixture
 {
+    private static final String SEEN = "{opacityProperty: true, visibilityProperty: true}";
+    // One script, because each call of the browser costs about as much as the page's own work.
+    private static final String FIND = """
+        if (document.querySelector('#page[aria-busy=true]')) return 'the page is about to be drawn again';
+        const found = document.evaluate((document.querySelector('dialog[open]') ? '//dialog' : '') + arguments[0],
+            document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE);
+        return Array.from({length: found.snapshotLength}, (_, i) => found.snapshotItem(i))
+            .find(each => each.checkVisibility(%s) && !each.matches(':disabled')) ?? document.body.textContent;
+        """.formatted(SEEN);
+    private static final String MISSING = """
+        return [...document.querySelectorAll(arguments[0])].some(each => each.textContent.trim().includes(arguments[1]))
+            ? null : document.body.textContent;""";
+
     static void logOn(final String url, final String name, final String password)
     {
         browser().executeCdpCommand("Network.clearBrowserCookies", Map.of());
@@ -48,7 +61,14 @@ abstract class ConsoleFixture extends BrowserFixture
     {
         final boolean opensDialog = "dialog".equals(target.getDomAttribute("aria-haspopup"));
         target.click();
-        assertTrue(!opensDialog || displayed("dialog") > 0, "the click has opened no dialog");
+        assertTrue(!opensDialog || isShown("dialog"), "the click has opened no dialog");
+    }
+
+    private static boolean isShown(final String selector)
+    {
+        return (Boolean)browser().executeScript(
+            "return [...document.querySelectorAll(arguments[0])].some(each => each.checkVisibility(" + SEEN + "))",
+            selector);
     }
 
     static void fill(final String label, final String value)
@@ -69,7 +89,7 @@ abstract class ConsoleFixture extends BrowserFixture
             fill("Type", confirmation);
         }
         use("//button[@type='submit']", WebElement::click);
-        patiently().until(() -> displayed("dialog .result, dialog .error:not(:empty)") > 0);
+        patiently().until(() -> isShown("dialog .result:not(:empty), dialog .error:not(:empty)"));
         assertEquals("", text("dialog .error"));
         final String result = text("dialog .result");
         click("Close");
@@ -79,24 +99,23 @@ abstract class ConsoleFixture extends BrowserFixture
     /** Waits until something that a selector finds has a text in it. */
     static void see(final String selector, final String part)
     {
-        patiently().untilAsserted(() -> assertTrue(texts(selector).stream().anyMatch(text -> text.contains(part)),
-            () -> "expected '" + part + "' in " + selector + " of: " + text("body")));
+        patiently().untilAsserted(() -> assertNull(
+            browser().executeScript(MISSING, selector, part), "expected '" + part + "' in " + selector));
     }
 
     private static void use(final String path, final Consumer<WebElement> use)
     {
         patiently().untilAsserted(() ->
         {
-            assertEquals(List.of(), texts("#page[aria-busy=true]"), "the page is about to be drawn again");
-            use.accept(browser().findElements(By.xpath((displayed("dialog") > 0 ? "//dialog" : "") + path)).stream()
-                .filter(each -> each.isDisplayed() && each.isEnabled()).findFirst()
-                .orElseThrow(() -> new AssertionError("expected " + path + " in: " + text("body"))));
+            final Object found = browser().executeScript(FIND, path);
+            use.accept(assertInstanceOf(WebElement.class, found, () -> "expected " + path + " in: " + found));
         });
     }
 
     private static ConditionFactory patiently()
     {
         return await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO)
+            .pollInterval((count, previous) -> Duration.ofMillis(Math.min(250, 25L * count)))
             .ignoreExceptionsMatching(
                 e -> e instanceof StaleElementReferenceException || e instanceof ElementClickInterceptedException);
     }
