@@ -32,5 +32,6 @@ export function forMkDocs(text) {
     if (item) items.push(item[0].length);
     if (line.trimStart().startsWith('```')) isFenced = !isFenced;
   }
-  return lines.join('\n');
+  // GitHub needs a table's bars escaped in code too, where MkDocs would show the backslash.
+  return lines.join('\n').replace(/^\|.*/gm, row => row.replace(/`[^`]*`/g, code => code.replaceAll('\\|', '|')));
 }

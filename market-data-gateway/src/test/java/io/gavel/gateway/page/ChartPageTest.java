@@ -76,6 +76,8 @@ class ChartPageTest extends BrowserFixture
     {
         browser().get(rig.uri("/docs/market-data").toString());
         until(true, () -> texts(".opblock-summary-path").contains("/v1/instruments"));
+        browser().executeScript("document.querySelector('[data-path=\"/v1/instruments\"]').click()");
+        until(true, () -> text(".opblock-body").contains("tickSize"));
         assertEquals(List.of(), browser().manage().logs().get(LogType.BROWSER).getAll());
     }
 

@@ -82,6 +82,7 @@ class CommandsTest
         assertTrue(sample.matches("order 88 by node 2 at 2027-02-06T15:01:02.3Z\na\nb\npaid 320.14\n"));
         assertFalse(sample.matches("order 88 by node 2 at 2027-02-06T15:01:02.3Z\npaid 320.15\n"));
         assertFalse(sample.matches("order 88 by node 2 at 2027-02-06T15:01:02.3Z\npaid 320.14\nan error\n"));
+        assertFalse(sample.matches("order 88 by node 2 at 2027-02-06\ngavel order: it failed\npaid 320.14\n"));
     }
 
     /** All but the generated reference of the commands. */

@@ -117,7 +117,7 @@ final class Reader implements AutoCloseable
         return printed.replace(home.toString(), "/home/you");
     }
 
-    /** What a command prints, without its progress. If it fails, its error follows, with which a sample must end. */
+    /** What a command prints, without its progress. If it fails, its error follows. */
     String run(final String command) throws IOException, InterruptedException
     {
         if (command.startsWith("./gavel "))

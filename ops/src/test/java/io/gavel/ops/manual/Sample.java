@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * A command in a page's {@code console} block, with what the page says that it prints. A line {@code ...} there stands
- * for any lines. The width of columns, times, ports, hashes and the ids of orders may differ.
+ * for any lines but errors. Column widths, times, ports, hashes and the ids of orders may differ.
  *
  * @param varies what else may differ: the pattern in a line {@code <!-- varies: PATTERN -->} above the block, or null.
  */
@@ -19,6 +19,7 @@ record Sample(String command, String output, String varies)
 {
     static final Path DOCS = Path.of("..", "docs");
 
+    private static final String ANY_LINES = "(?:(?!gavel[ :]|status \\d).*\n)*?";
     private static final Pattern BLOCK =
         Pattern.compile("(?m)^(?:<!-- varies: (.*) -->\n)?```console\n((?s).*?)^```");
     private static final Pattern ALWAYS_VARIES = Pattern.compile(String.join("|",
@@ -48,7 +49,7 @@ record Sample(String command, String output, String varies)
     boolean matches(final String printed)
     {
         return masked(printed).matches(masked(output).lines()
-            .map(line -> "...".equals(line) ? "(?:.*\n)*?" : Pattern.quote(line + "\n")).collect(Collectors.joining()));
+            .map(line -> "...".equals(line) ? ANY_LINES : Pattern.quote(line + "\n")).collect(Collectors.joining()));
     }
 
     private String masked(final String text)
