@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ public final class Gateway implements Monitored, AutoCloseable
     public static final String PORT_FILE_NAME = "gateway.port";
 
     private static final Logger LOGGER = System.getLogger(Gateway.class.getName());
+    private static final long ALERTS_POLL_NS = 1_000_000;
     private static final String LOCK_FILE_NAME = "gateway.lock";
     // In a second or two, and with trades, auctions and times that a snapshot does not have.
     private static final long REPLAY_MAX_BYTES = 64L * 1024 * 1024;
@@ -356,7 +358,7 @@ public final class Gateway implements Monitored, AutoCloseable
             republisher.onClose();
             while (isAlertsBehind() && !alerts.isClosed())
             {
-                Thread.onSpinWait();
+                LockSupport.parkNanos(ALERTS_POLL_NS);
             }
             if (!isAlertsBehind())
             {

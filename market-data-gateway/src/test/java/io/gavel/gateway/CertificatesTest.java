@@ -23,12 +23,14 @@ import java.util.Base64;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway with a certificate: its own, or the operator's. */
 @Timeout(300)
+@Tag("slow")
 class CertificatesTest
 {
     private static final char[] PASSWORD = "gateway".toCharArray();

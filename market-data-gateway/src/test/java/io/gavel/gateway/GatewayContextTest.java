@@ -2,6 +2,7 @@ package io.gavel.gateway;
 
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,6 +183,7 @@ class GatewayContextTest
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseADataDirectoryInUse()
     {
         try (Gateway gateway = Gateway.launch(valid().conclude()))
@@ -195,6 +197,7 @@ class GatewayContextTest
     }
 
     @Test
+    @Tag("slow")
     void shouldEndWithOneLineAndStatusTwo() throws Exception
     {
         final Path out = directory.resolve("out");
@@ -208,6 +211,7 @@ class GatewayContextTest
     }
 
     @Test
+    @Tag("slow")
     void shouldSayWhereItListensAndEndWhenTold() throws Exception
     {
         final Path data = directory.resolve("data");

@@ -24,7 +24,7 @@ class GatewayPurgeTest
     @Test
     void shouldGoOnFromASnapshotAndSayThatTheHistoryHasAGap(@TempDir final Path directory) throws IOException
     {
-        try (GatewayRig rig = new GatewayRig(directory))
+        try (GatewayRig rig = new GatewayRig(directory, false))
         {
             rig.events().instrument(7, "AAPL", 1);
             rig.publish();

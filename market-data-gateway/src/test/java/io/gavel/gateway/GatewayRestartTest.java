@@ -42,7 +42,7 @@ class GatewayRestartTest
     @Test
     void shouldAnswerAtOnceWithWhatItKnewUntilItHasCaughtUp() throws IOException
     {
-        try (GatewayRig rig = new GatewayRig(directory))
+        try (GatewayRig rig = new GatewayRig(directory, false))
         {
             trade(rig);
             final JsonNode live = rig.json("/v1/quotes/AAPL");
@@ -69,7 +69,7 @@ class GatewayRestartTest
     void shouldTellTheTermsOfEarlierDividends() throws IOException
     {
         final String path = "/v1/marketdata/corporateActions";
-        try (GatewayRig rig = new GatewayRig(directory))
+        try (GatewayRig rig = new GatewayRig(directory, false))
         {
             trade(rig);
             rig.events().dividendBegan(1, 25).actionEnded(1);
@@ -93,7 +93,7 @@ class GatewayRestartTest
     void shouldPageThroughAllActionsWithIdsAndRenames() throws IOException
     {
         final String path = "/v1/marketdata/corporateActions";
-        try (GatewayRig rig = new GatewayRig(directory))
+        try (GatewayRig rig = new GatewayRig(directory, false))
         {
             trade(rig);
             rig.events().outsideId("US0378331005").renameBegan(1, "APPLE").actionEnded(1);
@@ -131,7 +131,7 @@ class GatewayRestartTest
     @Test
     void shouldStartWithADamagedCheckpoint() throws IOException
     {
-        try (GatewayRig rig = new GatewayRig(directory))
+        try (GatewayRig rig = new GatewayRig(directory, false))
         {
             trade(rig);
             rig.gateway().close();
@@ -147,7 +147,7 @@ class GatewayRestartTest
     {
         final Path before = directory.resolve("before/data");
         final Path after = directory.resolve("after/data");
-        try (GatewayRig rig = new GatewayRig(before.getParent()))
+        try (GatewayRig rig = new GatewayRig(before.getParent(), false))
         {
             rig.events().instrument(7, "AAPL", 1).instrument(8, "MSFT", 1).added(7, 1, Side.SELL, 100, 50)
                 .executed(7, 1, Side.BUY, 100, 20, 30).executed(7, 1, Side.BUY, 100, 20, 10);
@@ -159,7 +159,7 @@ class GatewayRestartTest
         {
             Files.copy(before.resolve(file), after.resolve(file));
         }
-        try (GatewayRig rig = new GatewayRig(after.getParent()))
+        try (GatewayRig rig = new GatewayRig(after.getParent(), false))
         {
             rig.events().instrument(7, "AAPL", 1).at(EventEncoder.FIRST_TIME_NS + 3_600_000_000_000L)
                 .added(7, 1, Side.SELL, 100, 50).executed(7, 1, Side.BUY, 100, 7, 43);

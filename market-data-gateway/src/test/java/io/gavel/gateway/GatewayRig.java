@@ -30,6 +30,7 @@ public final class GatewayRig implements AutoCloseable
     private final EventEncoder events = new EventEncoder();
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Path directory;
+    private final boolean hasAlerts;
     private final Members members;
     private final EventNode node;
     private Gateway gateway;
@@ -42,7 +43,14 @@ public final class GatewayRig implements AutoCloseable
      */
     public GatewayRig(final Path directory) throws IOException
     {
+        this(directory, true);
+    }
+
+    /** The same, and with or without alerts, whose files take most of a gateway's start. */
+    public GatewayRig(final Path directory, final boolean hasAlerts) throws IOException
+    {
         this.directory = directory;
+        this.hasAlerts = hasAlerts;
         members = EventNode.freeMembers(1);
         node = new EventNode(members.nodes().get(0), directory.resolve("node")).start();
         Files.writeString(directory.resolve("users"), "ann " + TOKEN_HASH);
@@ -52,12 +60,15 @@ public final class GatewayRig implements AutoCloseable
     /** Starts the gateway, again with the data that it had. */
     public void startGateway()
     {
-        gateway = Gateway.launch(new GatewayContext()
+        final GatewayContext context = new GatewayContext()
             .set(GatewayContext.MEMBERS, members.toString())
-            .set(GatewayContext.DATA_DIR, directory.resolve("data").toString())
-            .set(GatewayContext.USERS, directory.resolve("users").toString())
-            .set(GatewayContext.ALERTS_MAX, "1000")
-            .conclude());
+            .set(GatewayContext.DATA_DIR, directory.resolve("data").toString());
+        if (hasAlerts)
+        {
+            context.set(GatewayContext.USERS, directory.resolve("users").toString())
+                .set(GatewayContext.ALERTS_MAX, "1000");
+        }
+        gateway = Gateway.launch(context.conclude());
     }
 
     /**

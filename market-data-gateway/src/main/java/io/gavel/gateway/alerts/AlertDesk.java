@@ -101,16 +101,21 @@ public final class AlertDesk implements TradeListener, AutoCloseable
      */
     public AlertDesk(final Path directory, final int alertsMax, final Webhook webhook) throws IOException
     {
-        this(directory, alertsMax, webhook, TimeUnit.SECONDS.toNanos(1));
+        this(directory, alertsMax, webhook, TimeUnit.SECONDS.toNanos(1), AlertStore.TRIGGER_ROOM);
     }
 
-    /** With another pause behind the first attempt to tell a webhook; each one after that is four times as long. */
-    AlertDesk(final Path directory, final int alertsMax, final Webhook webhook, final long firstPauseNs)
+    /**
+     * With another pause behind the first attempt to tell a webhook; each one after that is four times as long. Less
+     * room for triggers makes the files quicker to open.
+     */
+    AlertDesk(
+        final Path directory, final int alertsMax, final Webhook webhook, final long firstPauseNs,
+        final int triggerRoom)
         throws IOException
     {
         this.alertsMax = alertsMax;
         this.webhook = webhook;
-        store = new AlertStore(directory, alertsMax);
+        store = new AlertStore(directory, alertsMax, triggerRoom);
         deliveries = new Deliveries(store, webhook, firstPauseNs, this::onDelivered);
         runner = new AgentRunner(sleeper,
             error -> LOGGER.log(Level.ERROR, "alerts: " + error.getMessage(), error), null, new Loop());

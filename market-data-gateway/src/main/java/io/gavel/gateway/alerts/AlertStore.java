@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import net.openhft.chronicle.map.ChronicleMap;
@@ -37,6 +38,8 @@ final class AlertStore implements AutoCloseable
 {
     /** The newest triggers that are kept. */
     static final int TRIGGERS_MAX = 1 << 18;
+    /** Room for those, and for older ones whose webhooks are pending. */
+    static final int TRIGGER_ROOM = TRIGGERS_MAX + Deliveries.PENDING_MAX + 1;
 
     private static final Logger LOGGER = System.getLogger(AlertStore.class.getName());
     private static final int VERSION = 1;
@@ -62,6 +65,7 @@ final class AlertStore implements AutoCloseable
     private final UnsafeBuffer position;
     private final Path directory;
     private final int alertsMax;
+    private final int triggerRoom;
     private AlertSync sync;
     private ChronicleMap<Long, byte[]> alerts;
     private ChronicleMap<Long, byte[]> triggers;
@@ -72,10 +76,11 @@ final class AlertStore implements AutoCloseable
      * @param alertsMax that there is room for, the same each time.
      * @throws IOException where they can't be used.
      */
-    AlertStore(final Path directory, final int alertsMax) throws IOException
+    AlertStore(final Path directory, final int alertsMax, final int triggerRoom) throws IOException
     {
         this.directory = directory;
         this.alertsMax = alertsMax;
+        this.triggerRoom = triggerRoom;
         versionFile(directory).mark();
         positionChannel = FileChannel.open(directory.resolve(POSITION_FILE), StandardOpenOption.CREATE,
             StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -113,7 +118,7 @@ final class AlertStore implements AutoCloseable
         // Alerts name the markets of other venues by their places in that list.
         sync = new AlertSync(directory, List.of(OutsideListings.FILE_NAME, TRIGGERS_FILE, ALERTS_FILE, POSITION_FILE));
         alerts = open(ALERTS_FILE, ALERTS, alertsMax, ALERT_LENGTH);
-        triggers = open(TRIGGERS_FILE, TRIGGERS, TRIGGERS_MAX + Deliveries.PENDING_MAX + 1, TRIGGER_LENGTH);
+        triggers = open(TRIGGERS_FILE, TRIGGERS, triggerRoom, TRIGGER_LENGTH);
         if (sync.isAfterPowerCut())
         {
             removeTorn(alerts, ALERTS, AlertStore::alert);
@@ -296,7 +301,7 @@ final class AlertStore implements AutoCloseable
 
     void forEachAlert(final Consumer<Alert> consumer)
     {
-        alerts.forEach((id, value) -> consumer.accept(alert(id, value)));
+        forEach(alerts, (id, value) -> consumer.accept(alert(id, value)));
     }
 
     void put(final Trigger trigger)
@@ -334,7 +339,16 @@ final class AlertStore implements AutoCloseable
 
     void forEachTrigger(final Consumer<Trigger> consumer)
     {
-        triggers.forEach((id, value) -> consumer.accept(trigger(id, value)));
+        forEach(triggers, (id, value) -> consumer.accept(trigger(id, value)));
+    }
+
+    // The library looks at every slot, even of an empty map.
+    private static void forEach(final ChronicleMap<Long, byte[]> map, final BiConsumer<Long, byte[]> consumer)
+    {
+        if (!map.isEmpty())
+        {
+            map.forEach(consumer);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gavel.gateway.alerts;
 import io.gavel.gateway.alerts.Condition.Kind;
 import io.gavel.gateway.book.Trade;
 import org.agrona.collections.LongArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigInteger;
@@ -29,7 +30,19 @@ class AlertBookTest
     @Test
     void shouldMeetWhatAListOfAllConditionsMeets()
     {
-        for (int seed = 0; seed < SEEDS; seed++)
+        compareWithAList(5);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldMeetWhatAListOfAllConditionsMeetsAtLength()
+    {
+        compareWithAList(SEEDS);
+    }
+
+    private void compareWithAList(final int seeds)
+    {
+        for (int seed = 0; seed < seeds; seed++)
         {
             final Random random = new Random(seed);
             final AlertBook book = new AlertBook();

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,11 +35,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class AlertDeskTest
 {
     private static final String URL = "https://example.com/hook";
 
     private static final int ALERTS_MAX = 20_000;
+    private static final int TRIGGER_ROOM = 4_096;
 
     @TempDir
     private Path directory;
@@ -56,7 +59,7 @@ class AlertDeskTest
         {
             posted.add(id);
             return webhook.post(url, id, json);
-        }, 1);
+        }, 1, TRIGGER_ROOM);
     }
 
     @AfterEach

@@ -38,6 +38,7 @@ class AlertsKilledTest
     private static final int ALERTS = 2_000;
     private static final int KILLS = Integer.getInteger("alerts.kills", 3);
     private static final int TRADES_AT_ONCE = 200;
+    private static final int TRIGGER_ROOM = 32_768;
     private static final int TRIGGERS_AHEAD = 256;
     private static final int PAUSE_SECONDS = 900;
     private static final String USER = "ann";
@@ -61,7 +62,7 @@ class AlertsKilledTest
         {
             final Path directory = Path.of(args[0]);
             final TradeTape tape = new TradeTape(TRADES);
-            try (AlertDesk desk = new AlertDesk(directory, ALERTS, new Webhooks(LOOPBACK)))
+            try (AlertDesk desk = open(directory))
             {
                 long seenId = 0;
                 for (int seq = 1; seq <= TRADES; seq++)
@@ -108,6 +109,11 @@ class AlertsKilledTest
         server.stop(0);
     }
 
+    private static AlertDesk open(final Path directory) throws IOException
+    {
+        return new AlertDesk(directory, ALERTS, new Webhooks(LOOPBACK), TimeUnit.SECONDS.toNanos(1), TRIGGER_ROOM);
+    }
+
     private static long level(final int alert)
     {
         return TradeTape.FIRST_TICKS + 11 + alert / 2;
@@ -121,27 +127,40 @@ class AlertsKilledTest
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldTriggerEachAlertOnceThoughItIsKilled() throws IOException, InterruptedException
+    {
+        assertEachTriggersOnce(ALERTS / 20, 1);
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Tag("long")
     void shouldTriggerEachAlertOnceHoweverOftenItIsKilled() throws IOException, InterruptedException
     {
-        try (AlertDesk desk = new AlertDesk(directory, ALERTS, new Webhooks(LOOPBACK)))
+        assertEachTriggersOnce(ALERTS, KILLS);
+    }
+
+    private void assertEachTriggersOnce(final int alerts, final int kills) throws IOException, InterruptedException
+    {
+        try (AlertDesk desk = open(directory))
         {
             final String url = "http://127.0.0.1:" + server.getAddress().getPort();
-            final List<Long> ids = IntStream.range(0, ALERTS).mapToObj(i ->
+            final List<Long> ids = IntStream.range(0, alerts).mapToObj(i ->
                 desk.add(USER, TradeTape.at(Kind.AT_OR_ABOVE, level(i)),
                     isRepeating(i) ? PAUSE_SECONDS : 0, Alert.NEVER, url))
                 .toList().stream().map(added -> added.join().id()).toList();
-            assertEquals(LongStream.rangeClosed(1, ALERTS).boxed().toList(), ids);
+            assertEquals(LongStream.rangeClosed(1, alerts).boxed().toList(), ids);
         }
         final TradeTape tape = new TradeTape(TRADES);
-        final TreeMap<Long, List<Long>> expected = expected(tape);
+        final TreeMap<Long, List<Long>> expected = expected(tape, alerts);
         final int count = expected.values().stream().mapToInt(List::size).sum();
         final long seed = Long.getLong("alerts.seed", 20_200_130);
         System.out.println("alerts.seed=" + seed);
-        for (final int kill : new Random(seed).ints(KILLS, 1, count * 3 / 4).sorted().toArray())
+        for (final int kill : new Random(seed).ints(kills, 1, count * 3 / 4).sorted().toArray())
         {
             killAfter(kill);
         }
-        try (AlertDesk desk = new AlertDesk(directory, ALERTS, new Webhooks(LOOPBACK)))
+        try (AlertDesk desk = open(directory))
         {
             for (int seq = 1; seq <= TRADES; seq++)
             {
@@ -165,7 +184,7 @@ class AlertsKilledTest
         final Process victim = new Jvm(Victim.class).process(directory).start().process();
         try
         {
-            Awaitility.await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(1)).until(
+            Awaitility.await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(10)).until(
                 () -> !victim.isAlive() || received.size() >= triggers);
             assertTrue(victim.isAlive());
         }
@@ -181,10 +200,10 @@ class AlertsKilledTest
     }
 
     /** When each alert is triggered, by its id. */
-    private static TreeMap<Long, List<Long>> expected(final TradeTape tape)
+    private static TreeMap<Long, List<Long>> expected(final TradeTape tape, final int alerts)
     {
         final TreeMap<Long, List<Long>> times = new TreeMap<>();
-        for (int i = 0; i < ALERTS; i++)
+        for (int i = 0; i < alerts; i++)
         {
             final List<Long> ofAlert = new ArrayList<>();
             for (int seq = 1; seq <= TRADES && (ofAlert.isEmpty() || isRepeating(i)); seq++)

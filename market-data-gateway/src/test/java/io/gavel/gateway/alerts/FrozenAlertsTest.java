@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("frozen")
+@Tag("slow")
 class FrozenAlertsTest
 {
     @ParameterizedTest
@@ -22,7 +23,7 @@ class FrozenAlertsTest
         throws IOException
     {
         FrozenArchive.unpack(release + "/gateway.tar.gz", directory);
-        try (AlertStore store = new AlertStore(directory, 1_000))
+        try (AlertStore store = new AlertStore(directory, 1_000, AlertStore.TRIGGER_ROOM))
         {
             store.open();
             assertNull(store.alert(1));

@@ -3,11 +3,11 @@ package io.gavel.gateway.alerts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.agrona.collections.LongArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SortedPairsTest
@@ -20,14 +20,26 @@ class SortedPairsTest
         @Override
         public int compareTo(final Pair other)
         {
-            return Comparator.comparingLong(Pair::key).thenComparingLong(Pair::id).compare(this, other);
+            return key != other.key ? Long.compare(key, other.key) : Long.compare(id, other.id);
         }
     }
 
     @Test
     void shouldBeATreeSetOfPairs()
     {
-        for (int seed = 0; seed < SEEDS; seed++)
+        compareWithATreeSet(2);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldBeATreeSetOfPairsAtLength()
+    {
+        compareWithATreeSet(SEEDS);
+    }
+
+    private void compareWithATreeSet(final int seeds)
+    {
+        for (int seed = 0; seed < seeds; seed++)
         {
             final Random random = new Random(seed);
             // Few keys have long queues of ids, many keys short ones.

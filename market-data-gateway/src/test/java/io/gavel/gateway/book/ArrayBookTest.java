@@ -2,6 +2,7 @@ package io.gavel.gateway.book;
 
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -21,12 +22,24 @@ class ArrayBookTest
     @Test
     void shouldShowAndTellWhatABookOfOrdersDoes()
     {
+        compareWithABookOfOrders(2_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldShowAndTellWhatABookOfOrdersDoesAtLength()
+    {
+        compareWithABookOfOrders(10_000);
+    }
+
+    private void compareWithABookOfOrders(final int steps)
+    {
         final List<String> told = new ArrayList<>();
         final List<String> toldExpected = new ArrayList<>();
         actual.follow((side, order) -> told.add(side + " " + order));
         expected.follow((side, order) -> toldExpected.add(side + " " + order));
         final SplittableRandom random = new SplittableRandom(SEED);
-        for (int step = 0; step < 10_000; step++)
+        for (int step = 0; step < steps; step++)
         {
             final int orderId = random.nextInt(300);
             final Side side = 0 == orderId % 2 ? Side.BUY : Side.SELL;

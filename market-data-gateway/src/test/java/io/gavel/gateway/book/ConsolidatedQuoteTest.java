@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -192,12 +193,24 @@ class ConsolidatedQuoteTest
     @Test
     void shouldEqualANaiveRecomputationAfterEveryUpdate()
     {
+        compareAfterEveryUpdate(3_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldEqualANaiveRecomputationAfterEveryUpdateAtLength()
+    {
+        compareAfterEveryUpdate(20_000);
+    }
+
+    private void compareAfterEveryUpdate(final int steps)
+    {
         final List<Venue> venues = List.of(new Venue("EAST", "0.05", "10"), new Venue("HOME", "0.01", "1"),
             new Venue("NORTH", "0.025", "0.001"), new Venue("WEST", "0.0001", "2.5"));
         events.instrument(AAPL, "AAPL", 1);
         publish();
         final Set<String> seen = new HashSet<>();
-        for (int step = 0; step < 20_000; step++)
+        for (int step = 0; step < steps; step++)
         {
             nowNs += 1_000_000L * random.nextInt(2);
             final Venue venue = venues.get(random.nextInt(venues.size()));

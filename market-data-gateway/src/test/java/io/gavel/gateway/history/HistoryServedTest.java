@@ -30,7 +30,7 @@ class HistoryServedTest
     @Test
     void shouldGoOnWhereItEndedAndPageBack() throws IOException
     {
-        try (GatewayRig rig = new GatewayRig(directory))
+        try (GatewayRig rig = new GatewayRig(directory, false))
         {
             rig.events().instrument(AAPL, "AAPL", 1).added(AAPL, 1, Side.SELL, 100, 1_000);
             for (int i = 0; i < 4; i++)

@@ -29,10 +29,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -416,7 +418,7 @@ class HistoryTest
 
     /** Trades, busts and corrections at random: candles and averages equal those that are made of what holds. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = 1)
     void shouldEqualARecomputationFromTheTrades(final long seed) throws SQLException
     {
         final Random random = new Random(seed);
@@ -481,6 +483,14 @@ class HistoryTest
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    @Tag("long")
+    void shouldEqualARecomputationWithOtherSeeds(final long seed) throws SQLException
+    {
+        shouldEqualARecomputationFromTheTrades(seed);
+    }
+
     private static Candle naive(final TreeMap<Long, Trade> trades, final CandleInterval interval, final long time)
     {
         final List<Trade> in = trades.values().stream().filter(trade ->
@@ -498,15 +508,16 @@ class HistoryTest
         long seconds = 0;
         long lots = 0;
         long notional = 0;
+        final TreeMap<Long, List<Trade>> bySecond = trades.values().stream().collect(Collectors.groupingBy(
+            trade -> TimeUnit.NANOSECONDS.toSeconds(trade.timeNs()), TreeMap::new, Collectors.toList()));
         for (long second = end - window.seconds(); second < end; second++)
         {
-            long last = 0;
-            for (final Trade trade : trades.values())
+            final List<Trade> latest = second < bySecond.firstKey() ? null : bySecond.floorEntry(second).getValue();
+            final long last = null == latest ? 0 : latest.get(latest.size() - 1).priceTicks();
+            for (final Trade trade : bySecond.getOrDefault(second, List.of()))
             {
-                final long at = TimeUnit.NANOSECONDS.toSeconds(trade.timeNs());
-                last = at <= second ? trade.priceTicks() : last;
-                lots += at == second ? trade.lots() : 0;
-                notional += at == second ? trade.priceTicks() * trade.lots() : 0;
+                lots += trade.lots();
+                notional += trade.priceTicks() * trade.lots();
             }
             prices = prices.add(BigInteger.valueOf(last));
             seconds += 0 == last ? 0 : 1;

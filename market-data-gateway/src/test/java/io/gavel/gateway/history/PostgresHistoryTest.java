@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same history in PostgreSQL. */
+@Tag("slow")
 class PostgresHistoryTest extends HistoryTest
 {
     private static final int AAPL = 7;
@@ -147,23 +148,35 @@ class PostgresHistoryTest extends HistoryTest
     @Test
     void shouldWriteEachTradeOnceWhicheverGatewayWrites() throws SQLException
     {
+        cutOffWriters(2);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldWriteEachTradeOnceThroughManyCuts() throws SQLException
+    {
+        cutOffWriters(5);
+    }
+
+    private void cutOffWriters(final int times) throws SQLException
+    {
         final String url = server.newSchema();
         try (History other = launch(new PostgresStore(url)))
         {
             try (History one = launch(new PostgresStore(url)))
             {
-                for (int i = 0; i < 5; i++)
+                for (int i = 0; i < times; i++)
                 {
                     trade(10);
                     server.cutOff();
                     awaitAll(one);
                     awaitAll(other);
                 }
-                assertEquals(50, trades(one));
+                assertEquals(10 * times, trades(one));
             }
             trade(10);
             awaitAll(other);
-            assertEquals(60, trades(other));
+            assertEquals(10 * times + 10, trades(other));
         }
     }
 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Quantities, prices and sums of other venues that a long does not hold, as clients get them. */
 @Timeout(120)
+@Tag("slow")
 class LargeSizesServedTest
 {
     private static final long SEED = Long.getLong("seed", 48);
@@ -76,7 +77,6 @@ class LargeSizesServedTest
     }
 
     @Test
-    @Tag("slow")
     void shouldAddUpTradesOfAnySizeExactlyInPostgreSql() throws IOException, SQLException
     {
         try (PostgresServer server = new PostgresServer())

@@ -23,12 +23,14 @@ import java.nio.file.Path;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The OpenAPI document says what the gateway does. */
 @Timeout(300)
+@Tag("slow")
 class OpenApiTest
 {
     @TempDir

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outside and consolidated markets, as clients get them. */
 @Timeout(120)
+@Tag("slow")
 class OutsideServedTest
 {
     private static final String TRADES = "/v1/marketdata/trades?symbol=";
@@ -283,7 +284,6 @@ class OutsideServedTest
     }
 
     @Test
-    @Tag("slow")
     void shouldShareAHistoryInPostgreSql() throws IOException, SQLException
     {
         try (PostgresServer server = new PostgresServer())

@@ -24,11 +24,14 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Whatever happens to the venue and to the connections, each client's book is that of the gateway at the event that the
  * client was told of last.
  */
+@Tag("slow")
 class StreamedBooksTest
 {
     private static final int STEPS = 400;
@@ -106,7 +109,14 @@ class StreamedBooksTest
         }
     }
 
-    @RepeatedTest(10)
+    @RepeatedTest(9)
+    @Tag("long")
+    void shouldKeepThemEqualAtOtherTimesOfTheClock()
+    {
+        shouldKeepEveryClientsBookEqualToTheGateways();
+    }
+
+    @Test
     void shouldKeepEveryClientsBookEqualToTheGateways()
     {
         final long seed = Long.getLong("stream.seed", 20_200_130);

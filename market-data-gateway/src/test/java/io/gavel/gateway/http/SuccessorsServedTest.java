@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +41,9 @@ class SuccessorsServedTest
     private GatewayRig rig;
 
     @BeforeEach
-    void tradeTwentyAtTenOhTwo() throws IOException
+    void tradeTwentyAtTenOhTwo(final TestInfo test) throws IOException
     {
-        rig = new GatewayRig(directory);
+        rig = new GatewayRig(directory, test.getTestMethod().orElseThrow().getName().contains("Alerts"));
         rig.events().instrument(1, "MSFT", 1).instrument(2, "AAPL", SHARE.assetId(), USD.assetId(), 2 * CENT, 10)
             .added(2, 1, Side.SELL, 501, 2).at(NOW_NS).executed(2, 1, Side.BUY, 501, 2, 0);
         rig.publish();

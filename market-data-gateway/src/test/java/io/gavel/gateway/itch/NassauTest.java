@@ -34,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.*;
 
 /** nassau and juncture, unchanged, rebuild the engine's books from the feed. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class NassauTest
 {
     private static final long SEED = Long.getLong("itch.seed", 1);
@@ -73,7 +74,6 @@ class NassauTest
     }
 
     @Test
-    @Tag("slow")
     void shouldRebuildThemFromMulticast() throws IOException, InterruptedException
     {
         Prerequisites.requireProgram("unshare", "util-linux");

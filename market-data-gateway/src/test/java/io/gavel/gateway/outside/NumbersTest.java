@@ -1,6 +1,7 @@
 package io.gavel.gateway.outside;
 
 import io.gavel.gateway.book.Sized;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,7 +21,19 @@ class NumbersTest
     @Test
     void shouldReadEachDecimalExactlyOrRefuseIt() throws IOException
     {
-        for (int i = 0; i < 20_000; i++)
+        readRandomDecimals(2_000);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldReadEachDecimalExactlyOrRefuseItAtLength() throws IOException
+    {
+        readRandomDecimals(20_000);
+    }
+
+    private void readRandomDecimals(final int count) throws IOException
+    {
+        for (int i = 0; i < count; i++)
         {
             final BigDecimal number = new BigDecimal(new BigInteger(random.nextInt(90), random)
                 .multiply(BigInteger.TEN.pow(random.nextInt(9))), random.nextInt(25) - 4);

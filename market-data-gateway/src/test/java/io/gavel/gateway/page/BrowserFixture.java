@@ -86,18 +86,20 @@ public abstract class BrowserFixture
     protected static void picture(final String name, final int... widths) throws IOException
     {
         final Path folder = Files.createDirectories(Path.of("target", "page"));
+        final boolean isKept = Boolean.getBoolean("page.pictures");
         for (final String scheme : List.of("light", "dark"))
         {
             browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of(
                 "features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
-            for (final int width : widths)
+            // A scheme changes no layout, so without pictures one width is enough for the second.
+            for (final int width : isKept || "light".equals(scheme) ? widths : new int[]{widths[widths.length - 1]})
             {
                 browser.executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of(
                     "width", width, "height", 844, "deviceScaleFactor", 1, "mobile", false));
                 // The chart follows the page's size with the next frames.
                 browser.executeAsyncScript("const done = arguments[0];" +
                     "requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done)))");
-                if (Boolean.getBoolean("page.pictures"))
+                if (isKept)
                 {
                     Files.write(folder.resolve(name + "-" + scheme + "-" + width + ".png"),
                         browser.getScreenshotAs(OutputType.BYTES));

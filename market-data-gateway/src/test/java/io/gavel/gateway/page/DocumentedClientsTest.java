@@ -72,6 +72,7 @@ class DocumentedClientsTest
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheBookInJavaScriptAlsoWhenTheConnectionIsLost() throws IOException
     {
         final ChromeDriver browser = Browser.start(directory.resolve("profile"), 800, 600);
