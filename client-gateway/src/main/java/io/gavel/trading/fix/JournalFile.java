@@ -187,7 +187,7 @@ final class JournalFile implements AutoCloseable
         {
             if (readHeader(in, path))
             {
-                search(Unpooled.wrappedBuffer(in.readAllBytes()), key, records, path);
+                search(in.readAllBytes(), key, records, path);
             }
         }
         catch (final NoSuchFileException e)
@@ -198,14 +198,16 @@ final class JournalFile implements AutoCloseable
     }
 
     // Keys are random, and are searched for. So damage to another store's record hides none of this one's.
-    private static void search(final ByteBuf file, final long key, final Consumer<ByteBuf> records, final Path path)
+    private static void search(final byte[] bytes, final long key, final Consumer<ByteBuf> records, final Path path)
         throws IOException
     {
+        final ByteBuf file = Unpooled.wrappedBuffer(bytes);
+        final byte first = (byte)(key >>> (Long.SIZE - Byte.SIZE));
         boolean isTorn = false;
         int at = 0;
-        while (at + RECORD_HEAD_BYTES <= file.capacity())
+        while (at + RECORD_HEAD_BYTES <= bytes.length)
         {
-            if (file.getLong(at) != key)
+            if (bytes[at] != first || file.getLong(at) != key)
             {
                 at++;
                 continue;

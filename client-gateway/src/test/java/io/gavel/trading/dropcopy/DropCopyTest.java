@@ -72,9 +72,8 @@ class DropCopyTest
     @BeforeEach
     void start() throws IOException
     {
-        members = EventNode.freeMembers(2);
+        members = EventNode.freeMembers(1);
         first = new EventNode(members.nodes().get(0), directory.resolve("first")).start();
-        second = new EventNode(members.nodes().get(1), directory.resolve("second")).start();
     }
 
     @AfterEach
@@ -129,7 +128,10 @@ class DropCopyTest
     private void publish(final byte[] batch)
     {
         first.publish(batch);
-        second.publish(batch);
+        if (null != second)
+        {
+            second.publish(batch);
+        }
     }
 
     private static List<Long> take(final DropCopyClient client, final int count) throws Exception
@@ -203,6 +205,8 @@ class DropCopyTest
     @Test
     void shouldGoOnWithAnotherNodeWithoutAGapOrADuplicate() throws Exception
     {
+        members = new Members(List.of(members.nodes().get(0), EventNode.freeMembers(2).nodes().get(1)));
+        second = new EventNode(members.nodes().get(1), directory.resolve("second")).start();
         publish(nextBatch(50));
         serve();
         final DropCopyClient live = read("alice", 1L);
@@ -256,8 +260,7 @@ class DropCopyTest
     @Test
     void shouldSayFromWhereOnAPurgedVenueHasEvents() throws Exception
     {
-        CloseHelper.closeAll(first, second);
-        members = new Members(members.nodes().subList(0, 1));
+        first.close();
         first = new EventNode(members.nodes().get(0), directory.resolve("purged"), EventStream.TERM_LENGTH).start();
         events.instrument(5, "BTC/USDT").end();
         final long position = first.publish(nextBatch(2));
@@ -273,8 +276,6 @@ class DropCopyTest
     @Test
     void shouldBeginTemporaryRecordsWithTheNewestEvents() throws Exception
     {
-        second.close();
-        members = new Members(members.nodes().subList(0, 1));
         while (first.publish(nextBatch(30)) < EventStream.TERM_LENGTH + 100_000)
         {
             ofAlice.clear();
@@ -292,8 +293,6 @@ class DropCopyTest
     @ValueSource(booleans = {true, false})
     void shouldServeNothingThatARestoreHasLost(final boolean isRunning) throws Exception
     {
-        second.close();
-        members = new Members(members.nodes().subList(0, 1));
         first.publish(events.execution(1, 5).end());
         first.publish(events.execution(1, 5).end());
         serve(directory.resolve("records"));

@@ -6,8 +6,8 @@ import io.gavel.mutation.RawCaller;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,25 +45,24 @@ class HostileReadersTest
     private static final byte[] OPENING = upgrade(DropCopyServer.PATH, "");
 
     @TempDir
-    Path directory;
+    static Path directory;
 
-    private final ExecutionBatch events = new ExecutionBatch();
     private final HttpClient http = HttpClient.newHttpClient();
-    private EventNode node;
-    private DropCopyServer server;
+    private static EventNode node;
+    private static DropCopyServer server;
 
-    @BeforeEach
-    void start() throws IOException
+    @BeforeAll
+    static void start() throws IOException
     {
         final Members members = EventNode.freeMembers(1);
         node = new EventNode(members.nodes().get(0), directory.resolve("node")).start();
-        node.publish(events.execution(1, 5).end());
+        node.publish(new ExecutionBatch().execution(1, 5).end());
         server = DropCopyServer.launch(new DropCopyContext().members(members).gatekeeper(
             new PasswordGatekeeper(Map.of("alice", new Reader(1, -1, Role.TRADER, "alice", 0)))));
     }
 
-    @AfterEach
-    void stop()
+    @AfterAll
+    static void stop()
     {
         CloseHelper.quietCloseAll(server, node);
     }
@@ -168,8 +167,9 @@ class HostileReadersTest
         final List<String> messages = List.of("{\"op\":\"proof\",\"clientFinal\":\"c=biws,r=1,p=AA==\"}",
             "{\"op\":\"read\",\"from\":1,\"participantId\":1}");
 
+        final long before = server.badInput();
         check.text(messages, text -> caller().exchange(OPENING, frame(0x81, text.getBytes(UTF_8))));
-        assertTrue(server.badInput() >= 200);
+        assertTrue(server.badInput() >= before + 200);
         check.bytes(List.of(frame(0x81, messages.get(1).getBytes(UTF_8))), bytes -> caller().exchange(OPENING, bytes));
 
         assertOthersRead();

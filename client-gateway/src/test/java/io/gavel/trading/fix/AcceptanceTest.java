@@ -57,6 +57,9 @@ class AcceptanceTest
         new Amendment("fix50/1d_InvalidLogonBadSendingTime", "eDISCONNECT", "E8=FIXT.1.1|35=5|34=1|49=ISLD|56=TW|\n$0"),
         // A time that is one second too far ahead is no longer so when it arrives.
         new Amendment("/2o_", "TIME\\+121", "TIME+140"));
+    // The session of this case is silent twice before it times out, which takes 40 s. This leaves the last silence.
+    private static final Amendment ONE_SILENCE =
+        new Amendment("/6_", "(?s)\nI[^\n]*\\|35=0\\|.*(?<request>\nE[^\n]*\\|35=1\\|)34=7", "${request}34=3");
 
     private final ExecutorService players = Executors.newFixedThreadPool(SIDE_BY_SIDE);
     private FixAcceptor acceptor;
@@ -76,13 +79,26 @@ class AcceptanceTest
     @TestFactory
     List<DynamicTest> shouldAnswerAsEachDefinitionExpects(@TempDir final Path directory) throws IOException
     {
+        return startAll(directory, "", Stream.concat(AMENDMENTS.stream(), Stream.of(ONE_SILENCE)).toList());
+    }
+
+    @TestFactory
+    @Tag("long")
+    List<DynamicTest> shouldAskASilentSessionTwice(@TempDir final Path directory) throws IOException
+    {
+        return startAll(directory, "6_", AMENDMENTS);
+    }
+
+    private List<DynamicTest> startAll(final Path directory, final String prefix, final List<Amendment> amendments)
+        throws IOException
+    {
         skipUnless(Files.isDirectory(DEFINITIONS), "there are no definitions in " + DEFINITIONS +
             "; -Dgavel.fix.definitions names another directory");
         final FixAcceptor.Settings settings = new FixAcceptor.Settings();
         settings.directory = directory;
         acceptor = FixAcceptor.bare(settings, new Echo());
         final List<DynamicTest> tests = new ArrayList<>();
-        for (final Path definition : definitions())
+        for (final Path definition : definitions(prefix))
         {
             final SessionDefinition session = new SessionDefinition();
             session.compId = "" + (char)('a' + tests.size() / 26) + (char)('a' + tests.size() % 26);
@@ -90,23 +106,23 @@ class AcceptanceTest
             session.participantId = 1;
             session.isResetOnDisconnect = true;
             new SessionRegistry(directory).put(session);
-            tests.add(start(definition, session.compId));
+            tests.add(start(definition, session.compId, amendments));
         }
         assertFalse(tests.isEmpty(), "no definition in " + DEFINITIONS);
         return tests;
     }
 
     /** Those that wait for heartbeats come first, so that the others run meanwhile. */
-    private static List<Path> definitions() throws IOException
+    private static List<Path> definitions(final String prefix) throws IOException
     {
         try (Stream<Path> files = Files.walk(DEFINITIONS.toRealPath()))
         {
-            return files.filter(file -> file.toString().endsWith(".def")).sorted()
+            return files.filter(file -> file.getFileName().toString().matches(prefix + ".*\\.def")).sorted()
                 .sorted(Comparator.comparing(file -> !file.getFileName().toString().matches("(4a|6)_.*"))).toList();
         }
     }
 
-    private DynamicTest start(final Path definition, final String compId)
+    private DynamicTest start(final Path definition, final String compId, final List<Amendment> amendments)
     {
         final String name = definition.getParent().getFileName() + "/" + definition.getFileName();
         final Future<?> played = players.submit(() ->
@@ -114,7 +130,7 @@ class AcceptanceTest
             try (AcceptanceScript script = new AcceptanceScript(acceptor.port(), compId))
             {
                 String text = Files.readString(definition, StandardCharsets.ISO_8859_1).replace('\1', '|');
-                for (final Amendment each : AMENDMENTS)
+                for (final Amendment each : amendments)
                 {
                     text = name.contains(each.names) ? text.replaceAll(each.pattern, each.replacement) : text;
                 }

@@ -4,6 +4,7 @@ import io.gavel.gateway.FrozenStores;
 import io.gavel.trading.fix.SessionStore.Mark;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -217,6 +218,7 @@ class SessionJournalTest
     }
 
     @Test
+    @Tag("slow")
     void shouldLoseNothingWhileSessionsFillAJournalTogether() throws Exception
     {
         final String text = "x".repeat(20_000);

@@ -7,6 +7,7 @@ import io.javalin.config.RoutesConfig;
 import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Hostile clients are refused, and the others don't notice. */
 @Timeout(120)
+@Tag("slow")
 class WebServerTest
 {
     private static final Duration LONG = Duration.ofSeconds(60);

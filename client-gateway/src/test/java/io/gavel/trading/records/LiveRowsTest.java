@@ -13,6 +13,7 @@ import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class LiveRowsTest
     }
 
     @Test
+    @Tag("slow")
     void shouldHoldNoMoreThanTwoBatchesAndTellEachOnceAfterACommitHasFailed()
     {
         try (Records records = launch("a"); Updates updates = new Updates(records, id -> {}))

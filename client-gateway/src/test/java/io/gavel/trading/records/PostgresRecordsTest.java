@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same records in PostgreSQL. */
+@Tag("slow")
 class PostgresRecordsTest extends RecordsTest
 {
     private static PostgresServer server;
@@ -76,11 +77,23 @@ class PostgresRecordsTest extends RecordsTest
     @Test
     void shouldKnowAnOrderOnEachGatewayOnce() throws SQLException
     {
+        cutOffWriters(2);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldKnowAnOrderOnceThroughManyCuts() throws SQLException
+    {
+        cutOffWriters(5);
+    }
+
+    private void cutOffWriters(final int times) throws SQLException
+    {
         try (Records one = launch(database); Records other = launch(new PostgresDatabase(url));
             Updates ofOne = new Updates(one, keyChanges::add); Updates ofOther = new Updates(other, keyChanges::add))
         {
             final List<Heard> heard = List.of(listen(ofOne, 0, 0), listen(ofOther, 0, 0));
-            for (int i = 0; i < 5; i++)
+            for (int i = 0; i < times; i++)
             {
                 for (int order = 0; order < 20; order++)
                 {
@@ -91,13 +104,13 @@ class PostgresRecordsTest extends RecordsTest
                 Awaitility.await().atMost(120, TimeUnit.SECONDS).until(() ->
                     one.eventSeq() == orders.eventSeq() && other.eventSeq() == orders.eventSeq());
             }
-            assertEquals(100, read(one, reader -> reader.orders(new RecordsQuery(0, 0))).rows().size());
-            assertEquals(100, read(other, reader -> reader.orders(new RecordsQuery(0, 0))).rows().size());
+            assertEquals(20 * times, read(one, reader -> reader.orders(new RecordsQuery(0, 0))).rows().size());
+            assertEquals(20 * times, read(other, reader -> reader.orders(new RecordsQuery(0, 0))).rows().size());
             orders.place(0, 0, 1, "last", 1);
             happen();
             assertEquals("last", read(one, reader -> reader.order(0, "last")).orElseThrow().last().clOrdId());
             assertEquals("last", read(other, reader -> reader.order(0, "last")).orElseThrow().last().clOrdId());
-            heard.forEach(each -> each.expect(LongStream.rangeClosed(1, 101).boxed().toList()));
+            heard.forEach(each -> each.expect(LongStream.rangeClosed(1, 20L * times + 1).boxed().toList()));
         }
     }
 }

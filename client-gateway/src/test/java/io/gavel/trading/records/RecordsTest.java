@@ -138,7 +138,7 @@ class RecordsTest
 
     /** The process ends at any time, and another one goes on behind the last commit. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = 1)
     void shouldKnowEveryOrderAndTrade(final long seed) throws SQLException
     {
         final Random random = new Random(seed);
@@ -168,6 +168,14 @@ class RecordsTest
                 return 0;
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 2)
+    @Tag("long")
+    void shouldKnowThemWithAnotherSeed(final long seed) throws SQLException
+    {
+        shouldKnowEveryOrderAndTrade(seed);
     }
 
     private void writeForAWhile(final Random random) throws SQLException

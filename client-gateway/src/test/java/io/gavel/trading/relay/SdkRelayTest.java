@@ -41,6 +41,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -136,13 +137,13 @@ class SdkRelayTest
     @Test
     void shouldNotLogOnAtAGatewayThatItDoesNotTrustOrThatHasAnotherName() throws IOException
     {
-        assertTrue(refusal(context("127.0.0.1", relay.port()).tls(null)).contains("PKIX"));
+        awaitRefusal(() -> context("127.0.0.1", relay.port()).tls(null), "PKIX");
         final WebServer.Settings elsewhere = new WebServer.Settings();
         elsewhere.host = "127.0.0.2";
         elsewhere.tls = SETTINGS.tls;
         try (SdkRelay other = new SdkRelay(elsewhere, 0, venue.members()))
         {
-            assertTrue(refusal(context(elsewhere.host, other.port())).contains("No subject alternative names"));
+            awaitRefusal(() -> context(elsewhere.host, other.port()), "No subject alternative names");
         }
     }
 
@@ -185,6 +186,18 @@ class SdkRelayTest
     @Test
     void shouldCountSpoiledFramesOfASessionAndServeTheNextClient()
     {
+        spoilFrames(25);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldCountMoreSpoiledFrames()
+    {
+        spoilFrames(60);
+    }
+
+    private void spoilFrames(final int rounds)
+    {
         final byte[] keepAlive = ByteBuffer.allocate(29).putInt(25).put((byte)RelayFrame.INGRESS.ordinal())
             .order(ByteOrder.LITTLE_ENDIAN).putShort((short)16).putShort((short)SessionKeepAliveDecoder.TEMPLATE_ID)
             .putInt(SessionKeepAliveDecoder.SCHEMA_ID).array();
@@ -192,7 +205,7 @@ class SdkRelayTest
 
         // A logon for each frame would take too long, so only one in ten has a session.
         final AtomicInteger round = new AtomicInteger();
-        new MutationCheck(60).inAllThreads().refusingWith(IOException.class).bytes(List.of(keepAlive), frame ->
+        new MutationCheck(rounds).inAllThreads().refusingWith(IOException.class).bytes(List.of(keepAlive), frame ->
         {
             try (Socket socket = socket())
             {
@@ -228,10 +241,16 @@ class SdkRelayTest
         }
     }
 
-    private static String refusal(final GavelClient.Context context)
+    /** The client tries until its timeout. A short one may end before a handshake has, so each is twice the last. */
+    private static void awaitRefusal(final Supplier<GavelClient.Context> context, final String cause)
     {
-        return assertThrows(ConnectTimeoutException.class,
-            () -> GavelClient.connect(context.connectTimeout(Duration.ofSeconds(4)))).getMessage();
+        String message = "";
+        for (long timeoutMs = 250; timeoutMs <= 8_000 && !message.contains(cause); timeoutMs *= 2)
+        {
+            final GavelClient.Context hasty = context.get().connectTimeout(Duration.ofMillis(timeoutMs));
+            message = assertThrows(ConnectTimeoutException.class, () -> GavelClient.connect(hasty)).getMessage();
+        }
+        assertTrue(message.contains(cause), message);
     }
 
     private static GavelClient.Context context(final String host, final int port)

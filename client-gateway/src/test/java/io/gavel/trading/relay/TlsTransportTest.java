@@ -41,6 +41,19 @@ class TlsTransportTest
     @Tag("slow")
     void shouldGiveUpTheConnectionWhateverAGatewaySendsAfterTheLogon(@TempDir final Path directory) throws IOException
     {
+        spoilSessions(directory, 15);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("long")
+    void shouldGiveUpTheConnectionAtMoreSpoiledSessions(@TempDir final Path directory) throws IOException
+    {
+        spoilSessions(directory, 60);
+    }
+
+    private void spoilSessions(final Path directory, final int rounds) throws IOException
+    {
         final SSLContext tls = Certificates.forJdk(Certificates.selfSigned(directory, "127.0.0.1"));
         final SSLContext trust = Gateways.trusting(directory.resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME));
         final byte[] session = joined(frame(RelayFrame.OPENED, new byte[20]), frame(RelayFrame.EGRESS, new byte[8]),
@@ -54,7 +67,7 @@ class TlsTransportTest
             tls.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
             final Gateways gateways = Gateways.parse("tls://127.0.0.1:" + server.getLocalPort(), trust);
-            new MutationCheck(60).inAllThreads().bytes(List.of(session), frames ->
+            new MutationCheck(rounds).inAllThreads().bytes(List.of(session), frames ->
             {
                 calls.clear();
                 try (TlsTransport transport = new TlsTransport(gateways, new PasswordLogon("ann", new char[]{'x'})))
