@@ -187,9 +187,10 @@ public final class ClientGateway implements Monitored, AutoCloseable
         CloseHelper.closeAll(relay, fix, session);
     }
 
-    public TradingService service()
+    @SuppressWarnings("deprecation")
+    public io.gavel.trading.TradingService service()
     {
-        return session.service();
+        return new io.gavel.trading.TradingService(session.service(), session);
     }
 
     @Override

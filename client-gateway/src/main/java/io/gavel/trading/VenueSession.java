@@ -176,6 +176,11 @@ final class VenueSession implements AutoCloseable
         }
     }
 
+    VenueLink link()
+    {
+        return link;
+    }
+
     TradingService service()
     {
         return service;

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * Gives clients one address: forwards what the client gateway does not serve itself to a market data gateway. Only the
  * path and the query of a request say where it goes, so no other host can be reached through it.
  */
-public final class MarketDataProxy extends Handler.Wrapper
+public class MarketDataProxy extends Handler.Wrapper
 {
     /** A header of forwarded answers, by which the market page knows that it can trade. */
     static final String TRADING = "Gavel-Trading";

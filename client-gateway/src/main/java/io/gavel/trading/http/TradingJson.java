@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /** How orders are written as JSON: decimals are text, times are as in 2026-12-01T09:30:00Z. */
-public final class TradingJson
+public class TradingJson
 {
     /** Reads and writes; unknown fields are refused. */
     public static final ObjectMapper MAPPER = JsonMapper.builder()
@@ -41,7 +41,7 @@ public final class TradingJson
     private static final Pattern DECIMAL =
         Pattern.compile("-?(\\d{1,20}(\\.\\d{0,20})?|\\.\\d{1,20})([eE][-+]?\\d{1,2})?");
 
-    private TradingJson()
+    protected TradingJson()
     {
     }
 

@@ -12,7 +12,46 @@ import io.gavel.trading.keys.Keys;
  * <p>Futures complete on threads that must not block. They fail with {@link CommandRejectedException} or
  * {@link QueryRejectedException} where the venue refuses, and else as those of {@link GavelClient} do.
  */
-public record TradingService(
-    Trading trading, Lookups lookups, Subscriptions subscriptions, Listings listings, Keys keys)
+public class TradingService
 {
+    private final Trading trading;
+    private final Lookups lookups;
+    private final Subscriptions subscriptions;
+    private final Listings listings;
+    private final Keys keys;
+
+    public TradingService(final Trading trading, final Lookups lookups, final Subscriptions subscriptions,
+        final Listings listings, final Keys keys)
+    {
+        this.trading = trading;
+        this.lookups = lookups;
+        this.subscriptions = subscriptions;
+        this.listings = listings;
+        this.keys = keys;
+    }
+
+    public Trading trading()
+    {
+        return trading;
+    }
+
+    public Lookups lookups()
+    {
+        return lookups;
+    }
+
+    public Subscriptions subscriptions()
+    {
+        return subscriptions;
+    }
+
+    public Listings listings()
+    {
+        return listings;
+    }
+
+    public Keys keys()
+    {
+        return keys;
+    }
 }

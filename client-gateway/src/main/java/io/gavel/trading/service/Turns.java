@@ -19,7 +19,7 @@ public final class Turns
     private final Duration turnMax;
 
     /** A command holds reads up for this long at most. */
-    Turns(final Duration turnMax)
+    public Turns(final Duration turnMax)
     {
         this.turnMax = turnMax;
     }

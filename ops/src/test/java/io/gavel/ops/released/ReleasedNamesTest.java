@@ -73,7 +73,10 @@ class ReleasedNamesTest
         {
             scan(list, "market-data", WORD, sources("market-data-gateway", "gateway/" + part));
         }
-        scan(list, "market-data", WORD, sources("server-support", "gateway"));
+        for (final String part : List.of("gateway", "process/Jvm.java"))
+        {
+            scan(list, "market-data", WORD, sources("server-support", part));
+        }
         scan(list, "sandbox", WORD, sources("ops", "ops/sandbox/SandboxRoutes.java"));
         scan(list, "broker-settings", WORD, sources("broker", "broker/web/SettingsFile.java"));
         list.check();
