@@ -194,6 +194,7 @@ class ApplyTest
         // Not at the shared venue, where each later command would read all these instruments.
         try (JvmVenue large = new JvmVenue(1))
         {
+            Files.createDirectories(Path.of(fix(large)));
             ok(gavel(large, "asset", "add", "USD", "--decimals", "4"));
             assertTrue(ok(gavel(large, "apply", file)).endsWith("\n3600 changes made\n"));
             assertEquals(

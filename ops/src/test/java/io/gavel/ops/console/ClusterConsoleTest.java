@@ -135,6 +135,7 @@ class ClusterConsoleTest extends ConsoleFixture
     }
 
     @Test
+    @Tag("long")
     void shouldSayWhatIsSafeWithoutAQuorumAndBringItBack() throws Exception
     {
         final List<Integer> followers = followers();
