@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.gateway.projection.Statements;
 import quickfix.MessageStore;
@@ -18,7 +19,6 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -143,13 +143,10 @@ final class SessionStore implements MessageStore, AutoCloseable
         properties.setProperty("jdbc.get_generated_keys", "false");
         connection = DriverManager.getConnection("jdbc:sqlite:" + file, properties);
         sql = new Statements(connection);
-        try (Statement statement = connection.createStatement())
+        try
         {
-            statement.execute("PRAGMA busy_timeout = " + lockWaitMs);
-            for (final String step : SET_UP)
-            {
-                statement.execute(step);
-            }
+            Sql.execute(connection, "PRAGMA busy_timeout = " + lockWaitMs);
+            Sql.execute(connection, SET_UP.toArray(String[]::new));
             connection.setAutoCommit(false);
             schema.migrate(connection);
             recover(true);

@@ -6,9 +6,9 @@ import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AdminReportDecoder;
@@ -541,15 +541,11 @@ final class RecordsWriter implements ProjectionWriter
         final long reachedNs = newestNs;
         return takeChanges().andThen(sql ->
         {
-            try
+            Sql.run("cannot commit", () ->
             {
                 trimmer.trim(sql, addedRows, reachedNs);
                 Tables.REACHED.commit(connection, reached);
-            }
-            catch (final SQLException e)
-            {
-                throw new DatabaseException("cannot commit", e);
-            }
+            });
             live.onCommitted(reached.eventSeq());
         });
     }
@@ -611,16 +607,12 @@ final class RecordsWriter implements ProjectionWriter
         tables.awaitCommit();
         live.close();
         forgetOrders();
-        try
+        Sql.run("cannot delete what the records had", () ->
         {
             connection.rollback();
             Tables.clear(database, connection);
             load();
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot delete what the records had", e);
-        }
+        });
     }
 
     @Override

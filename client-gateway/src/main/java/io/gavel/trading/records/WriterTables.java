@@ -1,12 +1,11 @@
 package io.gavel.trading.records;
 
 import io.gavel.gateway.projection.Database;
-import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.Statements;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -73,16 +72,12 @@ final class WriterTables implements AutoCloseable
 
     private Statements connect()
     {
-        try
+        Sql.run("cannot read the records", () ->
         {
             second = database.connect();
             // A transaction that stayed open would keep the file's log from being used again.
             second.setAutoCommit(true);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the records", e);
-        }
+        });
         committed = new Statements(second);
         return committed;
     }

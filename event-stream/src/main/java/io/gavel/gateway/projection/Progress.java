@@ -2,9 +2,7 @@ package io.gavel.gateway.projection;
 
 import io.gavel.gateway.feed.Checkpoint;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * The place in the event stream that the rows of other tables reach. It is written in one transaction with them.
@@ -43,13 +41,10 @@ public record Progress(String table, boolean hasEpoch)
     /** Where the events stand that were committed. */
     public Checkpoint read(final Connection connection) throws SQLException
     {
-        try (Statement statement = connection.createStatement();
-            ResultSet row = statement.executeQuery("SELECT event_seq, position, time_ns, " +
-                (hasEpoch ? "venue_id, epoch" : "0, 0") + " FROM " + tables()))
-        {
-            return !row.next() ? Checkpoint.BEGINNING :
-                new Checkpoint(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5));
-        }
+        return Sql.first(connection,
+            row -> new Checkpoint(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)),
+            "SELECT event_seq, position, time_ns, " + (hasEpoch ? "venue_id, epoch" : "0, 0") + " FROM " + tables())
+            .orElse(Checkpoint.BEGINNING);
     }
 
     /** Writes it, and commits all that was written with it. */

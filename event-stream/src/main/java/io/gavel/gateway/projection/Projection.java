@@ -704,14 +704,7 @@ public abstract class Projection<R> implements AutoCloseable
             if (!snapshot.records().isEmpty() && (writer.takesSnapshot() || writer.bridgesPurge()))
             {
                 awaitCommit();
-                try
-                {
-                    database.extendLease(connection);
-                }
-                catch (final SQLException e)
-                {
-                    throw new DatabaseException("cannot extend the lease", e);
-                }
+                Sql.run("cannot extend the lease", () -> database.extendLease(connection));
                 writer.onSnapshot(snapshot);
                 deliveredSeq = snapshot.place().eventSeq();
                 LOGGER.log(Level.WARNING, name + ": beginning with the snapshot behind event " + deliveredSeq +

@@ -7,12 +7,48 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Statements whose parameters are all numbers. */
 public final class Sql
 {
+    /** Statements that give a result. */
+    public interface Query<T>
+    {
+        T call() throws SQLException;
+    }
+
+    /** Statements that give none. */
+    public interface Work
+    {
+        void run() throws SQLException;
+    }
+
     private Sql()
     {
+    }
+
+    /** A failure becomes a {@link DatabaseException} that begins with the given words. */
+    public static <T> T call(final String failure, final Query<T> query)
+    {
+        try
+        {
+            return query.call();
+        }
+        catch (final SQLException e)
+        {
+            throw new DatabaseException(failure, e);
+        }
+    }
+
+    /** As {@link #call}, without a result. */
+    public static void run(final String failure, final Work work)
+    {
+        call(failure, () ->
+        {
+            work.run();
+            return null;
+        });
     }
 
     /** Sets the parameters, the first one first. */
@@ -50,15 +86,38 @@ public final class Sql
     public static List<Long> numbers(final Connection connection, final String sql, final long... values)
         throws SQLException
     {
-        try (PreparedStatement statement = bind(connection.prepareStatement(sql), values);
-            ResultSet rows = statement.executeQuery())
+        return list(connection, row -> row.getLong(1), sql, values);
+    }
+
+    /** Makes something of each row. */
+    public static <T> List<T> list(final Connection connection, final Statements.Mapper<T> mapper, final String sql,
+        final long... values) throws SQLException
+    {
+        try (PreparedStatement query = bind(connection.prepareStatement(sql), values))
         {
-            final List<Long> result = new ArrayList<>();
+            return list(query, mapper);
+        }
+    }
+
+    /** Makes something of each row. The query stays open. */
+    public static <T> List<T> list(final PreparedStatement query, final Statements.Mapper<T> mapper)
+        throws SQLException
+    {
+        try (ResultSet rows = query.executeQuery())
+        {
+            final List<T> result = new ArrayList<>();
             while (rows.next())
             {
-                result.add(rows.getLong(1));
+                result.add(mapper.read(rows));
             }
             return result;
         }
+    }
+
+    /** What is made of the first row, for a query that has one at most. */
+    public static <T> Optional<T> first(final Connection connection, final Statements.Mapper<T> mapper,
+        final String sql, final long... values) throws SQLException
+    {
+        return list(connection, mapper, sql, values).stream().findFirst();
     }
 }

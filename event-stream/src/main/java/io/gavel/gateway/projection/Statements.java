@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,19 +31,7 @@ public final class Statements
 
     public <T> List<T> list(final Mapper<T> mapper, final String sql, final Object... values)
     {
-        try (ResultSet rows = bind(sql, values).executeQuery())
-        {
-            final List<T> result = new ArrayList<>();
-            while (rows.next())
-            {
-                result.add(mapper.read(rows));
-            }
-            return result;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the records", e);
-        }
+        return Sql.call("cannot read the records", () -> Sql.list(bind(sql, values), mapper));
     }
 
     public <T> Optional<T> first(final Mapper<T> mapper, final String sql, final Object... values)

@@ -10,9 +10,7 @@ import io.gavel.schema.CorporateActionType;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The terms of all corporate actions, by which a member passes them on to its customers. */
@@ -73,21 +71,11 @@ final class ActionRows
             CorporateActions.PAGE_MAX :
             "action_id > " + range.afterId() + " AND time_ns >= " + range.fromNs() + " ORDER BY action_id LIMIT " +
             range.count();
-        final List<CorporateActions.Stored> actions = new ArrayList<>();
-        try (PreparedStatement query =
-            connection.prepareStatement("SELECT * FROM corporate_action WHERE end_seq > 0 AND " + which);
-            ResultSet row = query.executeQuery())
-        {
-            while (row.next())
-            {
-                actions.add(new CorporateActions.Stored(row.getLong("action_id"), row.getLong("begin_seq"),
-                    row.getLong("end_seq"), row.getLong("time_ns"), CorporateActionType.get(row.getShort("type")),
-                    row.getInt("asset_id"), row.getString("asset"), row.getString("new_asset"),
-                    row.getInt("new_shares"), row.getInt("old_shares"),
-                    BigDecimal.valueOf(row.getLong("cash_amount"), row.getInt("cash_decimals")),
-                    row.getInt("cash_asset_id")));
-            }
-        }
-        return actions;
+        return Sql.list(connection, row -> new CorporateActions.Stored(row.getLong("action_id"),
+            row.getLong("begin_seq"), row.getLong("end_seq"), row.getLong("time_ns"),
+            CorporateActionType.get(row.getShort("type")), row.getInt("asset_id"), row.getString("asset"),
+            row.getString("new_asset"), row.getInt("new_shares"), row.getInt("old_shares"),
+            BigDecimal.valueOf(row.getLong("cash_amount"), row.getInt("cash_decimals")), row.getInt("cash_asset_id")),
+            "SELECT * FROM corporate_action WHERE end_seq > 0 AND " + which);
     }
 }

@@ -4,7 +4,6 @@ import io.gavel.gateway.projection.Sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -32,13 +31,9 @@ final class DayRolls
     /** The newest roll that is stored; midnight UTC without one. */
     static DayRolls read(final Connection connection) throws SQLException
     {
-        try (PreparedStatement query =
-            connection.prepareStatement("SELECT second, zone FROM day_roll ORDER BY event_seq DESC LIMIT 1");
-            ResultSet row = query.executeQuery())
-        {
-            return new DayRolls(!row.next() ? DayEnd.MIDNIGHT_UTC :
-                new DayEnd(ZoneId.of(row.getString(2)), LocalTime.ofSecondOfDay(row.getInt(1))));
-        }
+        return new DayRolls(Sql.first(connection,
+            row -> new DayEnd(ZoneId.of(row.getString(2)), LocalTime.ofSecondOfDay(row.getInt(1))),
+            "SELECT second, zone FROM day_roll ORDER BY event_seq DESC LIMIT 1").orElse(DayEnd.MIDNIGHT_UTC));
     }
 
     static void deleteBehind(final Connection connection, final long eventSeq) throws SQLException

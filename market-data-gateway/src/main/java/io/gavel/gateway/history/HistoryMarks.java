@@ -76,13 +76,10 @@ final class HistoryMarks
     /** The newest mark that has no event behind this one; null where there is none. */
     Mark upTo(final long eventSeq) throws SQLException
     {
-        try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT event_seq, position, time_ns, " +
-            "venue_id, epoch, match_id FROM trade_mark WHERE event_seq <= ? ORDER BY event_seq DESC LIMIT 1"),
-            eventSeq); ResultSet row = query.executeQuery())
-        {
-            return !row.next() ? null : new Mark(new Checkpoint(
-                row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)), row.getLong(6));
-        }
+        return Sql.first(connection, row -> new Mark(new Checkpoint(
+            row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)), row.getLong(6)),
+            "SELECT event_seq, position, time_ns, venue_id, epoch, match_id FROM trade_mark WHERE event_seq <= ? " +
+            "ORDER BY event_seq DESC LIMIT 1", eventSeq).orElse(null);
     }
 
     /** Takes back the busts and corrections behind a mark, and deletes the later marks. */

@@ -81,15 +81,9 @@ public final class HistoryReader
     /** A reader whose candles of an instrument count in the shares after all its splits. */
     public HistoryReader adjusted(final int instrumentId)
     {
-        try
-        {
-            return new HistoryReader(connection, succession,
-                Splits.read(connection, sources(instrumentId).stream().map(Source::instrumentId).toList()));
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the splits", e);
-        }
+        return Sql.call("cannot read the splits", () ->
+            new HistoryReader(connection, succession,
+                Splits.read(connection, sources(instrumentId).stream().map(Source::instrumentId).toList())));
     }
 
     /** The newest splits and dividends that have ended, newest first. */
@@ -101,14 +95,7 @@ public final class HistoryReader
     /** The actions of a range that have ended, oldest first. Without a range, as {@link #corporateActions()}. */
     public List<CorporateActions.Stored> corporateActions(final CorporateActions.Range range)
     {
-        try
-        {
-            return ActionRows.readEnded(connection, range);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the corporate actions", e);
-        }
+        return Sql.call("cannot read the corporate actions", () -> ActionRows.readEnded(connection, range));
     }
 
     // Oldest first: none has traded after a later one was listed.
@@ -121,15 +108,9 @@ public final class HistoryReader
     /** The second from which no trade is missing, since 1970; 0 where none ever was. */
     public long completeSeconds()
     {
-        try
-        {
-            return Math.floorDiv(Sql.numbers(connection, "SELECT complete_ns FROM trade_kept").get(0) - 1,
-                TimeUnit.SECONDS.toNanos(1)) + 1;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read how much is kept", e);
-        }
+        return Sql.call("cannot read how much is kept", () ->
+            Math.floorDiv(Sql.numbers(connection, "SELECT complete_ns FROM trade_kept").get(0) - 1,
+                TimeUnit.SECONDS.toNanos(1)) + 1);
     }
 
     /** Reads a candle from the columns of {@link #CANDLE}. */
@@ -155,25 +136,21 @@ public final class HistoryReader
     {
         final long first = Math.max(interval.startOf(toSeconds - 1 - (limit - 1L) * interval.seconds()),
             ceiling(interval, fromSeconds));
-        try
+        return Sql.call("cannot read candles", () ->
         {
             final Candle before = newest(instrumentId, interval, first);
             final List<Candle> found =
                 read(instrumentId, interval, first, interval.next(interval.startOf(toSeconds - 1)));
             return new Page<>(filled(interval, found, before, first, toSeconds),
                 null != before && first > fromSeconds ? first : 0);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read candles", e);
-        }
+        });
     }
 
     /** As {@link #candles}, but the oldest of that time. */
     public Page<Candle> oldestCandles(final int instrumentId, final CandleInterval interval, final long fromSeconds,
         final long toSeconds, final int limit)
     {
-        try
+        return Sql.call("cannot read candles", () ->
         {
             final long from = ceiling(interval, fromSeconds);
             final Candle before = newest(instrumentId, interval, from);
@@ -185,11 +162,7 @@ public final class HistoryReader
                 read(instrumentId, interval, first, interval.next(interval.startOf(end - 1))), before, first, end);
             return rows.size() > limit ? new Page<>(rows.subList(0, limit), rows.get(limit).timeSeconds()) :
                 new Page<>(rows, end < toSeconds ? end : 0);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read candles", e);
-        }
+        });
     }
 
     /** The start of the first candle of a time that has a trade; the end of the time where there is none. */
@@ -317,18 +290,10 @@ public final class HistoryReader
     private Candle dayOfMinutes(final Source source, final long time) throws SQLException
     {
         final long day = HistoryWriter.DAY;
-        Candle joined = Candle.empty(time, 0);
-        try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT " + CANDLE + " FROM candle " +
-            "WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ? AND date = ? ORDER BY time"),
-            source.instrumentId, HistoryWriter.MINUTE, time - day, time + 2 * day, time / day);
-            ResultSet rows = query.executeQuery())
-        {
-            while (rows.next())
-            {
-                joined = joined.followedBy(stored(source, HistoryWriter.MINUTE, rows));
-            }
-        }
-        return joined;
+        return Sql.list(connection, row -> stored(source, HistoryWriter.MINUTE, row), "SELECT " + CANDLE +
+            " FROM candle WHERE instrument_id = ? AND seconds = ? AND time >= ? AND time < ? AND date = ? " +
+            "ORDER BY time", source.instrumentId, HistoryWriter.MINUTE, time - day, time + 2 * day, time / day)
+            .stream().reduce(Candle.empty(time, 0), Candle::followedBy);
     }
 
     private Candle minuteOfTrades(final Source source, final long time) throws SQLException
@@ -449,7 +414,7 @@ public final class HistoryReader
         final long first = Math.max(last - (limit - 1L) * stepSeconds, Math.floorDiv(
             fromSeconds + stepSeconds - 1, stepSeconds) * stepSeconds);
         final List<Average> result = new ArrayList<>();
-        try
+        return Sql.call("cannot read averages", () ->
         {
             final RecentSeconds recent = new RecentSeconds();
             final Candle before = newest(instrumentId, CandleInterval.SECOND, first - window.seconds());
@@ -471,11 +436,7 @@ public final class HistoryReader
                 add(result, recent.average(window, next[0]));
             }
             return new Page<>(result, null != before && first > fromSeconds ? first : 0);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read averages", e);
-        }
+        });
     }
 
     private static void add(final List<Average> result, final Average average)
@@ -516,13 +477,9 @@ public final class HistoryReader
         {
             final Source source = sources.get(isNewestFirst ? sources.size() - 1 - i : i);
             try (PreparedStatement query = trades(source.instrumentId, fromSeconds, toSeconds, condition +
-                " ORDER BY match_id" + (isNewestFirst ? " DESC" : "") + " LIMIT " + (limit - result.size()), values);
-                ResultSet rows = query.executeQuery())
+                " ORDER BY match_id" + (isNewestFirst ? " DESC" : "") + " LIMIT " + (limit - result.size()), values))
             {
-                while (rows.next())
-                {
-                    result.add(trade(rows, source));
-                }
+                result.addAll(Sql.list(query, row -> trade(row, source)));
             }
             catch (final SQLException e)
             {
@@ -540,26 +497,19 @@ public final class HistoryReader
 
     DayRolls rolls()
     {
-        try
-        {
-            return DayRolls.read(connection);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the roll of days", e);
-        }
+        return Sql.call("cannot read the roll of days", () -> DayRolls.read(connection));
     }
 
     /** What the feed's thread keeps of an instrument, as the history has it. */
     InstrumentCandles newest(final int instrumentId)
     {
-        try (PreparedStatement query = Sql.bind(connection.prepareStatement(
-            "SELECT " + HistoryWriter.DAY_COLUMNS + " FROM trading_day WHERE instrument_id = ?"), instrumentId);
-            ResultSet day = query.executeQuery())
+        return Sql.call("cannot read the newest candles", () ->
         {
+            final TradingDay day = Sql.first(connection, HistoryWriter::day,
+                "SELECT " + HistoryWriter.DAY_COLUMNS + " FROM trading_day WHERE instrument_id = ?", instrumentId)
+                .orElseGet(TradingDay::new);
             final List<Trade> last = trades(instrumentId, 0, Long.MAX_VALUE, Long.MAX_VALUE, 1);
-            final InstrumentCandles result = new InstrumentCandles(
-                day.next() ? HistoryWriter.day(day) : new TradingDay(), last.isEmpty() ? 0 : last.get(0).matchId());
+            final InstrumentCandles result = new InstrumentCandles(day, last.isEmpty() ? 0 : last.get(0).matchId());
             for (final CandleInterval interval : CandleInterval.values())
             {
                 final Candle newest = newest(instrumentId, interval, Long.MAX_VALUE);
@@ -578,10 +528,6 @@ public final class HistoryReader
                 readSeconds(instrumentId, from, Long.MAX_VALUE, result::restore);
             }
             return result;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the newest candles", e);
-        }
+        });
     }
 }

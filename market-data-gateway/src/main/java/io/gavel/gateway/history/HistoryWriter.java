@@ -19,7 +19,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +72,10 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     /** What comes to a row of candles. */
     private record Part(long firstMatchId, Candle candle)
     {
+        Part followedBy(final Part later)
+        {
+            return new Part(firstMatchId, candle.followedBy(later.candle));
+        }
     }
 
     /**
@@ -114,16 +117,9 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
 
     private void readDays() throws SQLException
     {
-        try (Statement statement = connection.createStatement();
-            ResultSet rows = statement.executeQuery("SELECT " + DAY_COLUMNS + " FROM trading_day"))
-        {
-            while (rows.next())
-            {
-                final TradingDay day = day(rows);
-                days.put(rows.getInt(1), day);
-                newestDate = Math.max(newestDate, day.date);
-            }
-        }
+        Sql.list(connection, row -> Map.entry(row.getInt(1), day(row)), "SELECT " + DAY_COLUMNS + " FROM trading_day")
+            .forEach(row -> days.put(row.getKey(), row.getValue()));
+        days.values().forEach(day -> newestDate = Math.max(newestDate, day.date));
         connection.commit();
     }
 
@@ -149,44 +145,26 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     @Override
     public void onAdjusted(final InstrumentAdjustedDecoder event)
     {
-        try
+        Sql.run("cannot write the split of instrument " + event.instrumentId(), () ->
         {
             if (event.newShares() != event.oldShares())
             {
                 writeParts();
                 Splits.insert(connection, event, lastMatchId);
             }
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot write the split of instrument " + event.instrumentId(), e);
-        }
+        });
     }
 
     @Override
     public void onActionBegan(final CorporateActionBeganDecoder event)
     {
-        try
-        {
-            ActionRows.begin(connection, event);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot write corporate action " + event.actionId(), e);
-        }
+        Sql.run("cannot write corporate action " + event.actionId(), () -> ActionRows.begin(connection, event));
     }
 
     @Override
     public void onActionEnded(final CorporateActionEndedDecoder event)
     {
-        try
-        {
-            ActionRows.end(connection, event);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot end corporate action " + event.actionId(), e);
-        }
+        Sql.run("cannot end corporate action " + event.actionId(), () -> ActionRows.end(connection, event));
     }
 
     @Override
@@ -203,30 +181,19 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
 
     private void follow(final long seq, final DayRolls next)
     {
-        try
+        Sql.run("cannot write the roll of days", () ->
         {
             if (next != rolls)
             {
                 next.insert(connection, seq);
                 rolls = next;
             }
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot write the roll of days", e);
-        }
+        });
     }
 
     void onGap(final long endNs)
     {
-        try
-        {
-            trimmer.onGap(endNs);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot note that events are missing", e);
-        }
+        Sql.run("cannot note that events are missing", () -> trimmer.onGap(endNs));
     }
 
     /** The start of a time's minute, epoch seconds. */
@@ -275,14 +242,13 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     {
         final long time = DAY == seconds ? TimeUnit.DAYS.toSeconds(date) : minuteOf(trade.timeNs());
         final Part part = new Part(trade.matchId(), Candle.of(time, trade.priceTicks(), trade));
-        parts.merge(new Span(instrumentId, seconds, time, date), part,
-            (before, later) -> new Part(before.firstMatchId(), before.candle().followedBy(later.candle())));
+        parts.merge(new Span(instrumentId, seconds, time, date), part, Part::followedBy);
     }
 
     @Override
     public void onTradeChange(final int instrumentId, final TradeChange change)
     {
-        try
+        Sql.run("cannot change trade " + change.matchId(), () ->
         {
             writeParts();
             marks.beforeChange(committedSeq, instrumentId, change.matchId());
@@ -293,20 +259,14 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
                 change.priceTicks(), Carries.rest(change.lots(), change.largeLots()),
                 Carries.carry(change.lots(), change.largeLots()), change.isBust() ? 1 : 0, change.isBust() ? 1 : 0,
                 instrumentId, change.matchId());
-            try (PreparedStatement query = Sql.bind(
-                connection.prepareStatement("SELECT time_ns, date FROM trade WHERE instrument_id = ? AND match_id = ?"),
-                instrumentId, change.matchId()); ResultSet trade = query.executeQuery())
+            for (final HistoryMarks.Undone trade : Sql.list(connection,
+                row -> new HistoryMarks.Undone(instrumentId, row.getLong(1), row.getLong(2)),
+                "SELECT time_ns, date FROM trade WHERE instrument_id = ? AND match_id = ?",
+                instrumentId, change.matchId()))
             {
-                if (trade.next())
-                {
-                    rebuild(new HistoryMarks.Undone(instrumentId, trade.getLong(1), trade.getLong(2)));
-                }
+                rebuild(trade);
             }
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot change trade " + change.matchId(), e);
-        }
+        });
     }
 
     private void rebuild(final HistoryMarks.Undone trade) throws SQLException
@@ -320,7 +280,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     {
         final TradingDay day = day(instrumentId);
         final long dateBefore = day.date;
-        try
+        Sql.run("cannot write the trading day of instrument " + instrumentId, () ->
         {
             if (day.tell(date, isFinal))
             {
@@ -341,11 +301,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
                 // The day has a candle also where nothing is traded.
                 Sql.bind(insertEmptyDay, instrumentId, DAY, TimeUnit.DAYS.toSeconds(date), date).addBatch();
             }
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot write the trading day of instrument " + instrumentId, e);
-        }
+        });
     }
 
     /** The time of an instrument's first trade from an id on; empty where there is none. */
@@ -397,20 +353,11 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             return;
         }
         final long time = TimeUnit.DAYS.toSeconds(date);
-        Part day = null;
-        try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT first_match_id, " +
-            HistoryReader.CANDLE + " FROM candle WHERE instrument_id = ? AND seconds = ? AND time >= ? AND " +
-            "time < ? AND date = ? AND trades > 0 ORDER BY time"),
+        final Part day = Sql.list(connection, row -> new Part(row.getLong(1), HistoryReader.candle(row, 2).at(time)),
+            "SELECT first_match_id, " + HistoryReader.CANDLE + " FROM candle WHERE instrument_id = ? AND " +
+            "seconds = ? AND time >= ? AND time < ? AND date = ? AND trades > 0 ORDER BY time",
             // A trading day may begin on the evening before, and end on the morning after.
-            instrumentId, MINUTE, time - DAY, time + 2L * DAY, date); ResultSet minutes = query.executeQuery())
-        {
-            while (minutes.next())
-            {
-                final Candle minute = HistoryReader.candle(minutes, 2);
-                day = null == day ? new Part(minutes.getLong(1), minute.at(time)) :
-                    new Part(day.firstMatchId(), day.candle().followedBy(minute));
-            }
-        }
+            instrumentId, MINUTE, time - DAY, time + 2L * DAY, date).stream().reduce(Part::followedBy).orElse(null);
         update(EMPTY_CANDLES + "WHERE instrument_id = ? AND seconds = ? AND time = ?",
             instrumentId, DAY, time);
         if (null != day)
@@ -443,7 +390,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     @Override
     public void commit(final Checkpoint reached)
     {
-        try
+        Sql.run("cannot commit", () ->
         {
             writeParts();
             writeDays();
@@ -455,18 +402,14 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             committedSeq = reached.eventSeq();
             changedDays.clear();
             tradesInTransaction = 0;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot commit", e);
-        }
+        });
     }
 
     /** Goes back to the last mark that the venue has kept. The events from there on come again. */
     @Override
     public boolean goBack(final Checkpoint kept)
     {
-        try
+        return Sql.call("cannot go back to event " + kept.eventSeq(), () ->
         {
             final HistoryMarks.Mark mark = marks.upTo(kept.eventSeq());
             if (null == mark)
@@ -487,11 +430,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
             rolls = DayRolls.read(connection);
             HistoryStore.REACHED.commit(connection, mark.place());
             return true;
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot go back to event " + kept.eventSeq(), e);
-        }
+        });
     }
 
     private void deleteBehind(final int instrumentId, final long matchId) throws SQLException
@@ -531,7 +470,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
     @Override
     public void clear()
     {
-        try
+        Sql.run("cannot delete what the history had", () ->
         {
             insertTrade.clearBatch();
             insertEmptyDay.clearBatch();
@@ -551,11 +490,7 @@ final class HistoryWriter implements ProjectionWriter, TradeReader.Listener, Aut
                 "trade_before", "trade_split", "day_roll", "corporate_action");
             trimmer.clear();
             connection.commit();
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot delete what the history had", e);
-        }
+        });
     }
 
     private int update(final String sql, final long... values) throws SQLException

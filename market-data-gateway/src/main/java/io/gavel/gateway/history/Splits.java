@@ -5,8 +5,6 @@ import io.gavel.schema.InstrumentAdjustedDecoder;
 
 import java.math.BigInteger;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,16 +67,10 @@ final class Splits
         final List<Split> all = new ArrayList<>();
         for (final int id : instrumentIds)
         {
-            try (PreparedStatement query = Sql.bind(connection.prepareStatement("SELECT match_id, minute_time, " +
-                "day_time, day_trades, new_shares, old_shares FROM trade_split WHERE instrument_id = ?"), id);
-                ResultSet row = query.executeQuery())
-            {
-                while (row.next())
-                {
-                    all.add(new Split(id, row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4),
-                        row.getInt(5), row.getInt(6)));
-                }
-            }
+            all.addAll(Sql.list(connection, row -> new Split(
+                id, row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5), row.getInt(6)),
+                "SELECT match_id, minute_time, day_time, day_trades, new_shares, old_shares FROM trade_split " +
+                "WHERE instrument_id = ?", id));
         }
         return new Splits(all);
     }

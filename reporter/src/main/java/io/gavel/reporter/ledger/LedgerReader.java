@@ -4,6 +4,7 @@ import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.Statements;
 import org.agrona.CloseHelper;
 
@@ -82,30 +83,19 @@ public final class LedgerReader implements AutoCloseable
         {
             throw new CancellationException("nobody waits for the report any more");
         }
-        try
+        Sql.run("cannot read the ledger", () ->
         {
             if (readsOnlyThePast)
             {
                 connection.rollback();
             }
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the ledger", e);
-        }
+        });
     }
 
     /** The last event that the ledger has. */
     public Checkpoint reached()
     {
-        try
-        {
-            return Tables.REACHED.read(connection);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot read the ledger", e);
-        }
+        return Sql.call("cannot read the ledger", () -> Tables.REACHED.read(connection));
     }
 
     /** The event behind which the ledger began with a snapshot; 0 where it has all events. */

@@ -4,8 +4,8 @@ import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.VenueSnapshot;
-import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.ProjectionWriter;
+import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.Statements;
 import io.gavel.reporter.ledger.Entry.Amount;
 import io.gavel.reporter.ledger.Entry.Kind;
@@ -374,13 +374,6 @@ final class LedgerWriter implements ProjectionWriter
 
     private void commitAt(final Checkpoint reached)
     {
-        try
-        {
-            Tables.REACHED.commit(connection, reached);
-        }
-        catch (final SQLException e)
-        {
-            throw new DatabaseException("cannot commit", e);
-        }
+        Sql.run("cannot commit", () -> Tables.REACHED.commit(connection, reached));
     }
 }
