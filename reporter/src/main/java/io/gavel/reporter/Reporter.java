@@ -15,6 +15,7 @@ import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.process.Threads;
 import io.gavel.reporter.ledger.Ledger;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
@@ -53,12 +54,8 @@ public final class Reporter implements Monitored, AutoCloseable
 
     private final Context context;
     private final CompletableFuture<String> stopped = new CompletableFuture<>();
-    private final ScheduledExecutorService filing = Executors.newSingleThreadScheduledExecutor(task ->
-    {
-        final Thread thread = new Thread(task, "day-files");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService filing =
+        Executors.newSingleThreadScheduledExecutor(Threads.daemons("day-files"));
     private FileChannel lock;
     private DayFiles dayFiles;
     private FeedDriver driver;
@@ -342,15 +339,8 @@ public final class Reporter implements Monitored, AutoCloseable
     public void close()
     {
         filing.shutdownNow();
-        try
-        {
-            // The lock must outlast the thread that writes into the directory.
-            filing.awaitTermination(10, TimeUnit.SECONDS);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        // The lock must outlast the thread that writes into the directory.
+        Threads.await(() -> filing.awaitTermination(10, TimeUnit.SECONDS));
         CloseHelper.quietCloseAll(ledger, consumer, driver, lock);
     }
 

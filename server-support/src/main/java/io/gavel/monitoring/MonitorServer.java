@@ -2,6 +2,7 @@ package io.gavel.monitoring;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.gavel.process.Threads;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -69,12 +70,7 @@ public final class MonitorServer implements AutoCloseable
         // A request that comes too slowly is cut off. The JDK reads this property once, as its server is loaded.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", REQUEST_SECONDS_MAX);
         server = HttpServer.create(address, BACKLOG);
-        executor = Executors.newFixedThreadPool(THREADS, (task) ->
-        {
-            final Thread thread = new Thread(task, "monitor");
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = Executors.newFixedThreadPool(THREADS, Threads.daemons("monitor"));
         server.setExecutor(executor);
         server.createContext("/", this::handle);
         server.start();

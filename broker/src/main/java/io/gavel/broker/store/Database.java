@@ -1,6 +1,7 @@
 package io.gavel.broker.store;
 
 import io.gavel.broker.RefusedException;
+import io.gavel.process.Threads;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -220,15 +221,11 @@ public final class Database implements AutoCloseable
         isClosed = true;
         checkpoints.shutdown();
         write(sql -> null);
-        try
+        Threads.await(() ->
         {
             thread.join();
             checkpoints.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        });
     }
 
     // Copies SQLite's log into its file. The writer has only the last seconds left to copy when the log is full.

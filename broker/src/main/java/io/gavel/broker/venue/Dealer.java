@@ -5,6 +5,7 @@ import io.gavel.broker.RefusedException;
 import io.gavel.broker.books.Books;
 import io.gavel.broker.books.Routing;
 import io.gavel.broker.store.Database;
+import io.gavel.process.Threads;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,17 +75,7 @@ public final class Dealer implements AutoCloseable
     public void close()
     {
         threads.forEach(Thread::interrupt);
-        try
-        {
-            for (final Thread thread : threads)
-            {
-                thread.join();
-            }
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        threads.forEach(thread -> Threads.await(thread::join));
     }
 
     boolean takeRefresh(final String venue)
@@ -143,14 +134,7 @@ public final class Dealer implements AutoCloseable
     /** Waits for the whole time, whoever wakes the thread, unless it is interrupted. */
     static void pause(final Duration time)
     {
-        try
-        {
-            Thread.sleep(time.toMillis());
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> Thread.sleep(time.toMillis()));
     }
 
     private void serve(final BrokerSettings.Venue venue)

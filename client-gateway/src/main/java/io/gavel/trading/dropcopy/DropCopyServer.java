@@ -11,6 +11,7 @@ import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.http.SilenceHandler;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.process.Threads;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.records.Updates;
 import io.gavel.venue.ConsumerPlace;
@@ -285,18 +286,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         if (null != threads)
         {
             threads.shutdown();
-            try
-            {
-                if (!threads.awaitTermination(5, TimeUnit.SECONDS))
-                {
-                    threads.shutdownNow();
-                }
-            }
-            catch (final InterruptedException e)
-            {
-                threads.shutdownNow();
-                Thread.currentThread().interrupt();
-            }
+            Threads.await(() -> threads.awaitTermination(5, TimeUnit.SECONDS));
+            threads.shutdownNow();
         }
     }
 }

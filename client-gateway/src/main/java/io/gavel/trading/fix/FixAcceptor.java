@@ -3,6 +3,7 @@ package io.gavel.trading.fix;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.Threads;
 import io.gavel.text.PemFile;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.service.TradingService;
@@ -228,14 +229,7 @@ public final class FixAcceptor implements AutoCloseable
         server.close().awaitUninterruptibly();
         links.forEach(link -> link.logOut("the gateway is stopping"));
         threads.shutdown();
-        try
-        {
-            threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
         threads.shutdownNow();
         CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();

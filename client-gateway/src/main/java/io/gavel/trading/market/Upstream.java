@@ -2,6 +2,7 @@ package io.gavel.trading.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.process.Threads;
 import io.gavel.text.MessageParts;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.http.TradingJson;
@@ -96,12 +97,8 @@ public final class Upstream implements AutoCloseable
     {
         this.gateway = gateway;
         // What connections report after the end is of no interest.
-        thread = new ScheduledThreadPoolExecutor(1, task ->
-        {
-            final Thread daemon = new Thread(task, threadName);
-            daemon.setDaemon(true);
-            return daemon;
-        }, new ThreadPoolExecutor.DiscardPolicy());
+        thread =
+            new ScheduledThreadPoolExecutor(1, Threads.daemons(threadName), new ThreadPoolExecutor.DiscardPolicy());
         final long periodMs = TIMEOUT.toMillis();
         thread.scheduleWithFixedDelay(this::sweep, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }

@@ -3,6 +3,7 @@ package io.gavel.trading.records;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.Statements;
+import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;
@@ -19,12 +20,7 @@ final class WriterTables implements AutoCloseable
 {
     private final Database database;
     private final Statements own;
-    private final ExecutorService committer = Executors.newSingleThreadExecutor(task ->
-    {
-        final Thread thread = new Thread(task, "records-commit");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService committer = Executors.newSingleThreadExecutor(Threads.daemons("records-commit"));
     private CompletableFuture<Void> committing = CompletableFuture.completedFuture(null);
     // Whether the present transaction, and the one being committed, may have changes that the writer does not remember.
     private boolean hasUncachedChanges;

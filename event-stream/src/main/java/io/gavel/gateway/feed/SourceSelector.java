@@ -4,6 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
+import io.gavel.process.Threads;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
@@ -88,8 +89,7 @@ final class SourceSelector implements Runnable, AutoCloseable
         this.firstPositions = new long[size];
         this.avoidUntilNs = new long[size];
         Arrays.fill(avoidUntilNs, System.nanoTime());
-        this.thread = new Thread(this, "event-feed-selector");
-        thread.setDaemon(true);
+        this.thread = Threads.daemons("event-feed-selector").newThread(this);
     }
 
     void start()
@@ -396,18 +396,6 @@ final class SourceSelector implements Runnable, AutoCloseable
         running = false;
         // An interrupt within a call of the Aeron client would end that client, which others use too.
         LockSupport.unpark(thread);
-        boolean interrupted = false;
-        try
-        {
-            thread.join(TimeUnit.SECONDS.toMillis(10));
-        }
-        catch (final InterruptedException e)
-        {
-            interrupted = true;
-        }
-        if (interrupted)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> thread.join(TimeUnit.SECONDS.toMillis(10)));
     }
 }

@@ -9,6 +9,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.Threads;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.Sleeper;
@@ -175,12 +176,7 @@ public abstract class Projection<R> implements AutoCloseable
         this.commitIntervalNs = commitIntervalNs;
         this.streams = streams;
         readers = new ThreadPoolExecutor(READERS, READERS, 0, TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(QUESTIONS_MAX), task ->
-            {
-                final Thread thread = new Thread(task, name + "-reader");
-                thread.setDaemon(true);
-                return thread;
-            });
+            new ArrayBlockingQueue<>(QUESTIONS_MAX), Threads.daemons(name + "-reader"));
         runner = new AgentRunner(sleeper, error -> LOGGER.log(Level.ERROR, name, error), null, follower);
     }
 

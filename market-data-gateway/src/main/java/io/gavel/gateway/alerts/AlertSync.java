@@ -2,6 +2,7 @@ package io.gavel.gateway.alerts;
 
 import io.gavel.format.Boot;
 import io.gavel.format.SyncedFiles;
+import io.gavel.process.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -77,12 +78,7 @@ final class AlertSync
     {
         syncFiles();
         writeMark(alertId + IDS_AHEAD, triggerId + IDS_AHEAD);
-        thread = Executors.newSingleThreadScheduledExecutor(task ->
-        {
-            final Thread made = new Thread(task, "alerts-sync");
-            made.setDaemon(true);
-            return made;
-        });
+        thread = Executors.newSingleThreadScheduledExecutor(Threads.daemons("alerts-sync"));
         thread.scheduleWithFixedDelay(this::trySync, 1, 1, TimeUnit.SECONDS);
     }
 

@@ -2,6 +2,7 @@ package io.gavel.gateway.book;
 
 import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.process.Threads;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.BufferedInputStream;
@@ -225,15 +226,9 @@ public final class CheckpointFile
         markets.write(head.writeLong(at.eventSeq()).writeLong(at.position()).writeLong(at.timeNs()));
         head.writeLong(at.venueId()).writeInt(at.epoch());
         final Consumer<ByteBuf> actions = markets.actions().freeze();
-        saving = CompletableFuture.runAsync(() -> save(head, actions, queue, at), CheckpointFile::onThread);
+        saving = CompletableFuture.runAsync(() -> save(head, actions, queue, at),
+            task -> Threads.daemons("checkpoint").newThread(task).start());
         return true;
-    }
-
-    private static void onThread(final Runnable task)
-    {
-        final Thread thread = new Thread(task, "checkpoint");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private void write(final Market market)

@@ -4,6 +4,7 @@ import io.gavel.events.EventSource;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
+import io.gavel.process.Threads;
 import io.gavel.venue.Sleeper;
 import org.apache.kafka.common.KafkaException;
 
@@ -209,16 +210,12 @@ public final class KafkaExporter implements Monitored, AutoCloseable
     {
         isRunning = false;
         LockSupport.unpark(thread);
-        try
+        Threads.await(() ->
         {
             thread.join(CLOSE_TIMEOUT_MS);
             thread.interrupt();
             thread.join(CLOSE_TIMEOUT_MS);
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        });
         topics.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.gavel.reporter.serve;
 
 import io.gavel.gateway.republish.ApiException;
+import io.gavel.process.Threads;
 import io.gavel.reporter.report.ReportException;
 
 import java.time.Duration;
@@ -26,12 +27,7 @@ public final class ReportWorkers implements AutoCloseable
     private final Duration timeout;
     private final Set<Object> askers = ConcurrentHashMap.newKeySet();
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-        THREADS, THREADS, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task ->
-        {
-            final Thread thread = new Thread(task, "reports");
-            thread.setDaemon(true);
-            return thread;
-        });
+        THREADS, THREADS, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), Threads.daemons("reports"));
 
     public ReportWorkers(final Duration timeout)
     {
