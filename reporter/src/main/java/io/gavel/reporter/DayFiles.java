@@ -1,5 +1,6 @@
 package io.gavel.reporter;
 
+import io.gavel.format.Sha256;
 import io.gavel.reporter.ledger.Day;
 import io.gavel.reporter.ledger.LedgerReader;
 import io.gavel.reporter.report.Format;
@@ -10,14 +11,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
@@ -25,6 +24,7 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
+import static io.gavel.format.SyncedFiles.sync;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -154,7 +154,7 @@ final class DayFiles
     /** Gives the file's SHA-256. */
     private String write(final Kind kind, final Query query, final Path file) throws IOException
     {
-        final MessageDigest digest = sha256();
+        final MessageDigest digest = Sha256.newDigest();
         try (Writer out = new OutputStreamWriter(
             new QuickGzip(new DigestOutputStream(Files.newOutputStream(file), digest)), UTF_8))
         {
@@ -164,29 +164,9 @@ final class DayFiles
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    private static MessageDigest sha256()
-    {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException e)
-        {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
     private static void writeSynced(final Path file, final String text) throws IOException
     {
         sync(Files.writeString(file, text));
-    }
-
-    private static void sync(final Path path) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(path))
-        {
-            channel.force(true);
-        }
     }
 
     private final class QuickGzip extends GZIPOutputStream

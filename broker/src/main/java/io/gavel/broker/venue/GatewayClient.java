@@ -13,6 +13,7 @@ import io.gavel.schema.ExecType;
 import io.gavel.text.HttpBodies;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -21,7 +22,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,8 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 import static java.lang.System.Logger.Level.WARNING;
 import static java.math.BigDecimal.ZERO;
@@ -239,15 +237,6 @@ public final class GatewayClient
 
     private String sign(final String text)
     {
-        try
-        {
-            final Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(gateway.secret().getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException(e);
-        }
+        return HexFormat.of().formatHex(ScramSha256.hmac(gateway.secret().getBytes(StandardCharsets.UTF_8), text));
     }
 }

@@ -1,15 +1,16 @@
 package io.gavel.broker.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import io.gavel.format.Sha256;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Base64;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Makes and hashes tokens and passwords. */
 final class Secrets
@@ -39,14 +40,7 @@ final class Secrets
 
     static byte[] sha256(final String text)
     {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        }
-        catch (final NoSuchAlgorithmException e)
-        {
-            throw new IllegalStateException(e);
-        }
+        return Sha256.newDigest().digest(text.getBytes(UTF_8));
     }
 
     /** Takes as long wherever the two differ. */

@@ -1,10 +1,10 @@
 package io.gavel.trading.http;
 
+import io.gavel.format.Sha256;
 import org.agrona.collections.LongHashSet;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.TreeMap;
 
@@ -27,15 +27,8 @@ final class Replays
 
     private static long hash(final String keyId, final byte[] text)
     {
-        try
-        {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update((keyId + ' ').getBytes(StandardCharsets.UTF_8));
-            return ByteBuffer.wrap(digest.digest(text)).getLong();
-        }
-        catch (final GeneralSecurityException e)
-        {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        final MessageDigest digest = Sha256.newDigest();
+        digest.update((keyId + ' ').getBytes(StandardCharsets.UTF_8));
+        return ByteBuffer.wrap(digest.digest(text)).getLong();
     }
 }

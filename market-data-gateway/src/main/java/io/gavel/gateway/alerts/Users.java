@@ -1,12 +1,11 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.format.Sha256;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -113,14 +112,6 @@ public final class Users
 
     private static String hash(final String token)
     {
-        try
-        {
-            return HexFormat.of().formatHex(
-                MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-        }
-        catch (final NoSuchAlgorithmException e)
-        {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(token.getBytes(StandardCharsets.UTF_8)));
     }
 }

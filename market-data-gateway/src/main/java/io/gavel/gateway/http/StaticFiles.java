@@ -1,11 +1,10 @@
 package io.gavel.gateway.http;
 
+import io.gavel.format.Sha256;
 import io.gavel.openapi.ApiPage;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -95,13 +94,6 @@ final class StaticFiles
 
     static String sha256(final byte[] bytes)
     {
-        try
-        {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 16);
-        }
-        catch (final NoSuchAlgorithmException e)
-        {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(bytes), 0, 16);
     }
 }
