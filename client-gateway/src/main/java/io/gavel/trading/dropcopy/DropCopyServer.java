@@ -8,6 +8,7 @@ import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedDriver;
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.http.SilenceHandler;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
@@ -18,18 +19,13 @@ import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.NamedConsumer;
 import io.gavel.venue.ProcessDirectory;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
@@ -172,25 +168,15 @@ public final class DropCopyServer implements Monitored, AutoCloseable
 
     private void listen() throws IOException
     {
-        eventLoops = new MultiThreadIoEventLoopGroup(
-            2, new DefaultThreadFactory("drop-copy-io", true), NioIoHandler.newFactory());
+        eventLoops = EventLoops.start(2, "drop-copy-io");
         try
         {
-            server = new ServerBootstrap()
+            server = EventLoops.server(this::open)
                 .group(eventLoops)
-                .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                     new WriteBufferWaterMark(OUTBOUND_BYTES_MAX / 2, OUTBOUND_BYTES_MAX))
-                .childHandler(new ChannelInitializer<SocketChannel>()
-                {
-                    @Override
-                    protected void initChannel(final SocketChannel channel)
-                    {
-                        open(channel);
-                    }
-                })
                 .bind(context.host(), context.port()).syncUninterruptibly().channel();
         }
         catch (final Exception e)

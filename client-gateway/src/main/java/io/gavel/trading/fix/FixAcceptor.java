@@ -1,21 +1,17 @@
 package io.gavel.trading.fix;
 
 import io.gavel.gateway.Certificates;
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
 import io.gavel.text.PemFile;
 import io.gavel.trading.market.Upstream;
 import io.gavel.trading.service.TradingService;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
@@ -62,8 +58,7 @@ public final class FixAcceptor implements AutoCloseable
     private final Upstream upstream;
     private final BiFunction<Link, Message, Link.Desk> desks;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
-    private final EventLoopGroup sockets =
-        new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("fix-sockets", true), NioIoHandler.newFactory());
+    private final EventLoopGroup sockets = EventLoops.start(1, "fix-sockets");
     private final ExecutorService threads = Executors.newCachedThreadPool(new DefaultThreadFactory("fix", true));
     private final FixCounts counts = new FixCounts();
     private final Journals journals = new Journals();
@@ -98,16 +93,9 @@ public final class FixAcceptor implements AutoCloseable
         this.settings = settings;
         this.upstream = upstream;
         this.desks = desks;
-        final ChannelFuture bound = new ServerBootstrap().group(sockets).channel(NioServerSocketChannel.class)
+        final ChannelFuture bound = EventLoops.server(this::accept).group(sockets)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(new ChannelInitializer<Channel>()
-            {
-                @Override
-                protected void initChannel(final Channel channel)
-                {
-                    accept(channel);
-                }
-            }).bind(settings.host, settings.port).awaitUninterruptibly();
+            .bind(settings.host, settings.port).awaitUninterruptibly();
         server = bound.channel();
         if (!bound.isSuccess())
         {

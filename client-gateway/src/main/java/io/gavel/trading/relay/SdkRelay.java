@@ -3,25 +3,21 @@ package io.gavel.trading.relay;
 import io.gavel.gateway.Certificates;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.monitoring.Meters;
 import io.gavel.proof.RelayFrame;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -58,8 +54,7 @@ public final class SdkRelay implements AutoCloseable
 
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final ClientLimits strangers = new ClientLimits(new HttpSettings.Limits(STRANGERS_MAX, 0, 0, 0, 0));
-    private final EventLoopGroup eventLoop =
-        new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("sdk-relay-io", true), NioIoHandler.newFactory());
+    private final EventLoopGroup eventLoop = EventLoops.start(1, "sdk-relay-io");
     private final ThreadPoolExecutor logons = new ThreadPoolExecutor(LOGON_THREADS, LOGON_THREADS, 10, TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(CONNECTIONS_MAX), new DefaultThreadFactory("sdk-relay-logon", true));
     private final LongAdder badInput = new LongAdder();
@@ -89,18 +84,10 @@ public final class SdkRelay implements AutoCloseable
         runner = new AgentRunner(
             driver.feeds(agent.sleeper), (error) -> LOGGER.log(Level.ERROR, "SDK relay", error), null, agent);
         AgentRunner.startOnThread(runner);
-        final ChannelFuture bound = new ServerBootstrap().group(eventLoop).channel(NioServerSocketChannel.class)
+        final ChannelFuture bound = EventLoops.server(this::open).group(eventLoop)
             .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                 new WriteBufferWaterMark(OUTBOUND_BYTES_MAX / 2, OUTBOUND_BYTES_MAX))
-            .childHandler(new ChannelInitializer<SocketChannel>()
-            {
-                @Override
-                protected void initChannel(final SocketChannel channel)
-                {
-                    open(channel);
-                }
-            })
             .bind(settings.host, port).awaitUninterruptibly();
         server = bound.channel();
         if (!bound.isSuccess())

@@ -1,5 +1,6 @@
 package io.gavel.gateway.alerts;
 
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.republish.ApiException;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
@@ -8,9 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -69,8 +68,7 @@ public final class Webhooks implements Webhook
         "224.0.0.0/3", "::/96", "64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23",
         "2001:db8::/32", "2002::/16", "fc00::/7", "fe80::/9", "ff00::/8"));
 
-    private final EventLoopGroup loop =
-        new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("webhooks", true), NioIoHandler.newFactory());
+    private final EventLoopGroup loop = EventLoops.start(1, "webhooks");
     private final ExecutorService resolvers =
         Executors.newFixedThreadPool(RESOLVERS, new DefaultThreadFactory("webhook-names", true));
     private final List<IpSubnetFilterRule> allowed;

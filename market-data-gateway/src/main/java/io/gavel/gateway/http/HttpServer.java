@@ -7,17 +7,12 @@ import io.gavel.monitoring.Meters;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.compression.StandardCompressionOptions;
 import io.netty.handler.codec.http.HttpContentCompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -26,7 +21,6 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 
@@ -118,54 +112,47 @@ public final class HttpServer implements AutoCloseable
         routes.addAll(new AlertRoutes(republisher, alerts).routes());
         routes.addAll(more);
         final StaticFiles files = new StaticFiles();
-        acceptor = new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("http-acceptor", true), NioIoHandler.newFactory());
-        workers = new MultiThreadIoEventLoopGroup(
-            2, new DefaultThreadFactory("http-worker", true), NioIoHandler.newFactory());
+        acceptor = EventLoops.start(1, "http-acceptor");
+        workers = EventLoops.start(2, "http-worker");
         for (final EventExecutor worker : workers)
         {
             final Fanout fanout = new Fanout((EventLoop)worker);
             fanouts.put(worker, fanout);
             republisher.add(fanout);
         }
+        final ServerBootstrap bootstrap = EventLoops.server(channel ->
+        {
+            connections.add(channel);
+            final String client = ClientLimits.client(channel.remoteAddress().getAddress());
+            final boolean isAdmitted = clients.connect(client);
+            channel.closeFuture().addListener(closed -> clients.onDisconnect(client));
+            if (null != settings.tls())
+            {
+                channel.pipeline().addLast(settings.isPlainToo() ?
+                    new OptionalSslHandler(settings.tls()) : settings.tls().newHandler(channel.alloc()));
+            }
+            channel.pipeline().addLast(
+                new ReadGate(),
+                new IdleStateHandler(0, 0, isAdmitted ? IDLE_SECONDS : REFUSED_SECONDS),
+                new HttpServerCodec(new HttpDecoderConfig()
+                    .setMaxInitialLineLength(LINE_LENGTH_MAX)
+                    .setMaxHeaderSize(HEADERS_LENGTH_MAX)),
+                new HttpContentCompressor(COMPRESSED_FROM_BYTES, StandardCompressionOptions.gzip()),
+                new BodyLimit(),
+                new StreamCompression(),
+                new HttpRequestHandler(
+                    routes, files, republisher, limits, fanouts.get(channel.eventLoop()), clients,
+                    client, isAdmitted, alerts));
+        });
         try
         {
-            server = new ServerBootstrap()
+            server = bootstrap
                 .group(acceptor, workers)
-                .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, 4_096)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(
                     StreamLimits.OUTBOUND_BYTES_LOW, StreamLimits.OUTBOUND_BYTES_HIGH))
-                .childHandler(new ChannelInitializer<SocketChannel>()
-                {
-                    @Override
-                    protected void initChannel(final SocketChannel channel)
-                    {
-                        connections.add(channel);
-                        final String client = ClientLimits.client(channel.remoteAddress().getAddress());
-                        final boolean isAdmitted = clients.connect(client);
-                        channel.closeFuture().addListener(closed -> clients.onDisconnect(client));
-                        if (null != settings.tls())
-                        {
-                            channel.pipeline().addLast(settings.isPlainToo() ?
-                                new OptionalSslHandler(settings.tls()) : settings.tls().newHandler(channel.alloc()));
-                        }
-                        channel.pipeline().addLast(
-                            new ReadGate(),
-                            new IdleStateHandler(0, 0, isAdmitted ? IDLE_SECONDS : REFUSED_SECONDS),
-                            new HttpServerCodec(new HttpDecoderConfig()
-                                .setMaxInitialLineLength(LINE_LENGTH_MAX)
-                                .setMaxHeaderSize(HEADERS_LENGTH_MAX)),
-                            new HttpContentCompressor(COMPRESSED_FROM_BYTES, StandardCompressionOptions.gzip()),
-                            new BodyLimit(),
-                            new StreamCompression(),
-                            new HttpRequestHandler(
-                                routes, files, republisher, limits, fanouts.get(channel.eventLoop()), clients,
-                                client, isAdmitted, alerts));
-                    }
-                })
                 .bind(settings.host(), settings.port()).syncUninterruptibly().channel();
         }
         catch (final Exception e)

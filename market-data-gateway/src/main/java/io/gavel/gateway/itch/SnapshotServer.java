@@ -1,12 +1,12 @@
 package io.gavel.gateway.itch;
 
 import io.gavel.gateway.http.ClientLimits;
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.itch.ItchCounters.Outcome;
 import io.gavel.itch.ItchEncoder;
 import io.gavel.itch.ItchType;
 import io.gavel.itch.SoupBinTcp;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -14,18 +14,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -70,8 +65,7 @@ final class SnapshotServer implements AutoCloseable
     private static final int INBOUND_PACKET_LENGTH_MAX = 256;
     private static final int CHUNK_LENGTH = 32 * 1024;
 
-    private final EventLoopGroup loop =
-        new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("itch-snapshots", true), NioIoHandler.newFactory());
+    private final EventLoopGroup loop = EventLoops.start(1, "itch-snapshots");
     private final Set<Connection> connections = new HashSet<>();
     private final Set<Connection> transfers = new HashSet<>();
     private final ExpandableArrayBuffer chunk = new ExpandableArrayBuffer(CHUNK_LENGTH);
@@ -98,18 +92,11 @@ final class SnapshotServer implements AutoCloseable
         this.clock = clock;
         password = caseless(settings.snapshotPassword);
         pace = new Pace(TRANSFERS_PER_SECOND, TRANSFERS_PER_SECOND, clock.nanoTime());
-        final ChannelFuture bound = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childHandler(new ChannelInitializer<SocketChannel>()
-            {
-                @Override
-                protected void initChannel(final SocketChannel channel)
-                {
-                    channel.pipeline().addLast(new IdleStateHandler(0, STALL_SECONDS, 0),
-                        new LengthFieldBasedFrameDecoder(INBOUND_PACKET_LENGTH_MAX, 0, Short.BYTES),
-                        new Connection(channel));
-                }
-            })
+        final ChannelFuture bound = EventLoops.server(channel -> channel.pipeline().addLast(
+            new IdleStateHandler(0, STALL_SECONDS, 0),
+            new LengthFieldBasedFrameDecoder(INBOUND_PACKET_LENGTH_MAX, 0, Short.BYTES),
+            new Connection(channel)))
+            .group(loop).option(ChannelOption.SO_REUSEADDR, true)
             .bind(settings.snapshotAddress).awaitUninterruptibly();
         server = bound.channel();
         if (!bound.isSuccess())
