@@ -36,31 +36,15 @@ public final class AlertJson
         json.writeNumberField("alertId", alert.id());
         condition(json, alert.condition());
         json.writeNumberField("pauseSeconds", alert.pauseSeconds());
-        if (Alert.NEVER == alert.expiresNs())
-        {
-            json.writeNullField("expires");
-        }
-        else
-        {
-            json.writeNumberField("expires", TimeUnit.NANOSECONDS.toSeconds(alert.expiresNs()));
-        }
+        json.writeObjectField(
+            "expires", Alert.NEVER == alert.expiresNs() ? null : TimeUnit.NANOSECONDS.toSeconds(alert.expiresNs()));
         json.writeStringField("webhook", alert.webhook().isEmpty() ? null : alert.webhook());
     }
 
     /** A list of alerts. */
     public static String alerts(final List<Alert> alerts)
     {
-        return Json.object(json ->
-        {
-            json.writeArrayFieldStart("alerts");
-            for (final Alert alert : alerts)
-            {
-                json.writeStartObject();
-                fields(json, alert);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+        return Json.object(json -> Json.objects(json, "alerts", alerts, alert -> fields(json, alert)));
     }
 
     /** A list of triggers, and how far their webhooks have been told. */

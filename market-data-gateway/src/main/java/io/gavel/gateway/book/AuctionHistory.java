@@ -2,9 +2,8 @@ package io.gavel.gateway.book;
 
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The newest auctions of one instrument, up to a bound. For one thread.
@@ -33,13 +32,7 @@ public final class AuctionHistory
      */
     public List<Uncrossing> newest(final int limit)
     {
-        final List<Uncrossing> result = new ArrayList<>(Math.min(limit, auctions.size()));
-        final Iterator<Uncrossing> from = auctions.iterator();
-        while (result.size() < limit && from.hasNext())
-        {
-            result.add(from.next());
-        }
-        return result;
+        return auctions.stream().limit(limit).collect(Collectors.toList());
     }
 
     void write(final ByteBuf to)

@@ -48,12 +48,7 @@ final class CorporateActionsRoute
             {
                 final boolean hasMore = null != range && actions.size() == range.count();
                 final List<Action> page = hasMore ? actions.subList(0, actions.size() - 1) : actions;
-                json.writeArrayFieldStart("actions");
-                for (final Action action : page)
-                {
-                    write(json, action);
-                }
-                json.writeEndArray();
+                Json.objects(json, "actions", page, action -> write(json, action));
                 json.writeStringField(
                     "next", hasMore ? Long.toString(page.get(page.size() - 1).terms().actionId()) : null);
                 json.writeNumberField("eventSeq", older.eventSeq());
@@ -97,7 +92,6 @@ final class CorporateActionsRoute
     private static void write(final JsonGenerator json, final Action action) throws IOException
     {
         final Stored terms = action.terms();
-        json.writeStartObject();
         json.writeNumberField("actionId", terms.actionId());
         json.writeNumberField("beginSeq", terms.beginSeq());
         json.writeNumberField("endSeq", terms.endSeq());
@@ -113,18 +107,10 @@ final class CorporateActionsRoute
         writeId(json, "cashAssetId", terms.cashAssetId());
         json.writeStringField("cashOutsideId", action.cashOutsideId());
         json.writeStringField("cashAsset", action.cashAsset());
-        json.writeEndObject();
     }
 
     private static void writeId(final JsonGenerator json, final String name, final int assetId) throws IOException
     {
-        if (0 == assetId)
-        {
-            json.writeNullField(name);
-        }
-        else
-        {
-            json.writeNumberField(name, assetId);
-        }
+        json.writeObjectField(name, 0 == assetId ? null : assetId);
     }
 }

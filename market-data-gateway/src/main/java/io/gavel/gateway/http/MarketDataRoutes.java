@@ -149,16 +149,12 @@ final class MarketDataRoutes
                 limit, (row) -> row.instrument().symbol()))
             .thenApplyAsync((page) -> Json.object((json) ->
             {
-                json.writeArrayFieldStart("instruments");
-                for (final Answer<Terms> terms : page.rows())
+                Json.objects(json, "instruments", page.rows(), terms ->
                 {
-                    json.writeStartObject();
                     instrument(json, terms.instrument(), terms.what().outsideId());
                     json.writeNumberField("group", terms.what().state().groupId());
                     json.writeStringField("phase", terms.what().state().phase().name());
-                    json.writeEndObject();
-                }
-                json.writeEndArray();
+                });
                 json.writeStringField("next", page.next());
             }), request.eventLoop());
     }
@@ -197,12 +193,17 @@ final class MarketDataRoutes
     private <T> CompletableFuture<String> ask(
         final String symbol, final RestRequest request, final Function<Market, T> question, final Fields<T> fields)
     {
+        return askFresh(symbol, question)
+            .thenApplyAsync((answer) -> Json.object((json) -> fields.write(json, answer)), request.eventLoop());
+    }
+
+    private <T> CompletableFuture<Answer<T>> askFresh(final String symbol, final Function<Market, T> question)
+    {
         return republisher.ask((desk) ->
         {
             desk.requireFresh(symbol, settings.staleMaxMs());
             return answer(desk, desk.market(symbol), question);
-        })
-            .thenApplyAsync((answer) -> Json.object((json) -> fields.write(json, answer)), request.eventLoop());
+        });
     }
 
     private static void instrument(final JsonGenerator json, final Listing instrument, final String outsideId)
@@ -292,10 +293,8 @@ final class MarketDataRoutes
                 limit, (row) -> row.quote().symbol());
         }).thenApplyAsync((page) -> Json.object((json) ->
         {
-            json.writeArrayFieldStart("quotes");
-            for (final QuoteRow row : page.rows())
+            Json.objects(json, "quotes", page.rows(), row ->
             {
-                json.writeStartObject();
                 quote(json, row.quote());
                 if (hasDay)
                 {
@@ -304,9 +303,7 @@ final class MarketDataRoutes
                     MarketJson.statistics(json, row.day().instrument(), row.day().what());
                     json.writeEndObject();
                 }
-                json.writeEndObject();
-            }
-            json.writeEndArray();
+            });
             json.writeStringField("next", page.next());
         }), request.eventLoop());
     }
@@ -404,11 +401,7 @@ final class MarketDataRoutes
         final long cursor = request.number("cursor", Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
         final long after = request.number("after", -1, 0, Long.MAX_VALUE);
         final Times times = times(request);
-        return republisher.ask(desk ->
-        {
-            desk.requireFresh(symbol, settings.staleMaxMs());
-            return answer(desk, desk.market(symbol), NewestTrades::of);
-        }).thenCompose(newest ->
+        return askFresh(symbol, NewestTrades::of).thenCompose(newest ->
         {
             final CompletableFuture<Kept<Page<Trade>>> found = after < 0 ? newest(newest, cursor, times, limit) :
                 askHistory(newest, reader -> page(reader.of(newest.what().succession()).tradesAfter(
@@ -586,12 +579,9 @@ final class MarketDataRoutes
         final int limit = (int)request.number("limit", HISTORY_MAX, 1, HISTORY_MAX);
         final Times times = times(request);
         final long cursor = request.number("cursor", isForward ? times.fromSeconds() : times.toSeconds(), 0, TIME_MAX);
-        return republisher.ask(desk ->
-        {
-            desk.requireFresh(symbol, settings.staleMaxMs());
-            return answer(desk, desk.market(symbol),
-                market -> new Now(market.succession(), desk.candles(market).timeSeconds()));
-        }).thenCompose(now -> askHistory(now, reader ->
+        final CompletableFuture<Answer<Now>> fresh =
+            askFresh(symbol, market -> new Now(market.succession(), republisher.candles(market).timeSeconds()));
+        return fresh.thenCompose(now -> askHistory(now, reader ->
             question.apply(reader.of(now.what().succession()),
                 new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
                 Math.min(isForward ? times.toSeconds() : cursor, now.what().seconds() + aheadSeconds + 1), limit)))

@@ -157,7 +157,7 @@ public final class RestRequest
         return Long.MAX_VALUE == max ? "expected " + min + " or more" : "expected " + min + " to " + max;
     }
 
-    private static String shortened(final String text)
+    static String shortened(final String text)
     {
         return text.length() > 40 ? text.substring(0, 40) + "..." : text;
     }

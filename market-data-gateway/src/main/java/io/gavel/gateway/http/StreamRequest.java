@@ -7,6 +7,8 @@ import io.gavel.gateway.republish.StreamInterval;
 import java.util.ArrayList;
 import java.util.List;
 
+import static io.gavel.gateway.http.RestRequest.shortened;
+
 /**
  * What a WebSocket client asks for, checked as far as it can be without the markets.
  *
@@ -118,10 +120,5 @@ record StreamRequest(
             throw new ApiException(400, code, field + " is missing or not a string: expected " + expected);
         }
         return node.textValue();
-    }
-
-    private static String shortened(final String text)
-    {
-        return text.length() > 40 ? text.substring(0, 40) + "..." : text;
     }
 }

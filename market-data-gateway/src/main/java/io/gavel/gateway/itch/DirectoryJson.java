@@ -42,7 +42,7 @@ record DirectoryJson(
         json.writeStringField("host", NetUtil.toAddressString(settings.host));
         json.writeObjectField("requestPort", 0 == requestPort ? null : requestPort);
         json.writeObjectField("snapshotPort", 0 == snapshotPort ? null : snapshotPort);
-        Json.rows(json, "instruments", null, stocks, (row, none, stock) -> write(row, stock));
+        Json.objects(json, "instruments", stocks, stock -> write(json, stock));
     }
 
     private static void write(final JsonGenerator json, final Stock stock) throws IOException

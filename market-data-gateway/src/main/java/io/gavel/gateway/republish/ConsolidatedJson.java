@@ -24,10 +24,8 @@ public final class ConsolidatedJson
         json.writeBooleanField("crossed", quote.isCrossed());
         Json.decimal(json, "vwap", quote.vwap());
         Json.decimal(json, "volume", quote.volume());
-        json.writeArrayFieldStart("venues");
-        for (final ConsolidatedQuote.Venue venue : quote.venues())
+        Json.objects(json, "venues", quote.venues(), venue ->
         {
-            json.writeStartObject();
             json.writeStringField("venue", venue.name());
             json.writeStringField("symbol", venue.symbol());
             level(json, "bid", venue.bid());
@@ -35,9 +33,7 @@ public final class ConsolidatedJson
             level(json, "ask", venue.ask());
             json.writeStringField("askTimeNs", null == venue.ask() ? null : Long.toString(venue.ask().timeNs()));
             json.writeStringField("excluded", null == venue.exclusion() ? null : venue.exclusion().name());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        });
     }
 
     private static void level(final JsonGenerator json, final String side, final ConsolidatedQuote.Level level)

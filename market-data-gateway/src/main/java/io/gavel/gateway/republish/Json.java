@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.gavel.gateway.book.BookLevel;
 import io.gavel.gateway.feed.FeedState;
 import io.gavel.venue.Listing;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -71,11 +72,25 @@ public final class Json
         final JsonGenerator json, final String name, final Listing instrument, final List<T> rows, final Row<T> row)
         throws IOException
     {
+        objects(json, name, rows, each -> row.write(json, instrument, each));
+    }
+
+    /** Writes the fields of one object of an array. */
+    @FunctionalInterface
+    public interface Element<T>
+    {
+        void write(T element) throws IOException;
+    }
+
+    /** Writes an array with an object for each element. */
+    public static <T> void objects(
+        final JsonGenerator json, final String name, final List<T> elements, final Element<T> fields) throws IOException
+    {
         json.writeArrayFieldStart(name);
-        for (final T each : rows)
+        for (final T each : elements)
         {
             json.writeStartObject();
-            row.write(json, instrument, each);
+            fields.write(each);
             json.writeEndObject();
         }
         json.writeEndArray();
