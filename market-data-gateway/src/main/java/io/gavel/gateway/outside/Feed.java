@@ -362,12 +362,6 @@ final class Feed implements AutoCloseable
         return config.silenceNs();
     }
 
-    /** The gateway's time of day. */
-    Clock clock()
-    {
-        return clock;
-    }
-
     @Override
     public void close()
     {

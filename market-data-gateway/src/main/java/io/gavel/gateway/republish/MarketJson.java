@@ -25,19 +25,6 @@ public final class MarketJson
     {
     }
 
-    /** A message of a symbol on the WebSocket. */
-    static String message(
-        final StreamChannel channel, final String type, final String symbol, final Json.Fields fields)
-    {
-        return Json.object((json) ->
-        {
-            json.writeStringField("channel", channel.text());
-            json.writeStringField("type", type);
-            json.writeStringField("symbol", symbol);
-            fields.write(json);
-        });
-    }
-
     /**
      * The fields of a trade.
      *
