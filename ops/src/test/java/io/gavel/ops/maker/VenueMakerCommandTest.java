@@ -11,6 +11,7 @@ import io.gavel.ops.Run;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.Shares;
+import io.gavel.process.Jvm;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
@@ -25,7 +26,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -123,12 +123,7 @@ class VenueMakerCommandTest
 
     private Process start(final String... arguments) throws IOException
     {
-        final List<String> command = new ArrayList<>(List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:TieredStopAtLevel=1",
-            "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-            Gavel.class.getName()));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log().toFile()).start();
+        return new Jvm(Gavel.class, "-Xmx128m").process((Object[])arguments).log(log()).start().process();
     }
 
     private Path log()
