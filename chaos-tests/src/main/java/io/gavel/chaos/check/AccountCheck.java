@@ -15,18 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Compares what the venue says of accounts and open orders, asked through the SDK, with what its events make. */
-final class AccountCheck
+record AccountCheck(StreamModel model, Violations violations)
 {
     private static final long TIMEOUT_S = 30;
-
-    private final StreamModel model;
-    private final Violations violations;
-
-    AccountCheck(final StreamModel model, final Violations violations)
-    {
-        this.model = model;
-        this.violations = violations;
-    }
 
     void checkAccounts(final GavelClient operator) throws InterruptedException, ExecutionException, TimeoutException
     {

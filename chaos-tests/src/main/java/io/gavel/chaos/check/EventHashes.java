@@ -1,6 +1,7 @@
 package io.gavel.chaos.check;
 
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
 
 /** A hash of the bytes of each of a run of events, by which two nodes are compared event by event. */
 final class EventHashes
@@ -9,8 +10,7 @@ final class EventHashes
     private static final long BASIS = 0xCBF29CE484222325L;
 
     private final long firstEventSeq;
-    private long[] hashes = new long[1 << 12];
-    private int size;
+    private final LongArrayList hashes = new LongArrayList();
 
     EventHashes(final long firstEventSeq)
     {
@@ -19,9 +19,10 @@ final class EventHashes
 
     void add(final DirectBuffer buffer, final int offset, final int length, final long eventSeq)
     {
-        if (eventSeq != firstEventSeq + size)
+        final long expected = firstEventSeq + hashes.size();
+        if (eventSeq != expected)
         {
-            throw new IllegalStateException("expected event " + (firstEventSeq + size) + ", actual=" + eventSeq);
+            throw new IllegalStateException("expected event " + expected + ", actual=" + eventSeq);
         }
         long hash = BASIS ^ length;
         int i = 0;
@@ -34,29 +35,26 @@ final class EventHashes
         {
             hash = (hash ^ buffer.getByte(offset + i)) * PRIME;
         }
-        if (size == hashes.length)
-        {
-            hashes = java.util.Arrays.copyOf(hashes, size * 2);
-        }
-        hashes[size++] = hash;
+        hashes.addLong(hash);
     }
 
     /** How many events. */
     int size()
     {
-        return size;
+        return hashes.size();
     }
 
     /** The first event that differs; -1 where none does. */
     long firstDifference(final EventHashes other)
     {
-        for (int i = 0; i < Math.min(size, other.size); i++)
+        final int common = Math.min(hashes.size(), other.hashes.size());
+        for (int i = 0; i < common; i++)
         {
-            if (hashes[i] != other.hashes[i])
+            if (hashes.getLong(i) != other.hashes.getLong(i))
             {
                 return firstEventSeq + i;
             }
         }
-        return size == other.size ? -1 : firstEventSeq + Math.min(size, other.size);
+        return hashes.size() == other.hashes.size() ? -1 : firstEventSeq + common;
     }
 }

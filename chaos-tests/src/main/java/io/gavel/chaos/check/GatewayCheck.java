@@ -17,18 +17,9 @@ import java.util.stream.Collectors;
 import static io.gavel.chaos.check.Violations.Kind.DIVERGED;
 
 /** Compares the books that a gateway serves with those that the events make. */
-final class GatewayCheck
+record GatewayCheck(StreamModel model, Violations violations)
 {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-    private final StreamModel model;
-    private final Violations violations;
-
-    GatewayCheck(final StreamModel model, final Violations violations)
-    {
-        this.model = model;
-        this.violations = violations;
-    }
 
     void check(final URI gateway, final long eventSeq) throws InterruptedException
     {

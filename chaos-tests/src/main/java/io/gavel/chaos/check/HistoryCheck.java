@@ -49,18 +49,9 @@ final class HistoryCheck
 
     private static JsonNode await(final URI uri, final Predicate<JsonNode> isReady) throws InterruptedException
     {
-        final Patience patience = new Patience(TIMEOUT, POLL_MS);
-        Optional<JsonNode> answer = NodeStatus.json(uri);
-        while (answer.filter(isReady).isEmpty())
-        {
-            if (patience.isOver())
-            {
-                throw new IllegalStateException("the history is not ready after " + TIMEOUT.toSeconds() + " s: " + uri +
-                    " answers " + answer.map(JsonNode::toString).orElse("nothing"));
-            }
-            patience.pause();
-            answer = NodeStatus.json(uri);
-        }
-        return answer.get();
+        final Optional<JsonNode> answer =
+            new Patience(TIMEOUT, POLL_MS).poll(() -> NodeStatus.json(uri), found -> found.filter(isReady).isPresent());
+        return answer.filter(isReady).orElseThrow(() -> new IllegalStateException("the history is not ready after " +
+            TIMEOUT.toSeconds() + " s: " + uri + " answers " + answer.map(JsonNode::toString).orElse("nothing")));
     }
 }

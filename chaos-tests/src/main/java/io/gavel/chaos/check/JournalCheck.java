@@ -22,15 +22,8 @@ import java.util.Set;
  * answered; nothing is there that nobody sent; what was unknown to the broker is resolved, and truly so; and the
  * broker was told of every execution once, in order.
  */
-final class JournalCheck
+record JournalCheck(Violations violations)
 {
-    private final Violations violations;
-
-    JournalCheck(final Violations violations)
-    {
-        this.violations = violations;
-    }
-
     void check(final Journal.Pages pages, final AnswerLog.Log log)
     {
         final String who = pages.journal().broker();

@@ -6,8 +6,8 @@ import io.aeron.driver.ThreadingMode;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
-import io.gavel.gateway.feed.FeedState;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.EventStream.EventConsumer;
 import io.gavel.venue.Members;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
 /** Reads what each node recorded, one node at a time and from none other, from where it left off. */
@@ -48,13 +47,6 @@ final class NodeRecordings implements AutoCloseable
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
     }
 
-    /** Gets each event of a node. */
-    interface EventConsumer
-    {
-        /** One event. */
-        void onEvent(int templateId, DirectBuffer buffer, int offset, int length, long eventSeq);
-    }
-
     /**
      * Reads the stream of one node.
      *
@@ -70,7 +62,13 @@ final class NodeRecordings implements AutoCloseable
             return from;
         }
         final Members alone = new Members(List.of(new Members.Node(0, node.host(), node.basePort())));
-        final UpTo upTo = new UpTo(eventSeq, consumer);
+        final EventListener upTo = (templateId, buffer, offset, length, seq) ->
+        {
+            if (seq <= eventSeq)
+            {
+                consumer.onEvent(templateId, buffer, offset, length, seq);
+            }
+        };
         final EventFeed feed = new EventFeed(
             new EventFeed.Context().aeron(aeron).members(alone).credentials(credentials).from(from).listener(upTo));
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
@@ -114,24 +112,5 @@ final class NodeRecordings implements AutoCloseable
     {
         aeron.close();
         driver.close();
-    }
-
-    private record UpTo(long eventSeq, EventConsumer consumer) implements EventListener
-    {
-        @Override
-        public void onEvent(
-            final int templateId, final DirectBuffer buffer, final int offset, final int length, final long seq)
-        {
-            if (seq <= eventSeq)
-            {
-                consumer.onEvent(templateId, buffer, offset, length, seq);
-            }
-        }
-
-        @Override
-        public void onStateChange(final FeedState state, final int node)
-        {
-            // The events tell all that is asked of a node here.
-        }
     }
 }

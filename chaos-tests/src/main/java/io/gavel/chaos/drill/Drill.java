@@ -29,9 +29,7 @@ public final class Drill
     private Function<LocalVenue, Clients> clients = Clients::of;
     private boolean needsVenuePerRound;
     private boolean needsFaultMakers;
-    private boolean isBehindFirewall;
-    private boolean needsDatabase;
-    private boolean needsPoweredDisks;
+    private Equipment equipment = (context, seed) -> null;
 
     /** One round: makes the fault and ends it. The load trades from before until after it. */
     @FunctionalInterface
@@ -39,6 +37,11 @@ public final class Drill
     {
         /** Runs it. */
         void run(DrillStage stage) throws Exception;
+    }
+
+    private interface Equipment
+    {
+        FaultMakers equip(VenueContext context, long seed) throws IOException;
     }
 
     /**
@@ -100,46 +103,35 @@ public final class Drill
     public Drill withFaultMakers()
     {
         needsFaultMakers = true;
+        equipment = (context, seed) -> FaultMakers.equip(context, DrillVenue.NODES, seed);
         return this;
     }
 
     /** Places its own venue behind the shipped firewall rules. */
     public Drill behindFirewall()
     {
-        isBehindFirewall = true;
+        equipment = (context, seed) -> FaultMakers.behindFirewall(context);
         return this;
     }
 
     /** Gives its own venue a client gateway with records in PostgreSQL. It is skipped on a machine without that. */
     public Drill withDatabase()
     {
-        needsDatabase = true;
+        equipment = (context, seed) -> FaultMakers.withDatabase(context);
         return unavailable(() -> PostgresServer.isInstalled() ? Optional.empty() : Optional.of(PostgresServer.MISSING));
     }
 
     /** Gives the nodes of its own venue disks that can lose power. It is skipped on a machine that has none. */
     public Drill withPoweredDisks()
     {
-        needsPoweredDisks = true;
+        equipment = (context, seed) -> FaultMakers.withPoweredDisks(context, DrillVenue.NODES);
         return unavailable(PoweredDisk::unavailable);
     }
 
     /** Places a venue that is not started among the makers of faults that it needs; null for none. */
     FaultMakers equip(final VenueContext context, final long seed) throws IOException
     {
-        if (needsDatabase)
-        {
-            return FaultMakers.withDatabase(context);
-        }
-        if (needsPoweredDisks)
-        {
-            return FaultMakers.withPoweredDisks(context, DrillVenue.NODES);
-        }
-        if (isBehindFirewall)
-        {
-            return FaultMakers.behindFirewall(context);
-        }
-        return needsFaultMakers ? FaultMakers.equip(context, DrillVenue.NODES, seed) : null;
+        return equipment.equip(context, seed);
     }
 
     /** What it is called by. */

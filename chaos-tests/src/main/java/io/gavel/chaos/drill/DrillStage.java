@@ -88,8 +88,7 @@ public final class DrillStage
      */
     public void faultEnds(final String what)
     {
-        timeline.add(Timeline.Kind.MEND, what);
-        progress.accept(what);
+        mended(what);
         load().clock().start(System.nanoTime());
     }
 
@@ -225,6 +224,14 @@ public final class DrillStage
     public void killNode(final int nodeId) throws InterruptedException
     {
         venue.killNode(nodeId);
+    }
+
+    /** Kills a node as the fault that {@code what} describes, and waits for the first new answer. */
+    public void killAndAwaitAnswer(final int nodeId, final String what) throws InterruptedException
+    {
+        fault(what);
+        killNode(nodeId);
+        awaitNewAnswer();
     }
 
     /** Kills all nodes (SIGKILL). */

@@ -10,12 +10,13 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import io.gavel.process.Subprocess;
 import io.gavel.venue.Members;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A running venue with its load and its check: what drills are run on, one after the other. Knows which of its
@@ -97,19 +97,8 @@ public final class DrillVenue implements AutoCloseable
         }
         catch (final Exception e)
         {
-            if (load != null)
-            {
-                load.close();
-            }
-            if (venue != null)
-            {
-                venue.close();
-            }
-            if (faults != null)
-            {
-                faults.close();
-            }
-            delete(directory);
+            CloseHelper.closeAll(load, venue, faults);
+            IoUtil.delete(directory.toFile(), false);
             throw e;
         }
     }
@@ -349,21 +338,6 @@ public final class DrillVenue implements AutoCloseable
             }
             faults.close();
         }
-        delete(directory);
-    }
-
-    private static void delete(final Path directory)
-    {
-        try (Stream<Path> files = Files.walk(directory))
-        {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList())
-            {
-                Files.deleteIfExists(file);
-            }
-        }
-        catch (final IOException e)
-        {
-            throw new java.io.UncheckedIOException("cannot remove " + directory, e);
-        }
+        IoUtil.delete(directory.toFile(), false);
     }
 }

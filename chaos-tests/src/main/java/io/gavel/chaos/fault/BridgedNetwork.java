@@ -2,6 +2,7 @@ package io.gavel.chaos.fault;
 
 import io.gavel.ops.venue.NodePlacement;
 import io.gavel.ops.venue.VenueContext;
+import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import static io.gavel.chaos.fault.FaultException.attempt;
+
 /**
  * A network of its own for each node of a venue: a network namespace with one link to a bridge. Clients and the
  * gateway stay outside, where the bridge has an address as well. Links are cut on the bridge, so that a sender learns
@@ -23,6 +26,7 @@ public final class BridgedNetwork implements AutoCloseable
 {
     private static final Pattern NAME = Pattern.compile("gv(\\d+)(?:n\\d+|b)");
     private static final Path INTERFACES = Path.of("/sys/class/net");
+    private static final Path NAMESPACES = Path.of("/run/netns");
     private static final long LINK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final String FORWARDING = "3";
     private static final int BRIDGE_HOST = 1;
@@ -140,20 +144,13 @@ public final class BridgedNetwork implements AutoCloseable
     {
         final Path state = INTERFACES.resolve(link).resolve("brport/state");
         final long deadlineNs = System.nanoTime() + LINK_TIMEOUT_NS;
-        try
+        while (!FORWARDING.equals(attempt("the link " + link + " is gone", () -> Files.readString(state)).strip()))
         {
-            while (!FORWARDING.equals(Files.readString(state).strip()))
+            if (System.nanoTime() - deadlineNs > 0)
             {
-                if (System.nanoTime() - deadlineNs > 0)
-                {
-                    throw new FaultException("the link " + link + " did not come up");
-                }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                throw new FaultException("the link " + link + " did not come up");
             }
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException("the link " + link + " is gone: " + e.getMessage(), e);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
     }
 
@@ -264,7 +261,7 @@ public final class BridgedNetwork implements AutoCloseable
     private static List<String> names()
     {
         final List<String> names = new ArrayList<>();
-        for (final Path directory : List.of(INTERFACES, Path.of("/run/netns")))
+        for (final Path directory : List.of(INTERFACES, NAMESPACES))
         {
             if (Files.isDirectory(directory))
             {
@@ -285,52 +282,26 @@ public final class BridgedNetwork implements AutoCloseable
     private static void remove(final long pid)
     {
         final String own = "gv" + pid;
-        FaultException failure = null;
+        final List<AutoCloseable> removals = new ArrayList<>();
         for (final String chain : List.of("INPUT", "FORWARD", "OUTPUT"))
         {
-            for (final String line : SystemCommand.run("ebtables", "--concurrent", "-L", chain).lines().toList())
-            {
-                if (line.contains(" " + own + "n"))
-                {
-                    failure = attempt(failure,
-                        ("ebtables --concurrent -D " + chain + " " + line.strip()).split("\\s+"));
-                }
-            }
+            SystemCommand.run("ebtables", "--concurrent", "-L", chain).lines()
+                .filter(line -> line.contains(" " + own + "n"))
+                .forEach(line -> removals.add(() -> rules("-D", (chain + " " + line.strip()).split("\\s+"))));
         }
-        for (final String name : names())
-        {
-            if (name.startsWith(own + "n") && Files.exists(INTERFACES.resolve(name)))
-            {
-                failure = attempt(failure, "ip", "link", "delete", name);
-            }
-        }
-        for (final String name : names())
-        {
-            if (name.startsWith(own + "n"))
-            {
-                failure = attempt(failure, "ip", "netns", "delete", name);
-            }
-        }
-        if (Files.exists(INTERFACES.resolve(own + "b")))
-        {
-            failure = attempt(failure, "ip", "link", "delete", own + "b");
-        }
-        if (failure != null)
-        {
-            throw failure;
-        }
+        names().stream().filter(name -> name.startsWith(own + "n")).distinct()
+            .forEach(name -> removals.add(() -> removeLink(name)));
+        names().stream().filter(name -> name.startsWith(own + "n") && Files.exists(NAMESPACES.resolve(name))).distinct()
+            .forEach(name -> removals.add(() -> SystemCommand.run("ip", "netns", "delete", name)));
+        removals.add(() -> removeLink(own + "b"));
+        CloseHelper.closeAll(removals);
     }
 
-    private static FaultException attempt(final FaultException earlier, final String... words)
+    private static void removeLink(final String name)
     {
-        try
+        if (Files.exists(INTERFACES.resolve(name)))
         {
-            SystemCommand.run(words);
-            return earlier;
-        }
-        catch (final FaultException e)
-        {
-            return earlier == null ? e : earlier;
+            SystemCommand.run("ip", "link", "delete", name);
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.gavel.chaos.fault;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+
+import static io.gavel.chaos.fault.FaultException.attempt;
 
 /**
  * A disk that writes slowly for one process: the kernel's own limit of write operations (control group blkio). It is
@@ -23,18 +24,8 @@ public final class SlowDisk implements AutoCloseable
     /** Makes the control group, without a process in it, after removing those of processes that are dead. */
     public SlowDisk()
     {
-        try
-        {
-            for (final Path abandoned : SystemCommand.abandoned(GROUPS, "gavel-slow-(\\d+)"))
-            {
-                remove(abandoned);
-            }
-            Files.createDirectories(group);
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException("the control group " + group + " can't be made: " + e.getMessage(), e);
-        }
+        SystemCommand.abandoned(GROUPS, "gavel-slow-(\\d+)").forEach(SlowDisk::remove);
+        attempt("the control group " + group + " can't be made", () -> Files.createDirectories(group));
     }
 
     /** Why a disk can't be slowed down on this machine: a sentence, or nothing. */
@@ -73,57 +64,40 @@ public final class SlowDisk implements AutoCloseable
 
     private void limit(final Path directory, final int writesPerSecond)
     {
-        try
+        attempt("writes to the disk of " + directory + " can't be limited", () ->
         {
             final long device = (Long)Files.getAttribute(directory, "unix:dev");
             final String number = (device >>> MAJOR_SHIFT & MAJOR_MASK) + ":" + (device & MINOR_MASK);
-            Files.writeString(group.resolve(LIMIT), number + " " + writesPerSecond);
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException("writes to the disk of " + directory + " can't be limited: " + e.getMessage(), e);
-        }
+            return Files.writeString(group.resolve(LIMIT), number + " " + writesPerSecond);
+        });
     }
 
     private static void move(final long pid, final Path group)
     {
-        try
-        {
-            Files.writeString(group.resolve(PROCESSES), Long.toString(pid));
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException("process " + pid + " can't be moved to the control group " + group + ": " +
-                e.getMessage(), e);
-        }
+        attempt("process " + pid + " can't be moved to the control group " + group,
+            () -> Files.writeString(group.resolve(PROCESSES), Long.toString(pid)));
     }
 
     /** Lets every process write as fast as before, and removes the control group. */
     @Override
     public void close()
     {
-        try
-        {
-            remove(group);
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException("the control group " + group + " can't be removed: " + e.getMessage(), e);
-        }
+        remove(group);
     }
 
-    private static void remove(final Path group) throws IOException
+    private static void remove(final Path group)
     {
         if (Files.exists(group))
         {
-            for (final String pid : Files.readAllLines(group.resolve(PROCESSES)))
+            final String failure = "the control group " + group + " can't be removed";
+            for (final String pid : attempt(failure, () -> Files.readAllLines(group.resolve(PROCESSES))))
             {
                 if (ProcessHandle.of(Long.parseLong(pid)).isPresent())
                 {
                     move(Long.parseLong(pid), GROUPS);
                 }
             }
-            Files.delete(group);
+            attempt(failure, () -> Files.deleteIfExists(group));
         }
     }
 }

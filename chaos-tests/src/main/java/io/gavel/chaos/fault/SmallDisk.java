@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import static io.gavel.chaos.fault.FaultException.attempt;
+
 /**
  * A small file system of its own (tmpfs), for the data of one node. It becomes full by taking no more than it has, as
  * where somebody's forgotten dump took the rest.
@@ -66,14 +68,7 @@ public final class SmallDisk implements AutoCloseable
     {
         SystemCommand.abandoned(temporary(), "gavel-disk-(\\d+)-.+").forEach(SmallDisk::remove);
         final Path mountPoint = temporary().resolve("gavel-disk-" + ProcessHandle.current().pid() + "-" + name);
-        try
-        {
-            Files.createDirectories(mountPoint);
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException(mountPoint + " can't be made: " + e.getMessage(), e);
-        }
+        attempt(mountPoint + " can't be made", () -> Files.createDirectories(mountPoint));
         try
         {
             SystemCommand.run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "gavel", mountPoint.toString());
@@ -127,14 +122,7 @@ public final class SmallDisk implements AutoCloseable
     public void free()
     {
         resize(bytes);
-        try
-        {
-            Files.deleteIfExists(mountPoint.resolve(FILLER));
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException(mountPoint + " can't be freed: " + e.getMessage(), e);
-        }
+        attempt(mountPoint + " can't be freed", () -> Files.deleteIfExists(mountPoint.resolve(FILLER)));
     }
 
     private void resize(final long size)
@@ -155,19 +143,13 @@ public final class SmallDisk implements AutoCloseable
 
     static void remove(final Path mountPoint)
     {
-        try
+        final String failure = mountPoint + " can't be removed";
+        final List<String> mounts = attempt(failure, () -> Files.readAllLines(Path.of("/proc/self/mounts")));
+        if (mounts.stream().anyMatch(line -> line.split(" ")[1].equals(mountPoint.toString())))
         {
-            final List<String> mounts = Files.readAllLines(Path.of("/proc/self/mounts"));
-            if (mounts.stream().anyMatch(line -> line.split(" ")[1].equals(mountPoint.toString())))
-            {
-                // A process that was just killed may still hold a file: the mount goes with it.
-                SystemCommand.run("umount", "--lazy", mountPoint.toString());
-            }
-            Files.deleteIfExists(mountPoint);
+            // A process that was just killed may still hold a file: the mount goes with it.
+            SystemCommand.run("umount", "--lazy", mountPoint.toString());
         }
-        catch (final IOException e)
-        {
-            throw new FaultException(mountPoint + " can't be removed: " + e.getMessage(), e);
-        }
+        attempt(failure, () -> Files.deleteIfExists(mountPoint));
     }
 }

@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import static io.gavel.chaos.fault.FaultException.attempt;
+
 /** Runs commands of the system, such as {@code ip} and {@code mount}, for at most a minute each. */
 final class SystemCommand
 {
@@ -89,17 +91,13 @@ final class SystemCommand
     static List<Path> abandoned(final Path directory, final String name)
     {
         final Pattern pattern = Pattern.compile(name);
-        try (Stream<Path> entries = Files.list(directory))
+        try (Stream<Path> entries = attempt(directory + " can't be read", () -> Files.list(directory)))
         {
             return entries.filter(entry ->
             {
                 final Matcher matcher = pattern.matcher(entry.getFileName().toString());
                 return matcher.matches() && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty();
             }).toList();
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException(directory + " can't be read: " + e.getMessage(), e);
         }
     }
 }

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import static io.gavel.chaos.fault.FaultException.attempt;
+
 /**
  * The wall clock of one node, which can be set while the node runs, for that process alone: a small library between the
  * process and the system's clock. The clock that only runs on (CLOCK_MONOTONIC) stays as it is, as where an operator or
@@ -118,13 +120,6 @@ public final class WallClock implements AutoCloseable
     @Override
     public void close()
     {
-        try
-        {
-            Files.deleteIfExists(file);
-        }
-        catch (final IOException e)
-        {
-            throw new FaultException("the file of a clock can't be removed: " + e.getMessage(), e);
-        }
+        attempt("the file of a clock can't be removed", () -> Files.deleteIfExists(file));
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.chaos.load;
 
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.LoadedClasses;
+import io.gavel.ops.venue.Patience;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -183,15 +185,8 @@ public final class BrokerProcess implements AutoCloseable
     boolean awaitRest(final long deadlineNs) throws InterruptedException
     {
         final String token = Integer.toString(tokens);
-        while (!tail.lastToken().equals(token))
-        {
-            if (System.nanoTime() - deadlineNs > 0)
-            {
-                return false;
-            }
-            TimeUnit.NANOSECONDS.sleep(POLL_NS);
-        }
-        return true;
+        return new Patience(Duration.ofNanos(deadlineNs - System.nanoTime()), TimeUnit.NANOSECONDS.toMillis(POLL_NS))
+            .await(() -> tail.lastToken().equals(token));
     }
 
     Journal journal()

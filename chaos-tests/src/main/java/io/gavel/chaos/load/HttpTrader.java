@@ -132,14 +132,8 @@ public final class HttpTrader extends GatewayTrader
     private Reply insist(final String method, final String path, final String query, final String body)
         throws InterruptedException
     {
-        final Patience patience = new Patience(PATIENCE, RETRY_MS);
-        Reply reply = http.send(method, path, query, body);
-        while (reply.isInDoubt() && !patience.isOver())
-        {
-            patience.pause();
-            reply = http.send(method, path, query, body);
-        }
-        return reply;
+        return new Patience(PATIENCE, RETRY_MS)
+            .poll(() -> http.send(method, path, query, body), reply -> !reply.isInDoubt());
     }
 
     private static JsonNode expectOk(final String what, final Reply reply)

@@ -61,14 +61,7 @@ final class Auditor
         final int drawnInterval = 64 << scene.random().nextInt(4);
         // Where a failure is told again, it is told at the first entry after which a state differs.
         hashInterval = scene.isTraced() ? 1 : drawnInterval;
-        engine = scene.sabotage().engine(Sabotage.AUDITOR, new EffectSink()
-        {
-            @Override
-            void onEffect(final Effect effect)
-            {
-                onOwnEffect(effect);
-            }
-        });
+        engine = scene.sabotage().engine(Sabotage.AUDITOR, new EffectSink(this::onOwnEffect));
         checks = new VenueChecks(engine.exchange());
     }
 

@@ -86,14 +86,7 @@ final class BrokerJournal
 
     private static Submission find(final List<Submission> submissions, final CommandKey key)
     {
-        for (final Submission each : submissions)
-        {
-            if (each.key().equals(key))
-            {
-                return each;
-            }
-        }
-        return null;
+        return submissions.stream().filter(each -> each.key().equals(key)).findFirst().orElse(null);
     }
 
     void onHandedIn(final Submission submission)

@@ -29,7 +29,7 @@ record Effect(Kind kind, long id, long number, byte[] bytes)
     {
         return switch (kind)
         {
-            case EVENTS -> "events " + id + ".." + number + " [" + EventLine.of(bytes) + "]";
+            case EVENTS -> "events " + id + ".." + number + " [" + MessageLine.ofBatch(bytes) + "]";
             case MESSAGE -> "to session " + id + ": " + MessageLine.of(bytes);
             case TIMER_WANTED -> "timer " + id + " wanted at " + (number - VirtualTime.EPOCH_NS) / 1_000 + "us";
             case TIMER_UNWANTED -> "timer " + id + " unwanted";

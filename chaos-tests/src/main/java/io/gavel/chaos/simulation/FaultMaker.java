@@ -92,7 +92,7 @@ final class FaultMaker
             final long jumpNs = scene.delayNs(0, 5 * VirtualTime.SECOND);
             final boolean isForward = scene.random().nextBoolean();
             scene.count(isForward ? CoverageEvent.CLOCK_FORWARD : CoverageEvent.CLOCK_BACK);
-            replica.clockOffsetNs(replica.clockOffsetNs() + (isForward ? jumpNs : -jumpNs));
+            replica.shiftClock(isForward ? jumpNs : -jumpNs);
         }
     }
 

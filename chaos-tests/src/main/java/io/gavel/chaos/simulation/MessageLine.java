@@ -3,7 +3,10 @@ package io.gavel.chaos.simulation;
 import io.gavel.engine.MessageText;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.venue.EventStream;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Messages in a few words, for the trace. */
@@ -34,5 +37,14 @@ final class MessageLine
         final boolean isOrderEntry = io.gavel.schema.ResumeDecoder.SCHEMA_ID == header.schemaId();
         return (isOrderEntry && id < ORDER_ENTRY.length ? ORDER_ENTRY[id] :
             (isOrderEntry ? "order-entry " : "admin ") + id) + " " + first;
+    }
+
+    /** The events of a batch. */
+    static String ofBatch(final byte[] batch)
+    {
+        final List<String> lines = new ArrayList<>();
+        EventStream.forEachEvent(new MessageHeaderDecoder(), new UnsafeBuffer(batch), 0, batch.length,
+            (templateId, buffer, offset, length, eventSeq) -> lines.add(new MessageText().event(buffer, offset)));
+        return String.join(" | ", lines);
     }
 }

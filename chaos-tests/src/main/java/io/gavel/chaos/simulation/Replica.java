@@ -79,14 +79,9 @@ final class Replica
         return VirtualTime.EPOCH_NS + scene.time().nowNs() + clockOffsetNs;
     }
 
-    void clockOffsetNs(final long offsetNs)
+    void shiftClock(final long byNs)
     {
-        clockOffsetNs = offsetNs;
-    }
-
-    long clockOffsetNs()
-    {
-        return clockOffsetNs;
+        clockOffsetNs += byNs;
     }
 
     /**
@@ -126,7 +121,7 @@ final class Replica
         if (null == engine)
         {
             scene.count(CoverageEvent.STARTED_FROM_LOG);
-            engine = newEngine();
+            engine = scene.sabotage().engine(nodeId, new EffectSink(this::onOwnEffect));
             timers = new TreeMap<>();
             applied = 0;
         }
@@ -134,23 +129,11 @@ final class Replica
         wake();
     }
 
-    private VenueEngine newEngine()
-    {
-        return scene.sabotage().engine(nodeId, new EffectSink()
-        {
-            @Override
-            void onEffect(final Effect effect)
-            {
-                onOwnEffect(effect);
-            }
-        });
-    }
-
     private void load(final StoredSnapshot snapshot, final int newer)
     {
         final boolean isTorn = scene.chance(scene.rates().now(scene.rates().tornRead));
         final List<byte[]> records = scene.sabotage().read(isTorn ? torn(snapshot.records()) : snapshot.records());
-        final VenueEngine loaded = newEngine();
+        final VenueEngine loaded = scene.sabotage().engine(nodeId, new EffectSink(this::onOwnEffect));
         isLoading = true;
         try
         {

@@ -1,7 +1,6 @@
 package io.gavel.chaos.simulation;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collections;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -67,12 +66,8 @@ public final class SeedRange
         final ExecutorService executor = Executors.newFixedThreadPool(threads);
         try
         {
-            final List<Future<?>> futures = new ArrayList<>();
-            for (int i = 0; i < threads; i++)
-            {
-                futures.add(executor.submit(this::runSeeds));
-            }
-            for (final Future<?> future : futures)
+            for (final Future<?> future :
+                executor.invokeAll(Collections.nCopies(threads, Executors.callable(this::runSeeds))))
             {
                 future.get();
             }

@@ -20,10 +20,7 @@ public final class SimulationFailure extends RuntimeException
 
     static void require(final boolean condition, final String message)
     {
-        if (!condition)
-        {
-            throw new SimulationFailure(message);
-        }
+        require(condition, () -> message);
     }
 
     /** The message is made only where it is needed: to write messages and events out costs more than to check them. */

@@ -112,7 +112,7 @@ final class TraderLoad
             case 1 -> order.timeInForce(TimeInForce.FOK);
             case 2 -> order.timeInForce(TimeInForce.DAY);
             case 3 -> order.timeInForce(TimeInForce.AT_THE_CLOSE);
-            case 4 -> order.timeInForce(TimeInForce.GTD).expireTime(instant(VirtualTime.EPOCH_NS +
+            case 4 -> order.timeInForce(TimeInForce.GTD).expireTime(Instant.EPOCH.plusNanos(VirtualTime.EPOCH_NS +
                 scene.time().nowNs() + (1 + random.nextInt(8)) * VirtualTime.SECOND));
             case 5 -> order.postOnly(random.nextBoolean() ? PostOnly.REJECT : PostOnly.REPRICE);
             case 6 ->
@@ -129,11 +129,6 @@ final class TraderLoad
             }
         }
         return order;
-    }
-
-    private static Instant instant(final long timeNs)
-    {
-        return Instant.ofEpochSecond(timeNs / VirtualTime.SECOND, timeNs % VirtualTime.SECOND);
     }
 
     private BigDecimal price(final int shiftTicks)

@@ -1,5 +1,6 @@
 package io.gavel.chaos.simulation;
 
+import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** The only clock: what is due next happens next, and time goes there. Things due at once happen as they were asked. */
@@ -12,20 +13,15 @@ final class VirtualTime
     static final long MILLISECOND = 1_000_000L;
     static final long SECOND = 1_000_000_000L;
 
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private final PriorityQueue<Event> events =
+        new PriorityQueue<>(Comparator.comparingLong(Event::timeNs).thenComparingLong(Event::order));
     private long nowNs;
     private long asked;
     private long steps;
 
     /** Something that is to happen. */
-    private record Event(long timeNs, long order, Runnable action) implements Comparable<Event>
+    private record Event(long timeNs, long order, Runnable action)
     {
-        @Override
-        public int compareTo(final Event other)
-        {
-            final int byTime = Long.compare(timeNs, other.timeNs);
-            return 0 != byTime ? byTime : Long.compare(order, other.order);
-        }
     }
 
     /** Since the start, nanoseconds. */

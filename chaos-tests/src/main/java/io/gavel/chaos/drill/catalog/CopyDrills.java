@@ -47,9 +47,7 @@ final class CopyDrills
     {
         final PurgedLog log = PurgedLog.make(stage);
         final int follower = stage.anyFollower();
-        stage.fault("kill -9 of node " + follower + ", a follower, behind the purge");
-        stage.killNode(follower);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(follower, "kill -9 of node " + follower + ", a follower, behind the purge");
         stage.bringBack(follower);
         stage.awaitAnswers(100);
         stage.fault("kill -9 of all nodes");

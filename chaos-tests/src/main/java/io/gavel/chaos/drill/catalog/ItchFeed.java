@@ -107,9 +107,7 @@ final class ItchFeed
         stage.mended(killed.name + " is back");
         trade();
         final int leader = stage.awaitLeader();
-        stage.fault("kill -9 of the leader, node " + leader);
-        stage.killNode(leader);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(leader, "kill -9 of the leader, node " + leader);
         trade();
         stage.bringBack(leader);
     }

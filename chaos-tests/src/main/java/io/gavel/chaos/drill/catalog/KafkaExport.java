@@ -92,9 +92,7 @@ final class KafkaExport
         broker.start();
         tradeAndRead();
         final int leader = stage.awaitLeader();
-        stage.fault("kill -9 of the leader, node " + leader);
-        stage.killNode(leader);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(leader, "kill -9 of the leader, node " + leader);
         tradeAndRead();
         stage.bringBack(leader);
     }

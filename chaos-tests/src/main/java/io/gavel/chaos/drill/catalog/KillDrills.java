@@ -28,9 +28,7 @@ final class KillDrills
     static void leader(final DrillStage stage) throws Exception
     {
         final int leader = stage.awaitLeader();
-        stage.fault("kill -9 of node " + leader + ", the leader");
-        stage.killNode(leader);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(leader, "kill -9 of node " + leader + ", the leader");
         final int successor = stage.awaitLeader();
         stage.check(successor != leader, "node " + leader + " was killed, and says that it leads");
         stage.awaitAnswers(200);
@@ -42,9 +40,7 @@ final class KillDrills
     static void follower(final DrillStage stage) throws Exception
     {
         final int follower = stage.anyFollower();
-        stage.fault("kill -9 of node " + follower + ", a follower");
-        stage.killNode(follower);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(follower, "kill -9 of node " + follower + ", a follower");
         stage.awaitAnswers(200);
         stage.bringBack(follower);
         stage.awaitAnswers(100);
@@ -140,9 +136,7 @@ final class KillDrills
         if (stage.random().nextInt(4) == 0)
         {
             final int leader = stage.awaitLeader();
-            stage.fault("kill -9 of the leader alone, node " + leader);
-            stage.killNode(leader);
-            stage.awaitNewAnswer();
+            stage.killAndAwaitAnswer(leader, "kill -9 of the leader alone, node " + leader);
             stage.bringBack(leader);
         }
         clientGateway(stage);
@@ -210,9 +204,7 @@ final class KillDrills
     static void whileRecovering(final DrillStage stage) throws Exception
     {
         final int node = stage.random().nextInt(stage.nodes());
-        stage.fault("kill -9 of node " + node);
-        stage.killNode(node);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(node, "kill -9 of node " + node);
         stage.awaitAnswers(300);
         for (int again = 1; again <= AGAIN; again++)
         {
@@ -220,9 +212,7 @@ final class KillDrills
             // A JVM takes half a second to come up, a recovery one or two.
             final long afterMs = stage.random().nextInt(300, 2_500);
             TimeUnit.MILLISECONDS.sleep(afterMs);
-            stage.fault("kill -9 of node " + node + " again, " + afterMs + " ms after its start");
-            stage.killNode(node);
-            stage.awaitNewAnswer();
+            stage.killAndAwaitAnswer(node, "kill -9 of node " + node + " again, " + afterMs + " ms after its start");
         }
         stage.bringBack(node);
         stage.awaitAnswers(100);

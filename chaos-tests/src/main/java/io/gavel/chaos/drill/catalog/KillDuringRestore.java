@@ -32,9 +32,7 @@ final class KillDuringRestore
     static void run(final DrillStage stage) throws Exception
     {
         final int node = stage.anyFollower();
-        stage.fault("kill -9 of node " + node + ", a follower, whose files are restored from");
-        stage.killNode(node);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(node, "kill -9 of node " + node + ", a follower, whose files are restored from");
         final Path source = stage.venue().nodeData(node);
         final Path work = Files.createTempDirectory(stage.venue().directory(), "restores");
         final List<Path> whole = List.of(work.resolve("whole0"), work.resolve("whole1"));

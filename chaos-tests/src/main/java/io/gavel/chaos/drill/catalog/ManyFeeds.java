@@ -74,9 +74,7 @@ final class ManyFeeds
         final long ofNode = followers.stream().filter(each -> node == each.node()).count();
         stage.check(ofNode > FEEDS / 6 && ofNode < FEEDS / 2, ofNode + " feeds began at node " + node +
             ", expected a third of " + FEEDS);
-        stage.fault("kill -9 of node " + node + ", a follower, at which " + ofNode + " feeds began");
-        stage.killNode(node);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(node, "kill -9 of node " + node + ", a follower, at which " + ofNode + " feeds began");
         stage.awaitAnswers(100);
         await(followers, "follow another node", each -> each.node() >= 0 && node != each.node());
         stage.bringBack(node);

@@ -8,7 +8,6 @@ import io.gavel.chaos.upgrade.Build;
 import io.gavel.ops.venue.VenueContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Machines lose power, and with it what they had not synced: first one at a time, then all at once. */
 final class PowerCut
@@ -102,10 +101,7 @@ final class PowerCut
 
         clients.awaitRestores(restoresBefore + 1);
         trade(stage, clients);
-        final List<Integer> voided = clients.voided();
-        stage.check(IntStream.range(0, voided.size()).allMatch(i -> voided.get(i) > voidedBefore.get(i)),
-            "expected each client to lose reports, actual " + voidedBefore + " and then " + voided);
-        stage.progress("SDK, stream and FIX have taken back " + voided + " reports, and agree with the venue");
+        RestoreWithGateways.checkVoided(stage, clients, voidedBefore);
     }
 
     // Also checks that no id has meant two things, and that each client has the venue's orders and balances.

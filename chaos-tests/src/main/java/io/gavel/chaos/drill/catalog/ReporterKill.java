@@ -100,9 +100,7 @@ final class ReporterKill
     private void killLeader() throws Exception
     {
         final int leader = stage.awaitLeader();
-        stage.fault("kill -9 of node " + leader + ", the leader");
-        stage.killNode(leader);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(leader, "kill -9 of node " + leader + ", the leader");
         stage.bringBack(leader);
     }
 

@@ -75,9 +75,15 @@ final class RestoreWithGateways
         clients.awaitRestores(restores);
         clients.trade(stage.random().nextInt(4, 24));
         clients.faults().forEach(fault -> stage.check(false, fault));
+        checkVoided(stage, clients, voidedBefore);
+    }
+
+    /** Checks that each client has taken back more reports than it had before the venue went back. */
+    static void checkVoided(final DrillStage stage, final RestoredClients clients, final List<Integer> before)
+    {
         final List<Integer> voided = clients.voided();
-        stage.check(IntStream.range(0, voided.size()).allMatch(i -> voided.get(i) > voidedBefore.get(i)),
-            "expected each client to lose reports, actual " + voidedBefore + " and then " + voided);
+        stage.check(IntStream.range(0, voided.size()).allMatch(i -> voided.get(i) > before.get(i)),
+            "expected each client to lose reports, actual " + before + " and then " + voided);
         stage.progress("SDK, stream and FIX have taken back " + voided + " reports, and agree with the venue");
     }
 

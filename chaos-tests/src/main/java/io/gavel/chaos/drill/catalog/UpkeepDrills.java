@@ -21,9 +21,7 @@ final class UpkeepDrills
         snapshots.awaitOnEveryNode(stage);
         stage.awaitAnswers(300);
         final int node = stage.random().nextInt(stage.nodes());
-        stage.fault("kill -9 of node " + node + ", which starts from the snapshot");
-        stage.killNode(node);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(node, "kill -9 of node " + node + ", which starts from the snapshot");
         stage.bringBack(node);
     }
 
@@ -42,9 +40,8 @@ final class UpkeepDrills
         Snapshots.ask(stage);
         final long afterMs = stage.random().nextInt(SNAPSHOT_MS);
         TimeUnit.MILLISECONDS.sleep(afterMs);
-        stage.fault("kill -9 of node " + node + ", " + role + ", " + afterMs + " ms after a snapshot was asked for");
-        stage.killNode(node);
-        stage.awaitNewAnswer();
+        stage.killAndAwaitAnswer(node,
+            "kill -9 of node " + node + ", " + role + ", " + afterMs + " ms after a snapshot was asked for");
         stage.bringBack(node);
     }
 
