@@ -85,6 +85,7 @@ import io.gavel.ops.watch.TradesCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -97,6 +98,7 @@ import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 
 /**
  * The command line of the exchange. Every command prints for a person, or with {@code --json} one JSON document, on
@@ -267,11 +269,12 @@ public final class Gavel implements Runnable
         final CommandLine commandLine, final PrintWriter out, final PrintWriter err, final Caller caller)
     {
         Examples.addTo(commandLine);
+        final ITypeConverter<Long> whole = converter(Long::valueOf, "no whole number, or too large");
         return commandLine
-            .registerConverter(Long.class, Gavel::whole)
-            .registerConverter(Long.TYPE, Gavel::whole)
-            .registerConverter(BigDecimal.class, Gavel::decimal)
-            .registerConverter(URI.class, Gavel::address)
+            .registerConverter(Long.class, whole)
+            .registerConverter(Long.TYPE, whole)
+            .registerConverter(BigDecimal.class, converter(BigDecimal::new, "no number: write it as 320.14"))
+            .registerConverter(URI.class, converter(URI::create, "no address: expected http://host:port/"))
             .registerConverter(Duration.class, new DurationConverter())
             .registerConverter(Instant.class, new InstantConverter())
             .setColorScheme(Help.defaultColorScheme(caller.hasColour() ? Help.Ansi.ON : Help.Ansi.OFF))
@@ -286,40 +289,19 @@ public final class Gavel implements Runnable
     }
 
     // What picocli says by itself names Java's types and exceptions.
-    private static Long whole(final String text)
+    private static <T> ITypeConverter<T> converter(final Function<String, T> parser, final String otherwise)
     {
-        try
+        return text ->
         {
-            return Long.valueOf(text);
-        }
-        catch (final NumberFormatException e)
-        {
-            throw new TypeConversionException("'" + text + "' is no whole number, or too large");
-        }
-    }
-
-    private static BigDecimal decimal(final String text)
-    {
-        try
-        {
-            return new BigDecimal(text);
-        }
-        catch (final NumberFormatException e)
-        {
-            throw new TypeConversionException("'" + text + "' is no number: write it as 320.14");
-        }
-    }
-
-    private static URI address(final String text)
-    {
-        try
-        {
-            return URI.create(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new TypeConversionException("'" + text + "' is no address: expected http://host:port/");
-        }
+            try
+            {
+                return parser.apply(text);
+            }
+            catch (final IllegalArgumentException e)
+            {
+                throw new TypeConversionException("'" + text + "' is " + otherwise);
+            }
+        };
     }
 
     /** Refuses a call that names no command. */

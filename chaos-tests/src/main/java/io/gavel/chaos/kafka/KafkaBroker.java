@@ -11,7 +11,7 @@ import org.apache.kafka.common.Uuid;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,14 +114,7 @@ public final class KafkaBroker implements AutoCloseable
 
     private boolean listens()
     {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port))
-        {
-            return socket.isConnected();
-        }
-        catch (final IOException notYet)
-        {
-            return false;
-        }
+        return FreePorts.isServed(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
     /** SIGKILL. */

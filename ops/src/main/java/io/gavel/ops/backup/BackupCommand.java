@@ -2,12 +2,10 @@ package io.gavel.ops.backup;
 
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
-import io.gavel.cluster.backup.BackupException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.cli.MetricsOptions;
-import io.gavel.ops.cli.VenueCommand;
+import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
@@ -24,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -35,13 +32,10 @@ import java.util.concurrent.TimeUnit;
         "Ended, or killed, and called again with the same directory, it goes on where it was. Standard output has a",
         "line each second, with --json a JSON document each; DIR/backup.json always has the newest."
     })
-public final class BackupCommand extends VenueCommand
+public final class BackupCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;
     private static final int PORT_MIN = 1_024;
-
-    @Mixin
-    private MetricsOptions metrics;
 
     @Mixin
     private ConsumerOption consumer;
@@ -67,10 +61,6 @@ public final class BackupCommand extends VenueCommand
     @Option(names = "--every", defaultValue = "1s", paramLabel = "DURATION",
         description = "How often its progress is told (default: ${DEFAULT-VALUE}).")
     private Duration every;
-
-    @Option(names = "--for", paramLabel = "DURATION",
-        description = "End after this time.")
-    private Duration duration;
 
     private volatile BackupReport report;
     private String toldProblem = "";
@@ -109,10 +99,6 @@ public final class BackupCommand extends VenueCommand
                 () -> follow(backup, members));
             Runtime.getRuntime().removeShutdownHook(hook);
             return 0;
-        }
-        catch (final BackupException e)
-        {
-            throw new CommandFailure(e.getMessage(), e);
         }
     }
 
@@ -153,7 +139,7 @@ public final class BackupCommand extends VenueCommand
             report.write(dir);
             tellOfRetention(backup);
             if (status.unreachable().isEmpty() &&
-                BackupReport.isOverrun(report.backup(), status.nodes().stream().map(Optional::get).toList()))
+                BackupReport.isOverrun(report.backup(), status.answers()))
             {
                 throw new CommandFailure("the backup in " + dir + " ends before what the nodes still have, so it " +
                     "can't go on: keep it for a restore, and begin a new one in a blank directory");

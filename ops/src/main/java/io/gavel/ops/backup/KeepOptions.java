@@ -60,13 +60,6 @@ final class KeepOptions
     private static long read(
         final String flag, final String text, final ToLongFunction<String> parser, final Output output)
     {
-        try
-        {
-            return parser.applyAsLong(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(flag + " " + text + ": " + e.getMessage());
-        }
+        return output.checked(flag + " " + text, () -> parser.applyAsLong(text));
     }
 }

@@ -3,7 +3,6 @@ package io.gavel.ops.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.gavel.cluster.backup.BackupException;
 import io.gavel.cluster.backup.NodeArchives;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
@@ -23,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Has every node drop the log that nobody needs any more. */
 @Command(name = "purge", description = "Have every node drop the log that no node, snapshot or backup needs any more.",
@@ -69,12 +67,9 @@ public final class PurgeCommand extends VenueCommand
         }
         final Members members = venue.members(output);
         final VenueStatus status = VenueStatus.ask(members, null);
-        if (!status.unreachable().isEmpty())
-        {
-            throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
-                ", so nobody can tell what it still needs: start it first, or rebuild it by ./gavel rebuild-node");
-        }
-        final List<NodeStatus> nodes = status.nodes().stream().flatMap(Optional::stream).toList();
+        status.requireEveryNode(
+            "so nobody can tell what it still needs: start it first, or rebuild it by ./gavel rebuild-node");
+        final List<NodeStatus> nodes = status.answers();
         final PurgePlan plan = PurgePlan.of(nodes, keepSnapshots, backupPosition(status));
         if (!isOnlyShown && !isConfirmed && !output.json() && output.caller().isPerson())
         {
@@ -169,10 +164,6 @@ public final class PurgeCommand extends VenueCommand
                     .put("start", extent.purgePosition()).put("freedBytes", extent.purgeable());
                 table.row(i, extent.startPosition(), extent.purgePosition(), extent.purgeable());
             }
-        }
-        catch (final BackupException e)
-        {
-            throw new CommandFailure(e.getMessage(), e);
         }
         output.print(document,
             table + "\nthe log is needed from position " + plan.position() + " on: " + plan.reason());

@@ -3,12 +3,10 @@ package io.gavel.ops.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
-import io.gavel.cluster.backup.BackupException;
 import io.gavel.cluster.backup.BackupStatus;
 import io.gavel.cluster.backup.RebuiltDirectory;
 import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
-import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.Membership;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
@@ -76,7 +74,8 @@ public final class RebuildNodeCommand extends VenueCommand
                 "again: move " + node.dataDir() + " away, and run ./gavel restore --from " +
                 (from == null ? "BACKUP" : from) + " --config " + config + ", which begins a new epoch");
         }
-        checkPeers(node);
+        // The new directory takes the configured list, so nothing else would see a wrong one.
+        new Membership(node.nodeId(), node.members()).checkPeers();
         try (RebuiltDirectory directory = RebuiltDirectory.open(node.dataDir()))
         {
             final Path source = from != null ? from : directory.copy();
@@ -89,23 +88,6 @@ public final class RebuildNodeCommand extends VenueCommand
             final Optional<Path> kept = directory.publish();
             print(node, source, result, kept);
             return 0;
-        }
-        catch (final BackupException e)
-        {
-            throw new CommandFailure(e.getMessage(), e);
-        }
-    }
-
-    // The new directory takes the configured list, so nothing else would see a wrong one.
-    private static void checkPeers(final NodeConfiguration node)
-    {
-        try
-        {
-            new Membership(node.nodeId(), node.members()).checkPeers();
-        }
-        catch (final ConfigurationException e)
-        {
-            throw new CommandFailure(e.getMessage(), e);
         }
     }
 
@@ -156,7 +138,7 @@ public final class RebuildNodeCommand extends VenueCommand
     private static List<NodeStatus> ask(final Members peers) throws InterruptedException
     {
         final VenueStatus status = VenueStatus.ask(peers, null);
-        final List<NodeStatus> answers = status.nodes().stream().flatMap(Optional::stream).toList();
+        final List<NodeStatus> answers = status.answers();
         if (answers.isEmpty())
         {
             throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +

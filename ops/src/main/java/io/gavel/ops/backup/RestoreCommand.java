@@ -11,6 +11,7 @@ import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import java.io.IOException;
@@ -19,10 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes the data directories of a venue's nodes from a backup, or from one node's files. */
@@ -32,11 +31,8 @@ import picocli.CommandLine.Option;
         "What is printed at the end (log position, event, business hash) is what the originals had at that position. A",
         "venue that starts on these directories shows the same business hash by ./gavel hash until it trades."
     })
-public final class RestoreCommand implements Callable<Integer>
+public final class RestoreCommand extends GavelCommand
 {
-    @Mixin
-    private Output output;
-
     @Option(names = "--from", required = true, paramLabel = "DIR",
         description = "The directory of a backup, or the data directory of a node; neither may be running.")
     private Path from;

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,7 +32,7 @@ public final class CapacityCommand extends CommandGroup
 {
     private static NodeStatus leader(final VenueStatus status)
     {
-        final NodeStatus leader = status.nodes().stream().flatMap(Optional::stream).filter(NodeStatus::isLeader)
+        final NodeStatus leader = status.answers().stream().filter(NodeStatus::isLeader)
             .findFirst().orElseThrow(() -> new CommandFailure("no node leads: see ./gavel status"));
         if (leader.behaviourVersion() < Behaviour.FIFTH)
         {
@@ -45,7 +44,7 @@ public final class CapacityCommand extends CommandGroup
 
     private static long heapsHoldBytes(final VenueStatus status)
     {
-        return status.nodes().stream().flatMap(Optional::stream)
+        return status.answers().stream()
             .mapToLong(node -> NodeCapacity.of(node).nodeMaxBytes()).min().orElseThrow();
     }
 
@@ -97,11 +96,7 @@ public final class CapacityCommand extends CommandGroup
             }
             final VenueStatus status = VenueStatus.ask(venue.members(output), null);
             leader(status);
-            if (!status.unreachable().isEmpty())
-            {
-                throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
-                    ", whose heap may be too small: start it first, nothing was changed");
-            }
+            status.requireEveryNode("whose heap may be too small: start it first, nothing was changed");
             bytes = !given.matches() ? NodeHeap.withMargin(heapsHoldBytes(status)) :
                 Long.parseLong(given.group(1)) << ("m".equals(given.group(2)) ? 20 : 30);
             if (bytes > heapsHoldBytes(status))

@@ -5,12 +5,11 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
-import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.report.ReportsPlace;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.OwnReports;
@@ -30,11 +29,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a client gateway in the foreground, until it is asked to end. */
 @Command(name = "serve", description = "Serve the orders and accounts of traders to holders of an API key.")
-public final class ClientGatewayServeCommand extends VenueCommand
+public final class ClientGatewayServeCommand extends ServerCommand
 {
-    @Mixin
-    private MetricsOptions metrics;
-
     @Option(names = "--master-key-file", required = true, paramLabel = "FILE",
         description = "Its first line opens the secrets of API keys: 32 or more random characters, the same for all " +
             "gateways of a venue.")
@@ -110,10 +106,6 @@ public final class ClientGatewayServeCommand extends VenueCommand
         description = "How long a request waits for the venue (default: ${DEFAULT-VALUE}).")
     private Duration patience;
 
-    @Option(names = "--for", paramLabel = "DURATION",
-        description = "End after this time.")
-    private Duration duration;
-
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -129,8 +121,7 @@ public final class ClientGatewayServeCommand extends VenueCommand
                     (sdkPort == null ? "" : "SDK on port " + gateway.sdkPort() + System.lineSeparator()) +
                     (fixPort == null ? "" : "FIX on port " + gateway.fixPort() + System.lineSeparator()) +
                     "client gateway listening on " + gateway.url());
-                final RuntimeException failure =
-                    duration == null ? failures.take() : failures.poll(duration.toMillis(), TimeUnit.MILLISECONDS);
+                final RuntimeException failure = failures.poll(lifeMs(), TimeUnit.MILLISECONDS);
                 if (failure != null)
                 {
                     throw failure;
@@ -212,13 +203,6 @@ public final class ClientGatewayServeCommand extends VenueCommand
 
     static MasterKey readMasterKey(final Path file, final String option, final Output output)
     {
-        try
-        {
-            return MasterKey.ofLine(Secrets.asWritten(file));
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(option + " " + file + ": " + e.getMessage());
-        }
+        return output.checked(option + " " + file, () -> MasterKey.ofLine(Secrets.asWritten(file)));
     }
 }

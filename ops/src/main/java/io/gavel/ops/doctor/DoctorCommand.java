@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,9 +41,9 @@ public final class DoctorCommand extends VenueCommand
     public Integer call() throws IOException, InterruptedException
     {
         ports.forEach(port -> output.checkRange("--port", port, 1, 65_535));
-        if (config != null && !Files.isReadable(config))
+        if (config != null)
         {
-            throw output.wrongArgument("--config " + config + ": no such file, or no permission to read it");
+            output.checkReadable("--config " + config, config);
         }
         final MachineChecks machine = new MachineChecks(Path.of("/"));
         final List<Finding> findings = new ArrayList<>(List.of(MachineChecks.jdk(Runtime.version().feature()),

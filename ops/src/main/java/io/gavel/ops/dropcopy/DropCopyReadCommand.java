@@ -5,8 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.client.transport.Gateways;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.DurationConverter;
-import io.gavel.ops.cli.Output;
-import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.cli.VenueCommand;
 import io.gavel.trading.dropcopy.DropCopyClient;
 import io.gavel.trading.dropcopy.DropCopyServer;
 import java.io.IOException;
@@ -14,23 +13,15 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prints a participant's executions as they happen, and before that those since an event. */
 @Command(name = "read", description = "Print a participant's executions, one a line: read --url URL --from 1.")
-public final class DropCopyReadCommand implements Callable<Integer>
+public final class DropCopyReadCommand extends VenueCommand
 {
     private static final Duration MOMENT = Duration.ofMillis(200);
     private static final Duration FOREVER = Duration.ofDays(3_650);
-
-    @Mixin
-    private Output output;
-
-    @Mixin
-    private VenueOptions venue;
 
     @Option(names = "--url", required = true, paramLabel = "URL",
         description = "The drop copy, as drop-copy serve prints it.")

@@ -3,13 +3,11 @@ package io.gavel.ops.dropcopy;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
-import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
-import io.gavel.ops.cli.VenueOptions;
 import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
 import io.gavel.venue.Members;
@@ -19,26 +17,13 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /** Runs a drop copy server in the foreground, until it is asked to end. */
 @Command(name = "serve", description = "Serve the executions of a venue's participants to their readers.")
-public final class DropCopyServeCommand implements Callable<Integer>
+public final class DropCopyServeCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;
     private static final int READERS_MAX = 4_096;
-
-    @Mixin
-    private Output output;
-
-    @Mixin
-    private VenueOptions venue;
-
-    @Mixin
-    private MetricsOptions metrics;
 
     @Mixin
     private ConsumerOption consumer;
@@ -73,10 +58,6 @@ public final class DropCopyServeCommand implements Callable<Integer>
         description = "What the records may take, such as 100g, or unlimited.")
     private Long recordsBytes;
 
-    @Option(names = "--for", paramLabel = "DURATION", converter = DurationConverter.class,
-        description = "End after this time.")
-    private Duration duration;
-
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -84,10 +65,7 @@ public final class DropCopyServeCommand implements Callable<Integer>
         {
             throw output.wrongArgument("--port " + port + ": expected 0 (any free port) to " + PORT_MAX);
         }
-        if (readers < 1 || readers > READERS_MAX)
-        {
-            throw output.wrongArgument("--readers " + readers + ": expected 1 to " + READERS_MAX);
-        }
+        output.checkRange("--readers", readers, 1, READERS_MAX);
         final Retention kept = StoreSizeConverter.retention("--records-days", recordsDays, recordsBytes, output);
         final Members members = venue.members(output);
         try (DropCopyServer server = launch(members, kept))
@@ -97,15 +75,8 @@ public final class DropCopyServeCommand implements Callable<Integer>
             metrics.serveDuring("drop-copy", server, output, () ->
             {
                 output.print(Output.object().put("url", server.url()), "drop copy listening on " + server.url());
-                final CountDownLatch never = new CountDownLatch(1);
-                if (null == duration)
-                {
-                    never.await();
-                }
-                else if (!never.await(duration.toMillis(), TimeUnit.MILLISECONDS))
-                {
-                    Runtime.getRuntime().removeShutdownHook(hook);
-                }
+                Thread.sleep(lifeMs());
+                Runtime.getRuntime().removeShutdownHook(hook);
             });
         }
         return 0;

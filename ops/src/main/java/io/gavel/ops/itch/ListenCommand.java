@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Shows an ITCH feed to a person. */
 @Command(name = "listen", description = "Show the ITCH feed's messages in plain words, or a symbol's book, until " +
@@ -151,18 +151,11 @@ final class ListenCommand extends VenueCommand
         }
     }
 
-    private void set(final String option, final String value, final Consumer<String> setter)
+    private void set(final String option, final String value, final Function<String, ?> setter)
     {
-        try
+        if (null != value)
         {
-            if (null != value)
-            {
-                setter.accept(value);
-            }
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(option + ": " + e.getMessage());
+            output.checked(option, () -> setter.apply(value));
         }
     }
 

@@ -8,19 +8,15 @@ import io.gavel.gateway.projection.Projection;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.cli.GavelCommand;
-import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
-import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.cli.ServerCommand;
 import io.gavel.reporter.kafka.KafkaExporter;
 import io.gavel.text.TextFile;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -31,18 +27,12 @@ import java.util.logging.Logger;
 
 /** Runs the export to Kafka in the foreground, until it is asked to end or another one takes over. */
 @Command(name = "kafka-export", description = "Write each of the venue's events to Kafka, exactly once.")
-public final class KafkaExportCommand extends GavelCommand
+public final class KafkaExportCommand extends ServerCommand
 {
     private static final int PARTITIONS_MAX = 1_000;
     private static final int REPLICAS_MAX = 15;
     private static final int CLOSE_SECONDS = 3;
     private static final String BROKER = "\\s*[^\\s,/@]+:\\d{1,5}\\s*";
-
-    @Mixin
-    private VenueOptions venue;
-
-    @Mixin
-    private MetricsOptions metrics;
 
     @Option(names = "--bootstrap", required = true, paramLabel = "HOST:PORT,...", description = "Kafka's brokers.")
     private String bootstrap;
@@ -69,9 +59,6 @@ public final class KafkaExportCommand extends GavelCommand
     @Option(names = "--consumer", paramLabel = "NAME", converter = ConsumerOption.Name.class,
         description = "Name under which the nodes keep what Kafka lacks, or none (default: kafka-PREFIX).")
     private String consumer;
-
-    @Option(names = "--for", paramLabel = "DURATION", description = "End after this time.")
-    private Duration duration;
 
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     // The JDK forgets the level of a logger that nobody holds.

@@ -59,7 +59,7 @@ public final class CalendarCommand extends CommandGroup
         @Override
         protected void check() throws IOException
         {
-            groupId = Groups.parse(group, output);
+            groupId = PhaseCommand.groupId(group, output);
             if (isDefaults == (file != null))
             {
                 throw output.wrongArgument("name a FILE, or give --defaults");

@@ -30,7 +30,7 @@ import java.util.function.Function;
  * A trading calendar in JSON. What is wrong with it is a {@link CommandFailure} of status 2 that names the line or the
  * field.
  */
-final class CalendarFile
+record CalendarFile(String name, JsonNode root)
 {
     private static final Set<String> FIELDS = new TreeSet<>(Set.of("zone", "preOpen", "openingAuction", "continuous",
         "closingAuction", "postClose", "closed", "weekdays", "holidays", "halfDays"));
@@ -38,15 +38,6 @@ final class CalendarFile
     private static final ObjectMapper JSON = new ObjectMapper()
         .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-
-    private final String name;
-    private final JsonNode root;
-
-    private CalendarFile(final String name, final JsonNode root)
-    {
-        this.name = name;
-        this.root = root;
-    }
 
     /** Reads a calendar. */
     static TradingHours read(final Path file) throws IOException

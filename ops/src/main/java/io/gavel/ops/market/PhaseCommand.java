@@ -59,6 +59,16 @@ public final class PhaseCommand extends QueryCommand
         return table;
     }
 
+    /** Reads the id of a group of instruments. */
+    static int groupId(final String text, final Output output)
+    {
+        if (text.matches("\\d{1,3}") && Integer.parseInt(text) <= MarketChanges.GROUP_MAX)
+        {
+            return Integer.parseInt(text);
+        }
+        throw output.wrongArgument("GROUP '" + text + "': expected 0 to " + MarketChanges.GROUP_MAX);
+    }
+
     private static Table instruments(final TradingStates states, final ArrayNode rows)
     {
         final Table table = new Table("SYMBOL", ">GROUP", "PHASE", "UNTIL", "HALTED", ">LAST");
@@ -95,7 +105,7 @@ public final class PhaseCommand extends QueryCommand
         @Override
         protected Change change()
         {
-            final int groupId = "all".equalsIgnoreCase(group) ? DayDesk.EVERY_GROUP : Groups.parse(group, output);
+            final int groupId = "all".equalsIgnoreCase(group) ? DayDesk.EVERY_GROUP : groupId(group, output);
             return MarketChanges.phase(groupId, TradingPhase.valueOf(phase.name()));
         }
     }

@@ -2,11 +2,9 @@ package io.gavel.ops.report;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
-import io.gavel.ops.cli.DurationConverter;
-import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.StoreSizeConverter;
-import io.gavel.ops.cli.VenueCommand;
 import io.gavel.reporter.Reporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,18 +12,14 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the reporter in the foreground, until it is asked to end. */
 @Command(name = "reporter", description = "Keep the ledger that reports are made of, and write each day's files.")
-public final class ReporterCommand extends VenueCommand
+public final class ReporterCommand extends ServerCommand
 {
-    @Mixin
-    private MetricsOptions metrics;
-
     @Mixin
     private ConsumerOption consumer;
 
@@ -49,10 +43,6 @@ public final class ReporterCommand extends VenueCommand
         description = "Wait while the disk of --data has less free (default: ${DEFAULT-VALUE}).")
     private long freeBytesMin;
 
-    @Option(names = "--for", paramLabel = "DURATION", converter = DurationConverter.class,
-        description = "End after this time.")
-    private Duration duration;
-
     @Override
     public Integer call() throws IOException, InterruptedException
     {
@@ -65,8 +55,7 @@ public final class ReporterCommand extends VenueCommand
             metrics.serveDuring("reporter", reporter, output, () ->
             {
                 output.print(Output.object().put("data", data.toString()), "reporter writing to " + data);
-                final String stop =
-                    null == duration ? stops.take() : stops.poll(duration.toMillis(), TimeUnit.MILLISECONDS);
+                final String stop = stops.poll(lifeMs(), TimeUnit.MILLISECONDS);
                 Runtime.getRuntime().removeShutdownHook(hook);
                 if (null != stop)
                 {
@@ -82,13 +71,6 @@ public final class ReporterCommand extends VenueCommand
         final Reporter.Context context = new Reporter.Context().directory(data).freeBytesMin(freeBytesMin)
             .eventsKept(StoreSizeConverter.retention("--events-days", eventsDays, eventsBytes, output))
             .consumer(consumer.name()).venue(venue.members(output), venue.followerCredentials(output));
-        try
-        {
-            return null == database ? context : context.database(database);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument("--database: " + e.getMessage());
-        }
+        return null == database ? context : output.checked("--database", () -> context.database(database));
     }
 }

@@ -31,20 +31,16 @@ final class SnapshotSource implements AutoCloseable
     static SnapshotSource open(final Path directory, final Long position)
     {
         final NodeFiles files = NodeFiles.open(directory);
-        boolean isOpen = false;
         try
         {
             final SnapshotSource source = new SnapshotSource(files, NodeStorage.read(files));
             source.choose(position);
-            isOpen = true;
             return source;
         }
-        finally
+        catch (final RuntimeException e)
         {
-            if (!isOpen)
-            {
-                files.close();
-            }
+            files.close();
+            throw e;
         }
     }
 

@@ -12,7 +12,6 @@ import io.gavel.ops.cli.CommandGroup;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.QueryCommand;
 import io.gavel.ops.cli.Table;
-import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.venue.Asset;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -119,17 +117,13 @@ public final class CorporateActionCommand extends CommandGroup
 
     /** Shows the newest action. */
     @Command(name = "status", description = "Show the newest corporate action, and whether it has ended.")
-    static final class Status extends VenueCommand
+    static final class Status extends QueryCommand
     {
         @Override
-        public Integer call() throws IOException, InterruptedException
+        protected void run(final GavelClient client) throws InterruptedException
         {
-            try (GavelClient client = venue.connectOperator(output))
-            {
-                final Change.Outcome status = CorporateChanges.status(client);
-                output.print(status.document(), status.text());
-                return 0;
-            }
+            final Change.Outcome status = CorporateChanges.status(client);
+            output.print(status.document(), status.text());
         }
     }
 

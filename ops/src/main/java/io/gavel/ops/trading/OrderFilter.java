@@ -21,7 +21,7 @@ final class OrderFilter
     MassCancel filter(final Output output)
     {
         return MassCancel.all().account(accountId).symbol(symbol)
-            .side(side == null ? null : Sides.parse(side, output));
+            .side(side == null ? null : OrderTerms.side(side, output));
     }
 
     @Override
@@ -33,7 +33,7 @@ final class OrderFilter
 
     ObjectNode document(final Output output)
     {
-        final Side only = side == null ? null : Sides.parse(side, output);
+        final Side only = side == null ? null : OrderTerms.side(side, output);
         return Output.object().put("accountId", accountId == 0 ? null : accountId).put("symbol", symbol)
             .put("side", only == null ? null : only.name());
     }

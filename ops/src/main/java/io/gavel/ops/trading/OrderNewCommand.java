@@ -79,7 +79,7 @@ public final class OrderNewCommand extends VenueCommand
 
     private NewOrder order()
     {
-        final NewOrder order = terms.order(symbol, Sides.parse(side, output), quantity, price, output);
+        final NewOrder order = terms.order(symbol, OrderTerms.side(side, output), quantity, price, output);
         return clOrdId == null ? order : order.clOrdId(clOrdId);
     }
 

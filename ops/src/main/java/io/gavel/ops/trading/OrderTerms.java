@@ -5,8 +5,9 @@ import io.gavel.ops.cli.Output;
 import io.gavel.schema.*;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** What a new order says beyond what, how much and for how much. A mixin. */
@@ -87,7 +88,7 @@ final class OrderTerms
         trail(order, output);
         if (timeInForce != null)
         {
-            order.timeInForce(parse("--tif", timeInForce, TimeInForce::valueOf, TimeInForce.NULL_VAL, TIMES, output));
+            order.timeInForce(parse("--tif", timeInForce, TimeInForce.NULL_VAL, TIMES, output));
         }
         else if (expire != null)
         {
@@ -99,10 +100,9 @@ final class OrderTerms
         order.minQuantity(positive("--min", min, output));
         if (selfTradePrevention != null)
         {
-            order.selfTradePrevention(parse("--stp", selfTradePrevention, SelfTradePrevention::valueOf,
-                SelfTradePrevention.NULL_VAL, MODES, output), selfTradeScope == null ? SelfTradeScope.ACCOUNT :
-                parse("--stp-scope", selfTradeScope, SelfTradeScope::valueOf, SelfTradeScope.NULL_VAL,
-                "ACCOUNT or PARTICIPANT", output));
+            order.selfTradePrevention(parse("--stp", selfTradePrevention, SelfTradePrevention.NULL_VAL, MODES, output),
+                selfTradeScope == null ? SelfTradeScope.ACCOUNT :
+                parse("--stp-scope", selfTradeScope, SelfTradeScope.NULL_VAL, "ACCOUNT or PARTICIPANT", output));
         }
         else if (selfTradeScope != null)
         {
@@ -110,8 +110,7 @@ final class OrderTerms
         }
         if (postOnly != null)
         {
-            order.postOnly(parse(
-                "--post-only", postOnly, PostOnly::valueOf, PostOnly.NULL_VAL, "NONE, REJECT or REPRICE", output));
+            order.postOnly(parse("--post-only", postOnly, PostOnly.NULL_VAL, "NONE, REJECT or REPRICE", output));
         }
         return order;
     }
@@ -182,26 +181,18 @@ final class OrderTerms
         return quantity == null ? BigDecimal.ZERO : quantity;
     }
 
-    private static <E> E parse(
-        final String name,
-        final String text,
-        final Function<String, E> valueOf,
-        final E unknown,
-        final String expected,
-        final Output output)
+    private static <E extends Enum<E>> E parse(
+        final String name, final String text, final E unknown, final String expected, final Output output)
     {
-        try
-        {
-            final E value = valueOf.apply(text.toUpperCase(Locale.ROOT).replace('-', '_'));
-            if (value != unknown)
-            {
-                return value;
-            }
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(name + " " + text + ": expected " + expected);
-        }
-        throw output.wrongArgument(name + " " + text + ": expected " + expected);
+        final String wanted = text.toUpperCase(Locale.ROOT).replace('-', '_');
+        return EnumSet.complementOf(EnumSet.of(unknown)).stream().filter(each -> each.name().equals(wanted)).findAny()
+            .orElseThrow(() -> output.wrongArgument(name + " " + text + ": expected " + expected));
+    }
+
+    /** Reads buy or sell, in any case. */
+    static Side side(final String text, final Output output)
+    {
+        return Stream.of(Side.BUY, Side.SELL).filter(side -> side.name().equalsIgnoreCase(text)).findAny()
+            .orElseThrow(() -> output.wrongArgument("side '" + text + "': expected buy or sell"));
     }
 }

@@ -64,11 +64,8 @@ public final class ActivateCommand extends OperatorCommand
     // A node that does not answer may run any build, and would stop where that is too old.
     private int knownUpTo(final VenueStatus status)
     {
-        if (!status.unreachable().isEmpty())
-        {
-            throw new CommandFailure("there is no answer from " + String.join(", ", status.unreachable()) +
-                ", whose build may be too old for behaviour " + version + ": start it first, nothing was changed");
-        }
+        status.requireEveryNode(
+            "whose build may be too old for behaviour " + version + ": start it first, nothing was changed");
         int known = Integer.MAX_VALUE;
         for (int i = 0; i < status.nodes().size(); i++)
         {

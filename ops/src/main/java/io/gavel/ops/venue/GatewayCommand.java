@@ -2,7 +2,6 @@ package io.gavel.ops.venue;
 
 import io.gavel.gateway.GatewayMain;
 import io.gavel.ops.cli.GavelCommand;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,10 +17,7 @@ public final class GatewayCommand extends GavelCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        if (!Files.isReadable(config))
-        {
-            throw output.wrongArgument("--config " + config + ": no such file, or no permission to read it");
-        }
+        output.checkReadable("--config " + config, config);
         GatewayMain.main(new String[]{ config.toString() });
         return 0;
     }

@@ -2,7 +2,6 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.NodeMain;
 import io.gavel.ops.cli.GavelCommand;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,10 +17,7 @@ public final class NodeCommand extends GavelCommand
     @Override
     public Integer call()
     {
-        if (!Files.isReadable(config))
-        {
-            throw output.wrongArgument("--config " + config + ": no such file, or no permission to read it");
-        }
+        output.checkReadable("--config " + config, config);
         return NodeMain.run(config, System.err);
     }
 }

@@ -31,11 +31,7 @@ public final class SnapshotCommand extends VenueCommand
     {
         final Members members = venue.members(output);
         final VenueStatus before = VenueStatus.ask(members, null);
-        if (!before.unreachable().isEmpty())
-        {
-            throw new CommandFailure("there is no answer from " + String.join(", ", before.unreachable()) +
-                ", so nobody could tell whether it took a snapshot: start it first");
-        }
+        before.requireEveryNode("so nobody could tell whether it took a snapshot: start it first");
         try (GavelClient client = venue.connectOperator(output))
         {
             AdminReports.accepted(client.operator().takeSnapshot());

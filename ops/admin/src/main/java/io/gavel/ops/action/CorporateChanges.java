@@ -9,6 +9,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.ops.action.Change.Outcome;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.Patience;
 import io.gavel.schema.CorporateActionType;
 import io.gavel.venue.Asset;
 
@@ -77,13 +78,8 @@ public final class CorporateChanges
 
     private static Outcome awaitEnd(final GavelClient client, final long actionId) throws InterruptedException
     {
-        final long deadlineNs = System.nanoTime() + END_TIMEOUT.toNanos();
-        CorporateAction newest = newest(client).orElseThrow();
-        while (newest.actionId() == actionId && newest.isUnderWay() && System.nanoTime() - deadlineNs < 0)
-        {
-            Thread.sleep(POLL_MS);
-            newest = newest(client).orElseThrow();
-        }
+        final CorporateAction newest = new Patience(END_TIMEOUT, POLL_MS)
+            .poll(() -> newest(client).orElseThrow(), action -> action.actionId() != actionId || !action.isUnderWay());
         return newest.actionId() == actionId ? outcome(client, newest) : new Outcome(
             Output.object().put("actionId", actionId).put("underWay", false), "the action " + actionId + " has ended");
     }

@@ -25,18 +25,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The calendars of groups, and the time at which days roll. */
-final class Days implements Part
+record Days(GavelClient client) implements Part
 {
     private static final String OFF = "off";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT)
         .withResolverStyle(ResolverStyle.STRICT);
-
-    private final GavelClient client;
-
-    Days(final GavelClient client)
-    {
-        this.client = client;
-    }
 
     @Override
     public void plan(final Plan plan) throws InterruptedException

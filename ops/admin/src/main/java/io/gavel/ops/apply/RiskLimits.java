@@ -20,16 +20,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The limits of participants and accounts. */
-final class RiskLimits implements Part
+record RiskLimits(GavelClient client, Instruments instruments, People people, Accounts accounts) implements Part
 {
     private static final String NONE = "none";
     private static final int RATE_MAX = 1_000_000;
     private static final Set<LimitType> TYPES = EnumSet.complementOf(EnumSet.of(LimitType.NULL_VAL));
-
-    private final GavelClient client;
-    private final Instruments instruments;
-    private final People people;
-    private final Accounts accounts;
 
     private record Owner(Scope scope, String name, Id id)
     {
@@ -38,14 +33,6 @@ final class RiskLimits implements Part
             return type + (scope == Scope.ACCOUNT ? " of account " : " of participant ") + name +
                 (symbol == null ? "" : " for " + symbol);
         }
-    }
-
-    RiskLimits(final GavelClient client, final Instruments instruments, final People people, final Accounts accounts)
-    {
-        this.client = client;
-        this.instruments = instruments;
-        this.people = people;
-        this.accounts = accounts;
     }
 
     @Override

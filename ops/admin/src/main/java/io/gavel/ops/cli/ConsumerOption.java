@@ -3,7 +3,6 @@ package io.gavel.ops.cli;
 import io.gavel.venue.ConsumerPlace;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The name under which a server holds the nodes' retention back. A mixin. */
 public final class ConsumerOption
@@ -19,14 +18,7 @@ public final class ConsumerOption
         @Override
         public String convert(final String text)
         {
-            try
-            {
-                return ConsumerPlace.checkName(text);
-            }
-            catch (final IllegalArgumentException e)
-            {
-                throw new TypeConversionException(e.getMessage());
-            }
+            return Errors.converted(text, ConsumerPlace::checkName);
         }
     }
 

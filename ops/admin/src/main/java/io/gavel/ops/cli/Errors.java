@@ -7,6 +7,7 @@ import io.gavel.text.TextException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.FileNotFoundException;
@@ -16,6 +17,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 
 /**
  * How a command that cannot do what it says ends: one line on standard error and an exit status, never a stack trace
@@ -45,6 +47,19 @@ public final class Errors
         final String name = command.getCommandSpec().qualifiedName();
         command.getErr().println(name + ": " + firstLine(e.getMessage()) + nearest(e) + " (see " + name + " --help)");
         return WRONG_ARGUMENT;
+    }
+
+    /** Reads an argument for picocli, which shows the message of a refusal only if it is of its own type. */
+    public static <T> T converted(final String text, final Function<String, T> parser)
+    {
+        try
+        {
+            return parser.apply(text);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new TypeConversionException(e.getMessage());
+        }
     }
 
     /** What was meant, where picocli knows something that looks like it. */

@@ -8,6 +8,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /** What every command has: {@code --json}, {@code --help}, and the two streams. A mixin. */
 public final class Output
@@ -83,6 +86,28 @@ public final class Output
         if (value < least || value > most)
         {
             throw wrongArgument(option + " " + value + ": expected " + least + " to " + most);
+        }
+    }
+
+    /** Refuses a file that can't be read. {@code given} is how the arguments name it. */
+    public void checkReadable(final String given, final Path file)
+    {
+        if (!Files.isReadable(file))
+        {
+            throw wrongArgument(given + ": no such file, or no permission to read it");
+        }
+    }
+
+    /** What is made of an argument. An {@link IllegalArgumentException} refuses it, and {@code given} names it. */
+    public <T> T checked(final String given, final Supplier<T> reading)
+    {
+        try
+        {
+            return reading.get();
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw wrongArgument(given + ": " + e.getMessage());
         }
     }
 

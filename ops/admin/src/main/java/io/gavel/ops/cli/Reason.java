@@ -17,14 +17,7 @@ public final class Reason
         @Override
         public String convert(final String text)
         {
-            try
-            {
-                return Why.check(text);
-            }
-            catch (final IllegalArgumentException e)
-            {
-                throw new TypeConversionException(e.getMessage());
-            }
+            return Errors.converted(text, Why::check);
         }
     }
 

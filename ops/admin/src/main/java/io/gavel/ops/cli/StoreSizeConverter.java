@@ -2,7 +2,6 @@ package io.gavel.ops.cli;
 
 import io.gavel.gateway.projection.Retention;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /** Reads the size that a store may have, in bytes; 0 for no limit. */
 public final class StoreSizeConverter implements ITypeConverter<Long>
@@ -10,14 +9,7 @@ public final class StoreSizeConverter implements ITypeConverter<Long>
     @Override
     public Long convert(final String text)
     {
-        try
-        {
-            return Retention.parseSize(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new TypeConversionException(e.getMessage());
-        }
+        return Errors.converted(text, Retention::parseSize);
     }
 
     /** The limits of two options, each null where it is not given. A number of days out of range is refused. */

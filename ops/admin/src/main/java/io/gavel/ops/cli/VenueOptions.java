@@ -228,10 +228,7 @@ public final class VenueOptions
     private VenueFile read(final Path given, final String name, final Output output) throws IOException
     {
         final Path path = Files.isDirectory(given) ? given.resolve(VenueFile.NAME) : given;
-        if (!Files.isReadable(path))
-        {
-            throw output.wrongArgument(name + ": no such file, or no permission to read it");
-        }
+        output.checkReadable(name, path);
         final VenueFile read;
         try
         {
@@ -257,19 +254,12 @@ public final class VenueOptions
 
     private VenueFile check(final VenueFile file, final String name, final Output output)
     {
-        try
+        // The SDK checks the addresses of gateways.
+        if (!mayBeGateways || !file.members().contains("tls://"))
         {
-            // The SDK checks the addresses of gateways.
-            if (!mayBeGateways || !file.members().contains("tls://"))
-            {
-                Members.parse(file.members());
-            }
-            return file;
+            output.checked(name, () -> Members.parse(file.members()));
         }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(name + ": " + e.getMessage());
-        }
+        return file;
     }
 
     /** The nodes. */
@@ -323,18 +313,8 @@ public final class VenueOptions
     public ArchiveCredentials followerCredentials(final Output output) throws IOException
     {
         final String key = System.getenv().getOrDefault(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, "");
-        if (key.isBlank())
-        {
-            return operatorCredentials(output);
-        }
-        try
-        {
-            return ArchiveCredentials.ofFollower(key);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw output.wrongArgument(ArchiveCredentials.FOLLOWER_KEY_VARIABLE + ": " + e.getMessage());
-        }
+        return key.isBlank() ? operatorCredentials(output) :
+            output.checked(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, () -> ArchiveCredentials.ofFollower(key));
     }
 
     // The context of a risk officer, or of a second operator, has that participant's password only.

@@ -1,8 +1,8 @@
 package io.gavel.ops.report;
 
+import io.gavel.ops.cli.Errors;
 import io.gavel.reporter.Reports;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /** Reads the option {@code --reports}: a reporter's directory, or the JDBC URL of its database. */
 public final class ReportsPlace implements ITypeConverter<Reports>
@@ -10,13 +10,6 @@ public final class ReportsPlace implements ITypeConverter<Reports>
     @Override
     public Reports convert(final String text)
     {
-        try
-        {
-            return Reports.at(text);
-        }
-        catch (final IllegalArgumentException e)
-        {
-            throw new TypeConversionException(e.getMessage());
-        }
+        return Errors.converted(text, Reports::at);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The file that tells a command where a venue is and who may use it: addresses and passwords, readable by its owner
@@ -137,28 +138,15 @@ public record VenueFile(
     public void write(final Path file) throws IOException
     {
         final Properties properties = new Properties();
+        final BiConsumer<String, Object> setIfKnown = (key, value) ->
+            Optional.ofNullable(value).ifPresent(given -> properties.setProperty(key, given.toString()));
         properties.setProperty(FORMAT_VERSION, Integer.toString(VERSION));
         properties.setProperty(MEMBERS, members);
-        if (gateway != null)
-        {
-            properties.setProperty(GATEWAY, gateway.toString());
-        }
-        if (clientGateway != null)
-        {
-            properties.setProperty(CLIENT_GATEWAY, clientGateway.toString());
-        }
-        if (fixDirectory != null)
-        {
-            properties.setProperty(FIX_DIRECTORY, fixDirectory.toString());
-        }
-        if (reports != null)
-        {
-            properties.setProperty(REPORTS, reports);
-        }
-        if (defaultParticipant != null)
-        {
-            properties.setProperty(PARTICIPANT, defaultParticipant);
-        }
+        setIfKnown.accept(GATEWAY, gateway);
+        setIfKnown.accept(CLIENT_GATEWAY, clientGateway);
+        setIfKnown.accept(FIX_DIRECTORY, fixDirectory);
+        setIfKnown.accept(REPORTS, reports);
+        setIfKnown.accept(PARTICIPANT, defaultParticipant);
         for (final Map.Entry<String, String> entry : passwords.entrySet())
         {
             final String key = OPERATOR.equals(entry.getKey()) ?

@@ -25,7 +25,7 @@ public record OldCallers(boolean areServed, boolean isActivated, List<String> na
     {
         final TreeSet<String> names = new TreeSet<>();
         NodeStatus newest = null;
-        for (final NodeStatus node : status.nodes().stream().flatMap(Optional::stream).toList())
+        for (final NodeStatus node : status.answers())
         {
             for (final JsonNode name : node.document().path("oldCallers"))
             {

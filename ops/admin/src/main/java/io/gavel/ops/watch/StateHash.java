@@ -71,7 +71,7 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
      */
     public boolean isMajorityEqual()
     {
-        final List<NodeStatus> answers = status.nodes().stream().flatMap(Optional::stream).toList();
+        final List<NodeStatus> answers = status.answers();
         return answers.size() * 2 > status.nodes().size() && answers.stream().allMatch(node -> isDone(node) &&
             node.stateHash().equals(answers.get(0).stateHash()) &&
             node.stateHashLogPosition() == answers.get(0).stateHashLogPosition());

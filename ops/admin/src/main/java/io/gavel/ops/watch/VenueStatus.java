@@ -3,6 +3,7 @@ package io.gavel.ops.watch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.NodeStatus;
@@ -62,6 +63,21 @@ public record VenueStatus(
             }
         }
         return Optional.ofNullable(leader);
+    }
+
+    /** What the nodes said that answered, by node id. */
+    public List<NodeStatus> answers()
+    {
+        return nodes.stream().flatMap(Optional::stream).toList();
+    }
+
+    /** Fails the command unless every node answered. The message names those that did not, and then the harm. */
+    public void requireEveryNode(final String harm)
+    {
+        if (!unreachable().isEmpty())
+        {
+            throw new CommandFailure("there is no answer from " + String.join(", ", unreachable()) + ", " + harm);
+        }
     }
 
     /** The most that any node tells of a figure; -1 where none answers. */

@@ -2,12 +2,11 @@ package io.gavel.ops.console;
 
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Errors;
-import io.gavel.ops.cli.MetricsOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
-import io.gavel.ops.cli.VenueCommand;
 import io.gavel.ops.report.ReportsPlace;
 import io.gavel.reporter.Reports;
 import picocli.CommandLine.Command;
@@ -21,11 +20,8 @@ import java.time.Duration;
 
 /** Runs a console in the foreground, until it is asked to end. */
 @Command(name = "console", description = "Serve the web application for operators and risk officers.")
-public final class ConsoleCommand extends VenueCommand
+public final class ConsoleCommand extends ServerCommand
 {
-    @Mixin
-    private MetricsOptions metrics;
-
     @Mixin
     private ServerOptions server;
 
@@ -52,10 +48,6 @@ public final class ConsoleCommand extends VenueCommand
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
     private Duration sessionIdle;
 
-    @Option(names = "--for", paramLabel = "DURATION",
-        description = "End after this time.")
-    private Duration duration;
-
     @Override
     public Integer call() throws InterruptedException
     {
@@ -65,7 +57,7 @@ public final class ConsoleCommand extends VenueCommand
             metrics.serveDuring("console", console, output, () ->
             {
                 output.print(Output.object().put("url", console.url()), "console listening on " + console.url());
-                Thread.sleep(duration == null ? Long.MAX_VALUE : duration.toMillis());
+                Thread.sleep(lifeMs());
             });
             return 0;
         }

@@ -29,19 +29,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Instruments and calendars as the venue has them, with prices and books of the market data gateway. */
-final class MarketsView implements View
+/**
+ * Instruments and calendars as the venue has them, with prices and books of the market data gateway.
+ *
+ * @param gateway null where the venue's file names none.
+ */
+record MarketsView(URI gateway) implements View
 {
     private static final int ROWS = 100;
     private static final int LEVELS = 12;
-
-    private final URI gateway;
-
-    /** The gateway is null where the venue's file names none. */
-    MarketsView(final URI gateway)
-    {
-        this.gateway = gateway;
-    }
 
     @Override
     public String title()

@@ -56,16 +56,6 @@ public enum ItchMessageType
     /** Bytes that every message begins with: type, stock locate, tracking number, timestamp. */
     public static final int HEADER_LENGTH = ItchType.HEADER_LENGTH;
 
-    private static final ItchMessageType[] BY_CODE = new ItchMessageType[128];
-
-    static
-    {
-        for (final ItchMessageType type : values())
-        {
-            BY_CODE[type.code()] = type;
-        }
-    }
-
     private final ItchType layout = ItchType.valueOf(name());
     private final String words;
 
@@ -94,7 +84,8 @@ public enum ItchMessageType
      */
     public static ItchMessageType of(final int code)
     {
-        return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
+        final ItchType layout = ItchType.of(code);
+        return null == layout ? null : valueOf(layout.name());
     }
 
     /** For errors: as {@code A (add order)}. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What an ITCH file says of one stock, and nothing more: which orders are open, in which priority, and which trades
@@ -24,32 +25,11 @@ import java.util.TreeMap;
  */
 public final class RecordedBook
 {
-    private static final class OpenOrder
-    {
-        private final long reference;
-        private final Side side;
-        private final long priceMinor;
-        private long openShares;
-
-        private OpenOrder(final long reference, final Side side, final long priceMinor, final long openShares)
-        {
-            this.reference = reference;
-            this.side = side;
-            this.priceMinor = priceMinor;
-            this.openShares = openShares;
-        }
-
-        private RecordedOrder snapshot()
-        {
-            return new RecordedOrder(reference, side, openShares, priceMinor);
-        }
-    }
-
-    private final Map<Long, OpenOrder> openOrders = new HashMap<>();
+    private final Map<Long, RecordedOrder> openOrders = new HashMap<>();
 
     // Best price first; within a price the orders stand in the order of their arrival.
-    private final TreeMap<Long, Map<Long, OpenOrder>> bids = new TreeMap<>(Comparator.reverseOrder());
-    private final TreeMap<Long, Map<Long, OpenOrder>> asks = new TreeMap<>();
+    private final TreeMap<Long, Map<Long, RecordedOrder>> bids = new TreeMap<>(Comparator.reverseOrder());
+    private final TreeMap<Long, Map<Long, RecordedOrder>> asks = new TreeMap<>();
     private final List<RecordedExecution> executions = new ArrayList<>();
     private long outOfPriorityCount;
     private long crossingCount;
@@ -65,7 +45,7 @@ public final class RecordedBook
     {
         if (message instanceof AddOrder add)
         {
-            add(message, new OpenOrder(add.reference(), add.side(), add.priceMinor(), add.shares()));
+            add(message, new RecordedOrder(add.reference(), add.side(), add.shares(), add.priceMinor()));
         }
         else if (message instanceof OrderExecuted executed)
         {
@@ -81,9 +61,10 @@ public final class RecordedBook
         }
         else if (message instanceof OrderReplaced replaced)
         {
-            final OpenOrder old = open(replaced);
+            final RecordedOrder old = open(replaced);
             remove(old);
-            add(message, new OpenOrder(replaced.newReference(), old.side, replaced.priceMinor(), replaced.shares()));
+            add(message,
+                new RecordedOrder(replaced.newReference(), old.side(), replaced.shares(), replaced.priceMinor()));
         }
     }
 
@@ -109,7 +90,7 @@ public final class RecordedBook
      */
     public RecordedOrder order(final ItchMessage.OfOrder message) throws ItchFormatException
     {
-        return open(message).snapshot();
+        return open(message);
     }
 
     /** Trades of displayed orders so far: in the order of the file. */
@@ -125,15 +106,8 @@ public final class RecordedBook
      */
     public List<RecordedOrder> resting(final Side side)
     {
-        final List<RecordedOrder> orders = new ArrayList<>();
-        for (final Map<Long, OpenOrder> level : levels(side).values())
-        {
-            for (final OpenOrder order : level.values())
-            {
-                orders.add(order.snapshot());
-            }
-        }
-        return orders;
+        return levels(side).values().stream().flatMap(level -> level.values().stream())
+            .collect(Collectors.toList());
     }
 
     /** Whether a bid is at or above an ask now. */
@@ -175,40 +149,40 @@ public final class RecordedBook
         return crossingCount;
     }
 
-    private void add(final ItchMessage message, final OpenOrder order) throws ItchFormatException
+    private void add(final ItchMessage message, final RecordedOrder order) throws ItchFormatException
     {
-        if (openOrders.putIfAbsent(order.reference, order) != null)
+        if (openOrders.putIfAbsent(order.reference(), order) != null)
         {
-            throw contradiction(message, "order " + order.reference + " is in the book already");
+            throw contradiction(message, "order " + order.reference() + " is in the book already");
         }
         if (crosses(order))
         {
             crossingCount++;
         }
-        levels(order.side).computeIfAbsent(order.priceMinor, (price) -> new LinkedHashMap<>())
-            .put(order.reference, order);
+        levels(order.side()).computeIfAbsent(order.priceMinor(), (price) -> new LinkedHashMap<>())
+            .put(order.reference(), order);
     }
 
-    private boolean crosses(final OpenOrder order)
+    private boolean crosses(final RecordedOrder order)
     {
-        if (order.side == Side.BUY)
+        if (order.side() == Side.BUY)
         {
-            return !asks.isEmpty() && order.priceMinor >= asks.firstKey();
+            return !asks.isEmpty() && order.priceMinor() >= asks.firstKey();
         }
-        return !bids.isEmpty() && order.priceMinor <= bids.firstKey();
+        return !bids.isEmpty() && order.priceMinor() <= bids.firstKey();
     }
 
     private void execute(final OrderExecuted executed) throws ItchFormatException
     {
-        final OpenOrder order = open(executed);
-        if (isAtOwnPrice(executed, order.priceMinor) &&
-            levels(order.side).firstEntry().getValue().values().iterator().next() != order)
+        final RecordedOrder order = open(executed);
+        if (isAtOwnPrice(executed, order.priceMinor()) &&
+            levels(order.side()).firstEntry().getValue().values().iterator().next() != order)
         {
             outOfPriorityCount++;
         }
         take(executed, order, executed.shares());
-        final long priceMinor = executed.priceMinor() == 0 ? order.priceMinor : executed.priceMinor();
-        executions.add(new RecordedExecution(order.reference, executed.shares(), priceMinor));
+        final long priceMinor = executed.priceMinor() == 0 ? order.priceMinor() : executed.priceMinor();
+        executions.add(new RecordedExecution(order.reference(), executed.shares(), priceMinor));
     }
 
     /** Whether an execution is a trade of its own, at the price that the order shows. */
@@ -217,9 +191,9 @@ public final class RecordedBook
         return executed.isPrintable() && (0 == executed.priceMinor() || orderPriceMinor == executed.priceMinor());
     }
 
-    private OpenOrder open(final ItchMessage.OfOrder message) throws ItchFormatException
+    private RecordedOrder open(final ItchMessage.OfOrder message) throws ItchFormatException
     {
-        final OpenOrder order = openOrders.get(message.reference());
+        final RecordedOrder order = openOrders.get(message.reference());
         if (order == null)
         {
             throw contradiction(message, "order " + message.reference() + " is not in the book");
@@ -227,32 +201,38 @@ public final class RecordedBook
         return order;
     }
 
-    private void take(final ItchMessage message, final OpenOrder order, final long shares) throws ItchFormatException
+    private void take(final ItchMessage message, final RecordedOrder order, final long shares)
+        throws ItchFormatException
     {
-        if (shares > order.openShares)
+        if (shares > order.shares())
         {
-            throw contradiction(message, shares + " shares of order " + order.reference + ", which has " +
-                order.openShares + " open");
+            throw contradiction(message, shares + " shares of order " + order.reference() + ", which has " +
+                order.shares() + " open");
         }
-        order.openShares -= shares;
-        if (order.openShares == 0)
+        if (shares == order.shares())
         {
             remove(order);
+            return;
         }
+        // A map keeps the place of a key that it has, so the order keeps its priority.
+        final RecordedOrder rest =
+            new RecordedOrder(order.reference(), order.side(), order.shares() - shares, order.priceMinor());
+        openOrders.put(rest.reference(), rest);
+        levels(rest.side()).get(rest.priceMinor()).put(rest.reference(), rest);
     }
 
-    private void remove(final OpenOrder order)
+    private void remove(final RecordedOrder order)
     {
-        openOrders.remove(order.reference);
-        final Map<Long, OpenOrder> level = levels(order.side).get(order.priceMinor);
-        level.remove(order.reference);
+        openOrders.remove(order.reference());
+        final Map<Long, RecordedOrder> level = levels(order.side()).get(order.priceMinor());
+        level.remove(order.reference());
         if (level.isEmpty())
         {
-            levels(order.side).remove(order.priceMinor);
+            levels(order.side()).remove(order.priceMinor());
         }
     }
 
-    private TreeMap<Long, Map<Long, OpenOrder>> levels(final Side side)
+    private TreeMap<Long, Map<Long, RecordedOrder>> levels(final Side side)
     {
         return side == Side.BUY ? bids : asks;
     }

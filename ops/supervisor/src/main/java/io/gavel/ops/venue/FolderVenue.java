@@ -12,9 +12,7 @@ import io.gavel.venue.Members;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +30,6 @@ import java.util.function.Consumer;
 final class FolderVenue implements AutoCloseable
 {
     private static final long POLL_MS = 100;
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration REMINDER = Duration.ofSeconds(30);
 
@@ -252,15 +249,7 @@ final class FolderVenue implements AutoCloseable
         {
             return NodeStatus.json(URI.create("http://" + service.address("--port") + "/v1/health")).isPresent();
         }
-        try (Socket socket = new Socket(Proxy.NO_PROXY))
-        {
-            socket.connect(new InetSocketAddress(service.url().getHost(), service.url().getPort()), CONNECT_TIMEOUT_MS);
-            return true;
-        }
-        catch (final IOException notYet)
-        {
-            return false;
-        }
+        return FreePorts.isServed(new InetSocketAddress(service.url().getHost(), service.url().getPort()));
     }
 
     /** Ends every process: SIGTERM, and SIGKILL after five seconds. Any thread may call, more than once. */

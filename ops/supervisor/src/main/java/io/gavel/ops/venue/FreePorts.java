@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
@@ -20,6 +22,7 @@ public final class FreePorts
     private static final int FIRST = 1 == TEST_FORK % 2 ? 26_000 : 20_000;
     private static final int LAST = 0 == TEST_FORK % 2 ? 26_000 : 32_000;
     private static final int TRIES = 400;
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int REMEMBERED_BLOCKS = 100;
 
     // The first ports of the newest blocks that were found. Their processes may not have bound them yet.
@@ -88,5 +91,19 @@ public final class FreePorts
             }
         }
         return true;
+    }
+
+    /** Whether a server takes TCP connections at an address. */
+    public static boolean isServed(final InetSocketAddress address)
+    {
+        try (Socket socket = new Socket(Proxy.NO_PROXY))
+        {
+            socket.connect(address, CONNECT_TIMEOUT_MS);
+            return true;
+        }
+        catch (final IOException nobody)
+        {
+            return false;
+        }
     }
 }

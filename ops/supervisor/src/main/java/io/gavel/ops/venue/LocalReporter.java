@@ -12,7 +12,6 @@ import io.gavel.venue.Members;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** A reporter of a {@link LocalVenue}: a process of {@code reporter}. Any thread may call. */
 public final class LocalReporter
@@ -72,13 +71,9 @@ public final class LocalReporter
     /** Waits until its ledger has an event. Gives null then, or else why it does not. */
     public String awaitEvent(final long eventSeq, final Duration timeout) throws InterruptedException
     {
-        final AtomicReference<String> fault = new AtomicReference<>();
-        new Patience(timeout, POLL_MS).await(() ->
-        {
-            fault.set(lacks(eventSeq));
-            return fault.get() == null || !process.isAlive();
-        });
-        return process.isAlive() ? fault.get() : process.obituary();
+        final String fault =
+            new Patience(timeout, POLL_MS).poll(() -> lacks(eventSeq), found -> found == null || !process.isAlive());
+        return process.isAlive() ? fault : process.obituary();
     }
 
     private String lacks(final long eventSeq)
