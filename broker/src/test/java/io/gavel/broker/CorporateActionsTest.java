@@ -13,6 +13,7 @@ import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Side;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Splits, dividends and deposits at the venue. Its omnibus account has 1,000 shares, all of them the customers'. */
+@Tag("slow")
 class CorporateActionsTest
 {
     private static final Notice ONE_USD = new Notice("AAPL", 1, 1, BigDecimal.ONE, "USD");

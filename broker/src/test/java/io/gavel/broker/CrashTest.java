@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 /** Customers trade and retry while instances die at any commit. {@code -Dseed} and {@code -Drounds} search further. */
+@Tag("slow")
 class CrashTest
 {
     private static final long SEED = Long.getLong("seed", 1);
@@ -60,7 +61,6 @@ class CrashTest
     }
 
     @Test
-    @Tag("slow")
     void shouldLoseNothingAndRepeatNothingWithTwoInstancesOnPostgres() throws IOException, SQLException
     {
         try (PostgresServer server = new PostgresServer(); Firm opened = new Firm(server.newSchema()))

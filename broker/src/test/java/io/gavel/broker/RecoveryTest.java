@@ -9,6 +9,7 @@ import io.gavel.schema.Side;
 import io.gavel.venue.Epochs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a broker finds when it comes back, or when its venue is not the one it left. */
+@Tag("slow")
 class RecoveryTest
 {
     @TempDir

@@ -41,6 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Holds the reports against the engine and against beancount. -Dreport.seeds=N takes more flows. */
+@Tag("slow")
 class SeededFlowTest
 {
     private static final String[] ALL_DAYS = {"to", "today"};
@@ -78,7 +79,6 @@ class SeededFlowTest
     }
 
     @Test
-    @Tag("slow")
     void shouldDoTheSameInPostgreSql() throws Exception
     {
         final SeededVenue flow = new SeededVenue(1);
@@ -145,10 +145,16 @@ class SeededFlowTest
         assertTrue(text.toString().matches("(?s).*\nreconciled: \\d\\d balances, 0 breaks\n"), text::toString);
     }
 
+    @Test
+    void shouldWriteAJournalInWhichBeancountFindsTheSameGains() throws Exception
+    {
+        shouldAgreeWithBeancountInEachFlow(1);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
-    @Tag("slow")
-    void shouldWriteAJournalInWhichBeancountFindsTheSameGains(final long seed) throws Exception
+    @Tag("long")
+    void shouldAgreeWithBeancountInEachFlow(final long seed) throws Exception
     {
         Prerequisites.requireProgram("bean-check", "beancount");
         final SeededVenue flow = new SeededVenue(seed);

@@ -11,6 +11,7 @@ import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Actions while venues are added, joined, parted or late, and where they differ in prices and decimals. */
+@Tag("slow")
 class ChangingVenuesTest
 {
     private static final String ISIN = "US0378331005";

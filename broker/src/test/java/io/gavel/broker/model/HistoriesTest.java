@@ -2,6 +2,7 @@ package io.gavel.broker.model;
 
 import io.gavel.sandbox.Sandbox;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,25 +23,42 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Holds the broker and the venues' reports against naive models, in random histories. {@code -Dbroker.seeds} sets how
  * many, and {@code -Dbroker.first.seed} the first. A seed fixes what is tried. When the broker hears of it varies.
  */
+@Tag("slow")
 class HistoriesTest
 {
-    private static final int SEEDS = Integer.getInteger("broker.seeds", 12);
+    private static final int FEW_SEEDS = 4;
+    private static final int LONG_SEEDS = 12;
+    private static final int SEEDS = Integer.getInteger("broker.seeds", FEW_SEEDS);
     private static final int FIRST_SEED = Integer.getInteger("broker.first.seed", 0);
     private static final int STEPS = 60;
     private static final int WITH_GATEWAYS_EVERY = 4;
+    private static final Set<String> COMMON_STEPS =
+        Set.of("trade", "trade between two venues' actions", "split", "dividend", "rename", "stop");
+    private static final Set<String> RARE_STEPS = Set.of("delisting", "bust", "correction", "order into a split");
 
     private final Map<String, Integer> counts = new TreeMap<>();
 
     @Test
     void shouldGiveEachCustomerWhatHeIsOwed(@TempDir final Path directory)
     {
-        assertAll(IntStream.range(FIRST_SEED, FIRST_SEED + SEEDS)
+        playAll(directory, FIRST_SEED, SEEDS);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldGiveItInMoreHistories(@TempDir final Path directory)
+    {
+        playAll(directory, 0, LONG_SEEDS);
+    }
+
+    private void playAll(final Path directory, final int firstSeed, final int seeds)
+    {
+        assertAll(IntStream.range(firstSeed, firstSeed + seeds)
             .mapToObj(seed -> () -> play(seed, Files.createDirectory(directory.resolve("seed-" + seed)))));
-        assertTrue(SEEDS < 12 || counts.get("sale of a tax lot") > 0, counts::toString);
-        System.out.println(SEEDS + " histories: " + counts);
-        assertTrue(SEEDS < 12 || counts.keySet().containsAll(Set.of("trade", "trade between two venues' actions",
-            "split", "dividend", "rename", "delisting", "bust", "correction", "stop", "order into a split")),
-            counts::toString);
+        assertTrue(seeds < FEW_SEEDS || counts.get("sale of a tax lot") > 0, counts::toString);
+        System.out.println(seeds + " histories: " + counts);
+        assertTrue(seeds < FEW_SEEDS || counts.keySet().containsAll(COMMON_STEPS), counts::toString);
+        assertTrue(seeds < LONG_SEEDS || counts.keySet().containsAll(RARE_STEPS), counts::toString);
     }
 
     private void play(final int seed, final Path directory)

@@ -11,6 +11,7 @@ import io.gavel.sandbox.Sandbox;
 import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Single histories, with what each customer is owed worked out by hand. */
+@Tag("slow")
 class OwedTest
 {
     private final List<ListingVenue> venues = new ArrayList<>();
@@ -240,12 +242,25 @@ class OwedTest
     @Test
     void shouldPassOnMoreActionsThanOnePageOfTheLogHolds()
     {
+        passOnManyDividends(Duration.ofDays(6));
+    }
+
+    @Test
+    @Tag("long")
+    void shouldTellManyEqualDividendsOfOneDayApart()
+    {
+        passOnManyDividends(Duration.ZERO);
+    }
+
+    private void passOnManyDividends(final Duration pause)
+    {
         home.list("ACME", null, 1);
         final long customer = start().customer("ACME 1");
         firm.stop();
         for (int i = 0; i < 1100; i++)
         {
             home.dividend("ACME", "1", "USD");
+            home.sandbox.clock().advance(pause);
         }
 
         assertSettled(customer, "ACME 1, USD 1100");

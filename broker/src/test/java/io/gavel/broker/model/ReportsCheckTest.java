@@ -10,6 +10,7 @@ import io.gavel.sandbox.Sandbox;
 import io.gavel.sandbox.Trader;
 import io.gavel.schema.Side;
 import io.gavel.venue.Listing;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Statements and tax lots agree with the naive model on seeded histories. -Dreport.seeds=N takes more of them. */
+@Tag("slow")
 class ReportsCheckTest
 {
     private static final int STEPS = 250;

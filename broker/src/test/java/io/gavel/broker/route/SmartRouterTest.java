@@ -15,6 +15,7 @@ import io.gavel.schema.Side;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A real broker on three sandboxes. Their clocks are held, and the broker's runs. */
+@Tag("slow")
 class SmartRouterTest
 {
     private static final Market AAPL = Market.of("AAPL").levels(1);

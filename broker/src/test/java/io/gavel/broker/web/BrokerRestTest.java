@@ -7,6 +7,7 @@ import io.gavel.sandbox.Market;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The tests share one broker, and each has customers of its own. */
 @Timeout(60)
+@Tag("slow")
 class BrokerRestTest
 {
     private static ServedBroker broker;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Tag("slow")
 class ReconcilerTest
 {
     private static final String USD = "(SELECT asset_id FROM assets WHERE symbol = 'USD')";
@@ -168,7 +169,7 @@ class ReconcilerTest
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldAgreeOnADayWhoseMovementsAreTooManyToFetch()
     {
         // As a statement they would take more than the 8 MiB that a gateway sends.

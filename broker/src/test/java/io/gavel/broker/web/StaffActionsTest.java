@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.broker.Balance;
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.CorporateActionDesk.Payment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /** The staff's routes for corporate actions and the suspense account. */
+@Tag("slow")
 class StaffActionsTest
 {
     @Test
