@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 final class MarketFlow
 {
     private static final int THOUSAND = 1_000;
-    private static final int USED_COMMANDS_MIN = 20_000;
+    private static final int USED_COMMANDS = 20_000;
     private static final double CRASH_LOSS = 0.2;
     // How much more often orders cross where more orders are open than there should be, and less where fewer are.
     private static final double STEADYING = 2;
@@ -47,7 +47,7 @@ final class MarketFlow
      */
     static OrderFlow draw(final long seed, final MarketShape shape, final int commands)
     {
-        return draw(seed, shape, Math.max(USED_COMMANDS_MIN, shape.openOrders() / 2), commands);
+        return draw(seed, shape, Math.max(Math.min(USED_COMMANDS, 2 * commands), shape.openOrders() / 2), commands);
     }
 
     /**

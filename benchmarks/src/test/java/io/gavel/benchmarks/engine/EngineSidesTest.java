@@ -71,9 +71,22 @@ class EngineSidesTest
     @Tag("slow")
     void shouldReportAlikeOnEveryPathOfThePrice(final MarketShape.Path path)
     {
+        assertReportsAlike(path, 5_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(MarketShape.Path.class)
+    @Tag("long")
+    void shouldReportAlikeOnEveryPathAtLength(final MarketShape.Path path)
+    {
+        assertReportsAlike(path, 20_000);
+    }
+
+    private static void assertReportsAlike(final MarketShape.Path path, final int commands)
+    {
         final OrderFlow flow = MarketFlow.draw(SEED, new MarketShape(path.name(), MarketShape.Kind.ONE_SYMBOL, 3,
-            500, 100, path, MarketShape.Mix.ORDERS), 20_000);
-        assertEquals(20_000, flow.size() - flow.fillSize());
+            500, 100, path, MarketShape.Mix.ORDERS), commands);
+        assertEquals(commands, flow.size() - flow.fillSize());
         assertReports(flow, "book", GavelBookSide.prepare(flow).make());
         assertReports(flow, "command path", CommandPathSide.prepare(flow).make());
         assertReports(flow, "exchange-core", ExchangeCoreSide.direct(flow));

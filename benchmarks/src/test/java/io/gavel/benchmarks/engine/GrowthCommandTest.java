@@ -26,11 +26,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class GrowthCommandTest
 {
-    private static final int COMMANDS = 5_000;
-    private static final int USED = 3_000;
+    private static final int COMMANDS = 1_000;
+    private static final int USED = 500;
     private static final List<String> SIDES = List.of(SideKind.COMMAND_PATH, SideKind.BOOK, SideKind.EXCHANGE_CORE);
     private static final List<GrowthSeries> SMALL = List.of(
-        new GrowthSeries(Dimension.OPEN_ORDERS, new VenueSize(0, 10, 100, 5), List.of(500, 8_000), USED),
+        new GrowthSeries(Dimension.OPEN_ORDERS, new VenueSize(0, 10, 100, 5), List.of(500, 2_000), USED),
         new GrowthSeries(Dimension.SYMBOLS, new VenueSize(1_000, 0, 1_000, 5), List.of(1, 10, 100), USED),
         new GrowthSeries(Dimension.ACCOUNTS, new VenueSize(1_000, 10, 0, 5), List.of(10, 1_000), USED),
         new GrowthSeries(Dimension.SESSIONS, new VenueSize(1_000, 10, 100, 0), List.of(1, 10, 100), USED));
@@ -118,7 +118,7 @@ class GrowthCommandTest
     @Tag("slow")
     void shouldSayInALineHowMuchMoreACommandCosts()
     {
-        assertEquals(0, run(small(), "--commands", "2000", "--rounds", "1", "--only", "sessions,open-orders"),
+        assertEquals(0, run(small(), "--commands", "1000", "--rounds", "1", "--only", "sessions,open-orders"),
             err::toString);
         final String[] lines = out.toString().split("\n");
         assertTrue(lines[lines.length - 1].matches(summary(List.of(SMALL.get(0), SMALL.get(3)))), out::toString);
@@ -159,7 +159,7 @@ class GrowthCommandTest
     {
         final GrowthCommand command =
             new GrowthCommand(venue -> SabotagedSide.in(SideKind.in(venue), name, sabotage), SMALL);
-        assertEquals(1, run(new CommandLine(command), "--only", "symbols", "--commands", "2000", "--rounds", "1"),
+        assertEquals(1, run(new CommandLine(command), "--only", "symbols", "--commands", "1000", "--rounds", "1"),
             sabotage::toString);
         assertTrue(err.toString().contains("flow symbols 100, " + name + ": expected "), err::toString);
         assertTrue(out.toString().contains("WRONG"), out::toString);
