@@ -185,7 +185,8 @@ class MarketPageTest extends PageFixture
         line.hold("interval=15m");
         open("#MSFT");
         until("Live", () -> text("#connection-state"));
-        for (int i = 3; i < 100; i++)
+        // Few enough that the held request does not time out, which would rightly be asked again.
+        for (int i = 85; i < 100; i++)
         {
             trade("MSFT", Side.BUY, Integer.toString(i), "170.05");
         }

@@ -159,7 +159,8 @@ abstract class PageFixture extends BrowserFixture
     void pointAtCandle(final String time)
     {
         final WebElement chart = browser().findElement(By.id("candles-chart"));
-        for (int x = chart.getSize().width / 2; !text("#candles-legend").startsWith(time); x -= 3)
+        // The axis of prices is at the right, and a candle is six pixels wide.
+        for (int x = chart.getSize().width / 2 - 48; !text("#candles-legend").startsWith(time); x -= 5)
         {
             assertTrue(x > 0, text("#candles-legend"));
             new Actions(browser(), Duration.ZERO).moveToElement(chart, x, 0).perform();
