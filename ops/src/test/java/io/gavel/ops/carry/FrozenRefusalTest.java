@@ -31,6 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A node's directory of another format is refused by name, and stays as it is. */
 @Tag("frozen")
 @Timeout(60)
+@Tag("slow")
 class FrozenRefusalTest
 {
     @TempDir

@@ -44,6 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
+@Tag("slow")
 class PlaybackTest
 {
     private static final long CENT = 100;
@@ -220,7 +221,6 @@ class PlaybackTest
     }
 
     @Test
-    @Tag("slow")
     void shouldSayWhatIsWrongWithAFile() throws Exception
     {
         assertUnreadable("no such file", directory.resolve("none"), null);
