@@ -1,8 +1,8 @@
 package io.gavel.benchmarks.all;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.benchmarks.BenchCommand;
 import io.gavel.benchmarks.Environment;
+import io.gavel.benchmarks.catalog.BenchCommand;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,6 @@
 package io.gavel.benchmarks.broker;
 
-import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.catalog.BenchCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.ops.cli.Output;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.durability;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.cluster.config.Durability;
 import io.gavel.ops.cli.Output;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.benchmarks.engine.VenueSize.Dimension;
 import io.gavel.engine.Limits;
 import io.gavel.ops.cli.Errors;

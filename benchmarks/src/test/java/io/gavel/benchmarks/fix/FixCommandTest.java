@@ -1,6 +1,6 @@
 package io.gavel.benchmarks.fix;
 
-import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.chaos.load.FixInitiator;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.trading.fix.FixAcceptor;

@@ -1,7 +1,7 @@
 package io.gavel.benchmarks.observed;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gavel.benchmarks.BenchCommand;
+import io.gavel.benchmarks.catalog.BenchCommand;
 import io.gavel.ops.cli.Output;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

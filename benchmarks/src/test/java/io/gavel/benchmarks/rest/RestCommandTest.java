@@ -1,6 +1,6 @@
 package io.gavel.benchmarks.rest;
 
-import io.gavel.benchmarks.BenchCommands;
+import io.gavel.benchmarks.catalog.BenchCommands;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.chaos.load.SignedHttp;
 import io.gavel.cluster.storage.ReadingProgress;

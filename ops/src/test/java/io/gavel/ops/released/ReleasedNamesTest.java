@@ -64,6 +64,13 @@ class ReleasedNamesTest
                 }
             }
         }
+        // These write fields for benchmarks of other packages.
+        for (final String part : List.of("broker", "fix", "rest"))
+        {
+            scan(list, "benchmarks." + part, WRITTEN_FIELD, sources("benchmarks", "benchmarks/ServerRound.java"));
+        }
+        scan(list, "benchmarks.cluster", WRITTEN_FIELD, sources("benchmarks", "benchmarks/load"));
+        scan(list, "benchmarks.rest", WRITTEN_FIELD, sources("chaos-tests", "chaos/load/SignedHttp.java"));
         // These packages only translate, so their one-word strings are the words of a protocol.
         for (final String protocol : List.of("v1", "binance", "alpaca", "dropcopy"))
         {

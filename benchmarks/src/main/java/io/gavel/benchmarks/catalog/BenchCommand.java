@@ -1,4 +1,4 @@
-package io.gavel.benchmarks;
+package io.gavel.benchmarks.catalog;
 
 import io.gavel.benchmarks.alerts.AlertsCommand;
 import io.gavel.benchmarks.all.AllCommand;

@@ -1,4 +1,4 @@
-package io.gavel.benchmarks;
+package io.gavel.benchmarks.catalog;
 
 import io.gavel.ops.cli.CommandProvider;
 import java.util.List;

@@ -1,0 +1,2 @@
+/** The command {@code bench}, which lists every benchmark. */
+package io.gavel.benchmarks.catalog;
