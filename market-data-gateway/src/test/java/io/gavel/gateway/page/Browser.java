@@ -21,6 +21,9 @@ final class Browser
     static final String MISSING =
         "no browser: install the packages chromium and chromium-driver to run the tests of the market page";
 
+    // Chromium without the user interface, which a whole browser draws even where it has no window. Debian's script
+    // on the path does not exec it, so the driver could not end it.
+    private static final File SHELL = new File("/usr/lib/chromium/chromium-headless-shell");
     private static final List<String> BROWSERS = List.of("chromium", "chromium-browser", "google-chrome");
 
     private Browser()
@@ -51,7 +54,11 @@ final class Browser
         final LoggingPreferences logging = new LoggingPreferences();
         logging.enable(LogType.BROWSER, Level.ALL);
         final ChromeOptions options = new ChromeOptions();
-        options.setBinary(binary().orElseThrow());
+        options.setBinary(SHELL.canExecute() ? SHELL : binary().orElseThrow());
+        if (SHELL.canExecute())
+        {
+            options.setCapability("browserName", "chrome-headless-shell");
+        }
         options.setCapability("goog:loggingPrefs", logging);
         options.addArguments(
             "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-dev-shm-usage",
