@@ -273,19 +273,12 @@ public final class DrillVenue implements AutoCloseable
     private NodeStatus await(final int nodeId, final Predicate<NodeStatus> condition, final String otherwise)
         throws InterruptedException
     {
-        final AtomicReference<NodeStatus> last = new AtomicReference<>();
-        final boolean isMet = new Patience(PATIENCE, POLL_MS).await(() ->
-        {
-            last.set(status(nodeId).orElse(null));
-            return last.get() != null && condition.test(last.get()) || !venue.isNodeAlive(nodeId);
-        });
-        if (!isMet || !venue.isNodeAlive(nodeId))
-        {
-            throw new IllegalStateException("node " + nodeId + " " + otherwise + " within " + PATIENCE.toSeconds() +
-                " s: " + (last.get() == null ? "no answer" : last.get().document()) + "; " +
-                String.join("; ", venue.obituaries()));
-        }
-        return last.get();
+        final Optional<NodeStatus> last = new Patience(PATIENCE, POLL_MS)
+            .poll(() -> status(nodeId), status -> status.filter(condition).isPresent() || !venue.isNodeAlive(nodeId));
+        return last.filter(condition).filter(status -> venue.isNodeAlive(nodeId)).orElseThrow(() ->
+            new IllegalStateException("node " + nodeId + " " + otherwise + " within " + PATIENCE.toSeconds() + " s: " +
+            last.map(status -> status.document().toString()).orElse("no answer") + "; " +
+            String.join("; ", venue.obituaries())));
     }
 
     /**

@@ -45,11 +45,10 @@ public final class DiffCommand extends GavelCommand
             {
                 chooseCommon(sourceA, sourceB);
             }
-            final SnapshotDifference difference = new SnapshotDifference(sourceA, sourceB, progress);
-            final List<SnapshotDifference.Section> sections = difference.compare();
+            final SnapshotDifference.Result difference = new SnapshotDifference(sourceA, sourceB, progress).compare();
             progress.clear();
-            print(sourceA, sourceB, difference, sections);
-            return sections.isEmpty() ? 0 : Errors.FAILED;
+            print(sourceA, sourceB, difference);
+            return difference.sections().isEmpty() ? 0 : Errors.FAILED;
         }
     }
 
@@ -83,12 +82,9 @@ public final class DiffCommand extends GavelCommand
         }
     }
 
-    private void print(
-        final SnapshotSource a,
-        final SnapshotSource b,
-        final SnapshotDifference difference,
-        final List<SnapshotDifference.Section> sections)
+    private void print(final SnapshotSource a, final SnapshotSource b, final SnapshotDifference.Result difference)
     {
+        final List<SnapshotDifference.Section> sections = difference.sections();
         final ObjectNode document = Output.object().put("equal", sections.isEmpty());
         document.putObject("a").put("dir", a.directory().toString()).put("logPosition", a.entry().logPosition())
             .put("stateHash", difference.hashA());

@@ -25,10 +25,6 @@ final class SnapshotDifference
     private final SnapshotSource a;
     private final SnapshotSource b;
     private final Progress progress;
-    private String hashA;
-    private String hashB;
-    private ObjectNode firstA;
-    private ObjectNode firstB;
     private long rows;
 
     /**
@@ -53,6 +49,15 @@ final class SnapshotDifference
     {
     }
 
+    /**
+     * The state hashes, the sections that differ, and the first row that does.
+     *
+     * @param firstA null where A lacks that row, or no row differs; so is {@code firstB}.
+     */
+    record Result(String hashA, String hashB, List<Section> sections, ObjectNode firstA, ObjectNode firstB)
+    {
+    }
+
     /** One section of one snapshot in short. */
     private static final class Digest
     {
@@ -68,12 +73,12 @@ final class SnapshotDifference
     }
 
     /** Compares. */
-    List<Section> compare()
+    Result compare()
     {
         final Map<String, Digest> digestsA = new LinkedHashMap<>();
         final Map<String, Digest> digestsB = new LinkedHashMap<>();
-        hashA = hash(digest(a, digestsA));
-        hashB = hash(digest(b, digestsB));
+        final String hashA = hash(digest(a, digestsA));
+        final String hashB = hash(digest(b, digestsB));
         final Set<String> names = new LinkedHashSet<>(digestsA.keySet());
         names.addAll(digestsB.keySet());
         final List<Section> sections = new ArrayList<>();
@@ -86,12 +91,9 @@ final class SnapshotDifference
                 sections.add(section(name, inA.rows, inB.rows));
             }
         }
-        if (!sections.isEmpty() && !sections.get(0).firstKey.isEmpty())
-        {
-            firstA = find(a, sections.get(0));
-            firstB = find(b, sections.get(0));
-        }
-        return sections;
+        return sections.isEmpty() || sections.get(0).firstKey.isEmpty() ?
+            new Result(hashA, hashB, sections, null, null) :
+            new Result(hashA, hashB, sections, find(a, sections.get(0)), find(b, sections.get(0)));
     }
 
     private static String hash(final SnapshotReader reader)
@@ -180,25 +182,5 @@ final class SnapshotDifference
         }
         final int count = seen.merge(key.toString(), 1, Integer::sum);
         return 1 == count ? key.toString() : key + " #" + count;
-    }
-
-    String hashA()
-    {
-        return hashA;
-    }
-
-    String hashB()
-    {
-        return hashB;
-    }
-
-    ObjectNode firstA()
-    {
-        return firstA;
-    }
-
-    ObjectNode firstB()
-    {
-        return firstB;
     }
 }

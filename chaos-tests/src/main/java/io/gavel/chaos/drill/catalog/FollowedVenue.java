@@ -6,7 +6,6 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
 import io.gavel.cluster.backup.Backup;
-import io.gavel.cluster.backup.BackupContext;
 import io.gavel.cluster.backup.BackupStatus;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
@@ -36,7 +35,7 @@ final class FollowedVenue implements AutoCloseable
 
     private final LocalVenue venue;
     private final TradingLoad load;
-    private Backup backup;
+    private final Backup backup;
 
     FollowedVenue(final DrillStage stage) throws Exception
     {
@@ -52,7 +51,7 @@ final class FollowedVenue implements AutoCloseable
             throw e;
         }
         load.trade();
-        startBackup();
+        backup = RestoreWithGateways.launchBackup(venue, backupDir());
     }
 
     LocalVenue venue()
@@ -68,15 +67,6 @@ final class FollowedVenue implements AutoCloseable
     Path nodeDir(final int nodeId)
     {
         return venue.directory().resolve("node" + nodeId);
-    }
-
-    void startBackup()
-    {
-        backup = Backup.launch(new BackupContext()
-            .members(venue.members())
-            .dir(backupDir().toFile())
-            .operatorPassword(venue.operatorPassword())
-            .queryInterval(Duration.ofSeconds(1)));
     }
 
     BackupStatus endBackup()

@@ -89,10 +89,8 @@ final class RestoreWithGateways
 
     static Path backUp(final DrillStage stage, final Path directory) throws Exception
     {
-        final LocalVenue venue = stage.venue();
         final NodeStatus leader = stage.status(stage.awaitLeader());
-        try (Backup backup = Backup.launch(new BackupContext().members(venue.members()).dir(directory.toFile())
-            .operatorPassword(venue.operatorPassword()).queryInterval(Duration.ofSeconds(1))))
+        try (Backup backup = launchBackup(stage.venue(), directory))
         {
             // Behind a purge, a restore needs the events up to its snapshot.
             new Patience(PATIENCE, POLL_MS).await(() -> backup.status().logPosition() >= leader.commitPosition() &&
@@ -100,6 +98,13 @@ final class RestoreWithGateways
                 () -> new IllegalStateException("the backup did not catch up: " + backup.status()));
         }
         return directory;
+    }
+
+    /** A backup that follows the venue closely. */
+    static Backup launchBackup(final LocalVenue venue, final Path directory)
+    {
+        return Backup.launch(new BackupContext().members(venue.members()).dir(directory.toFile())
+            .operatorPassword(venue.operatorPassword()).queryInterval(Duration.ofSeconds(1)));
     }
 
     static void restore(final DrillStage stage, final Path backup, final boolean killsGateways) throws Exception
