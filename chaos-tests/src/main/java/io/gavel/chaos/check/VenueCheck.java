@@ -80,10 +80,10 @@ public final class VenueCheck implements AutoCloseable
         final StateHash hash = hash();
         violations.check(hash.areEqual(), DIVERGED, hash.line());
         final long eventSeq = hash.eventSeq() + 1;
-        violations.check(hash.status().nodes().stream().allMatch(
-            node -> node.map(NodeStatus::eventSeq).orElse(-1L) == eventSeq), DIVERGED,
-            "nodes are not at event " + eventSeq + ": " +
-            hash.status().nodes().stream().map(node -> node.map(NodeStatus::eventSeq).orElse(-1L)).toList());
+        final List<Long> reached =
+            hash.status().nodes().stream().map(node -> node.map(NodeStatus::eventSeq).orElse(-1L)).toList();
+        violations.check(reached.stream().allMatch(seq -> seq == eventSeq), DIVERGED,
+            "nodes are not at event " + eventSeq + ": " + reached);
 
         final long events = eventSeq - checkpoints.get(0).eventSeq();
         readRecordings(eventSeq, violations);
