@@ -1,6 +1,7 @@
 package io.gavel.chaos.hostile;
 
 import io.gavel.mutation.Mutator;
+import io.gavel.mutation.RawCaller;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -50,7 +51,8 @@ record HttpVolleys(int port, String probe)
             "GET " + probe + "?a=%20" + head + "Accept-Encoding: gzip\r\nRange: bytes=0-9\r\nCookie: a=b\r\n\r\n",
             "POST " + probe + head + "Content-Length: 7\r\nExpect: 100-continue\r\n\r\n{\"a\":1}",
             "POST " + probe + head + "Transfer-Encoding: chunked\r\n\r\n7\r\n{\"a\":1}\r\n0\r\n\r\n",
-            WebSocketVolleys.upgrade(probe, ""), "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", RelayVolleys.CLIENT_HELLO)
+            new String(RawCaller.upgrade(probe, ""), ISO_8859_1),
+            "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", RelayVolleys.CLIENT_HELLO)
             .map(Wire::bytes).toList();
         return Wire.volley("raw", messages, port, wire ->
         {
