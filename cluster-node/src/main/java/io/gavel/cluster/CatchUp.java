@@ -48,14 +48,19 @@ final class CatchUp
         {
             return false;
         }
-        if (UNKNOWN == committed &&
-            ElectionState.CLOSED.code() == counter(cluster, AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID))
+        if (UNKNOWN == committed && isElected(cluster))
         {
             committed = counter(cluster, AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID);
         }
         // A service becomes the leader's after it has executed its whole log, and before the first logon.
         isDone = Cluster.Role.LEADER == cluster.role() || cluster.logPosition() >= committed;
         return isDone;
+    }
+
+    /** Whether the node is in no election. */
+    static boolean isElected(final Cluster cluster)
+    {
+        return ElectionState.CLOSED.code() == counter(cluster, AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID);
     }
 
     private static long counter(final Cluster cluster, final int typeId)

@@ -25,6 +25,7 @@ import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.engine.Behaviour;
 import io.gavel.monitoring.MonitorServer;
+import io.gavel.process.Threads;
 import io.gavel.venue.DriverDirectory;
 import org.agrona.CloseHelper;
 
@@ -271,14 +272,7 @@ public final class GavelNode implements AutoCloseable
     /** Waits until the node has failed, or was asked to end through the cluster. */
     public void awaitTermination()
     {
-        try
-        {
-            terminated.await();
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(terminated::await);
     }
 
     /**

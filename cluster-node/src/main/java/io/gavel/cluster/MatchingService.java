@@ -1,15 +1,12 @@
 package io.gavel.cluster;
 
 import io.aeron.Aeron;
-import io.aeron.AeronCounters;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
-import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.logbuffer.Header;
 import io.gavel.cluster.events.EventPeers;
 import io.gavel.cluster.events.EventPublisher;
@@ -27,7 +24,6 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.status.CountersReader;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -409,19 +405,12 @@ final class MatchingService implements NodeService
     private void checkStart()
     {
         final StartTimes times = figures.startTimes();
-        if (!times.isOver(StartTimes.Phase.LOG))
+        if (!times.isOver(StartTimes.Phase.LOG) && CatchUp.isElected(cluster))
         {
-            final CountersReader counters = cluster.aeron().countersReader();
-            final int election = ClusterCounters.find(
-                counters, AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID, cluster.context().clusterId());
-            if (CountersReader.NULL_COUNTER_ID != election &&
-                ElectionState.CLOSED.code() == counters.getCounterValue(election))
-            {
-                events.record();
-                room.require(exchange.venue().capacity());
-                times.endAll(figures.commandCount());
-                errors.tell("takes part after " + times.text());
-            }
+            events.record();
+            room.require(exchange.venue().capacity());
+            times.endAll(figures.commandCount());
+            errors.tell("takes part after " + times.text());
         }
     }
 

@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.Lineage;
+import io.gavel.format.Sha256;
 import io.gavel.schema.NewOrderSingleDecoder;
 import org.agrona.SemanticVersion;
 
@@ -14,14 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Enumeration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -172,14 +170,14 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
             {
                 collect(type.getProtectionDomain().getCodeSource().getLocation(), files);
             }
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            final MessageDigest digest = Sha256.newDigest();
             for (final Map.Entry<String, Long> file : files.entrySet())
             {
                 digest.update((file.getKey() + '\n' + file.getValue() + '\n').getBytes(StandardCharsets.UTF_8));
             }
             return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
         }
-        catch (final IOException | URISyntaxException | NoSuchAlgorithmException e)
+        catch (final IOException | URISyntaxException e)
         {
             throw new NodeException("the code of this build cannot be read: " + e.getMessage(), e);
         }
@@ -202,14 +200,8 @@ public record NodeBuild(String id, int major, int behaviourVersionMax)
         }
         try (JarFile jar = new JarFile(path.toFile()))
         {
-            for (final Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements();)
-            {
-                final JarEntry entry = entries.nextElement();
-                if (isCode(entry.getName()))
-                {
-                    files.put(entry.getName(), entry.getCrc());
-                }
-            }
+            jar.stream().filter((entry) -> isCode(entry.getName()))
+                .forEach((entry) -> files.put(entry.getName(), entry.getCrc()));
         }
     }
 

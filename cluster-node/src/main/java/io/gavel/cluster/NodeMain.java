@@ -5,6 +5,7 @@ import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.format.UnknownFormatException;
+import io.gavel.process.Threads;
 import io.gavel.venue.Members;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
@@ -110,7 +111,7 @@ public final class NodeMain
     private static void closeInTime(final GavelNode node, final PrintStream out)
     {
         final CountDownLatch closed = new CountDownLatch(1);
-        final Thread bound = new Thread(() ->
+        Threads.daemons("node-close-bound").newThread(() ->
         {
             try
             {
@@ -125,9 +126,7 @@ public final class NodeMain
             {
                 out.println("interrupted while the node closes: it is waited for without a bound");
             }
-        }, "node-close-bound");
-        bound.setDaemon(true);
-        bound.start();
+        }).start();
         node.close();
         closed.countDown();
     }
@@ -147,13 +146,11 @@ public final class NodeMain
     private static void awaitEnd(final GavelNode node, final ShutdownSignalBarrier barrier, final PrintStream out)
     {
         final Members.Node address = node.context().node();
-        final Thread watch = new Thread(() ->
+        Threads.daemons("node-termination").newThread(() ->
         {
             node.awaitTermination();
             barrier.signalAll();
-        }, "node-termination");
-        watch.setDaemon(true);
-        watch.start();
+        }).start();
         out.println("node " + address.nodeId() + " is up on " + address.host() + ":" + address.basePort() +
             ", status at http://" + address.host() + ":" + address.statusPort() + "/status; build " + node.build() +
             ", durability " + node.context().sizes().durability().text());

@@ -163,10 +163,10 @@ public final class Backup implements AutoCloseable
         events = new EventCopy(localArchive().aeron(aeron).ownsAeronClient(false), idle(), context.members(),
             context.credentials(), progress::followedNode, context.host(), progress::fail)
             .admitting((archiveEndpoint) -> runGuard.admit(archiveEndpoint, false));
-        eventsRunner = new AgentRunner(idle(), this::onEventsError, null, events);
+        eventsRunner = new AgentRunner(idle(), this::onEnd, null, events);
         retention = new BackupRetention(context, format, aeron, this::copied);
         retentionRunner =
-            new AgentRunner(new SleepingMillisIdleStrategy(RETENTION_MS), this::onEventsError, null, retention);
+            new AgentRunner(new SleepingMillisIdleStrategy(RETENTION_MS), this::onEnd, null, retention);
         AgentRunner.startOnThread(eventsRunner);
         AgentRunner.startOnThread(retentionRunner);
     }
@@ -246,15 +246,34 @@ public final class Backup implements AutoCloseable
         lastStatus = null;
     }
 
-    private MediaDriver.Context driver(final String aeronDir)
+    /** A driver of one thread, as a backup and the tools for copies have it. */
+    static MediaDriver.Context driver(final String aeronDir, final IdleStrategy idle)
     {
         return new MediaDriver.Context()
             .aeronDirectoryName(aeronDir)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(idle())
-            .termBufferSparseFile(true)
+            .sharedIdleStrategy(idle)
+            .termBufferSparseFile(true);
+    }
+
+    /** An archive of one thread that serves only this process. */
+    static Archive.Context archive(final String aeronDir, final DataDirectory directory)
+    {
+        return new Archive.Context()
+            .aeronDirectoryName(aeronDir)
+            .archiveDir(directory.archive())
+            .controlChannelEnabled(false)
+            .recordingEventsEnabled(false)
+            .recordChecksum(Checksums.crc32c())
+            .replayChecksum(Checksums.crc32c())
+            .threadingMode(ArchiveThreadingMode.SHARED);
+    }
+
+    private MediaDriver.Context driver(final String aeronDir)
+    {
+        return driver(aeronDir, idle())
             .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS)
             .receiveChannelEndpointSupplier(BoundedEndpoint.ofBackup(refusedFrames::incrementAndGet))
             .errorHandler(this::onError);
@@ -263,19 +282,12 @@ public final class Backup implements AutoCloseable
     private Archive.Context archive(final String aeronDir)
     {
         final String anyPort = "aeron:udp?endpoint=" + context.host() + ANY_PORT;
-        return new Archive.Context()
-            .aeronDirectoryName(aeronDir)
-            .archiveDir(directory.archive())
+        return archive(aeronDir, directory)
             .fileSyncLevel(SYNC_DATA)
             .catalogFileSyncLevel(SYNC_DATA)
-            .controlChannelEnabled(false)
             .archiveClientContext(
                 new AeronArchive.Context().credentialsSupplier(context.credentials()).controlResponseChannel(anyPort))
             .replicationChannel(anyPort)
-            .recordingEventsEnabled(false)
-            .recordChecksum(Checksums.crc32c())
-            .replayChecksum(Checksums.crc32c())
-            .threadingMode(ArchiveThreadingMode.SHARED)
             .idleStrategySupplier(Backup::idle)
             .errorHandler(this::onError);
     }
@@ -313,7 +325,7 @@ public final class Backup implements AutoCloseable
             .errorHandler(this::onError);
     }
 
-    private static AeronArchive.Context localArchive()
+    static AeronArchive.Context localArchive()
     {
         return new AeronArchive.Context()
             .controlRequestChannel(AeronArchive.Configuration.localControlChannel())
@@ -348,11 +360,6 @@ public final class Backup implements AutoCloseable
     private void onError(final Throwable error)
     {
         progress.fail(error.getMessage());
-    }
-
-    private void onEventsError(final Throwable error)
-    {
-        onEnd(error);
     }
 
     private void onEnd(final Throwable error)

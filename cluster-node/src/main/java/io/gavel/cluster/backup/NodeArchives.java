@@ -7,7 +7,6 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.gavel.venue.ArchiveCredentials;
@@ -62,13 +61,7 @@ public final class NodeArchives implements AutoCloseable
         MediaDriver launched = null;
         try
         {
-            launched = MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(directory.path())
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(StagedNode.idle())
-                .termBufferSparseFile(true));
+            launched = MediaDriver.launch(Backup.driver(directory.path(), StagedNode.idle()));
             aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory.path()));
         }
         catch (final RuntimeException | Error e)
@@ -213,13 +206,7 @@ public final class NodeArchives implements AutoCloseable
 
     private AeronArchive connect(final Members.Node node)
     {
-        return AeronArchive.connect(new AeronArchive.Context()
-            .aeron(aeron)
-            .ownsAeronClient(false)
-            .messageTimeoutNs(TIMEOUT_NS)
-            .credentialsSupplier(credentials)
-            .controlRequestChannel("aeron:udp?endpoint=" + node.archiveEndpoint())
-            .controlResponseChannel("aeron:udp?endpoint=" + host + ":0"));
+        return AeronArchive.connect(ConsumerCalls.context(aeron, node, host, credentials, TIMEOUT_NS));
     }
 
     private String reason(final Members.Node node, final AeronException e)

@@ -3,17 +3,16 @@ package io.gavel.cluster.backup;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.format.SyncedFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -218,25 +217,16 @@ final class RestoreDirectories
         {
             return;
         }
-        Files.walkFileTree(dir, new SimpleFileVisitor<>()
+        try (Stream<Path> tree = Files.walk(dir))
         {
-            @Override
-            public FileVisitResult visitFile(final Path file, final BasicFileAttributes attributes) throws IOException
+            for (final Path path : tree.sorted(Comparator.reverseOrder()).toList())
             {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
+                Files.delete(path);
             }
-
-            @Override
-            public FileVisitResult postVisitDirectory(final Path visited, final IOException e) throws IOException
-            {
-                if (null != e)
-                {
-                    throw e;
-                }
-                Files.delete(visited);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        }
+        catch (final UncheckedIOException e)
+        {
+            throw e.getCause();
+        }
     }
 }

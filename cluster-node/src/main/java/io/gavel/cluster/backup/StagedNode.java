@@ -2,13 +2,9 @@ package io.gavel.cluster.backup;
 
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
-import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.ArchivingMediaDriver;
-import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.RecordingSignal;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.gavel.cluster.CrashRecovery;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.venue.DriverDirectory;
@@ -67,33 +63,17 @@ public final class StagedNode implements AutoCloseable
             directory, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         recovery.removeTraces();
         driver = recovery.launch(() -> ArchivingMediaDriver.launch(
-            new MediaDriver.Context()
-                .aeronDirectoryName(aeronDir)
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(idle())
-                .termBufferSparseFile(true),
-            new Archive.Context()
-                .aeronDirectoryName(aeronDir)
-                .archiveDir(directory.archive())
+            Backup.driver(aeronDir, idle()),
+            Backup.archive(aeronDir, directory)
                 .segmentFileLength(segmentLength)
-                .controlChannelEnabled(false)
                 .archiveClientContext(new AeronArchive.Context().controlResponseChannel(LOOPBACK))
                 .replicationChannel(LOOPBACK)
-                .recordingEventsEnabled(false)
-                .recordChecksum(Checksums.crc32c())
-                .replayChecksum(Checksums.crc32c())
-                .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(StagedNode::idle)));
-        archive = AeronArchive.connect(new AeronArchive.Context()
+        archive = AeronArchive.connect(Backup.localArchive()
             .aeron(Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDir)))
             .ownsAeronClient(true)
             .recordingSignalConsumer((controlSessionId, correlationId, id, subscriptionId, position, signal) ->
-                isDeleted |= RecordingSignal.DELETE == signal)
-            .controlRequestChannel(AeronArchive.Configuration.localControlChannel())
-            .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
-            .controlResponseChannel(AeronArchive.Configuration.localControlChannel()));
+                isDeleted |= RecordingSignal.DELETE == signal));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.aeron.archive.codecs.RecordingSignal;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.exceptions.AeronException;
 import io.gavel.venue.ArchiveCredentials;
+import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.Members;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,7 +32,7 @@ public final class EventCopy implements Agent
     private final Members members;
     private final ArchiveCredentials credentials;
     private final IntSupplier preferredNode;
-    private final String responseChannel;
+    private final String host;
     private final Consumer<String> onFailure;
     private Consumer<String> admission;
     private EventArchive local;
@@ -65,7 +66,7 @@ public final class EventCopy implements Agent
         this.members = members;
         this.credentials = credentials;
         this.preferredNode = preferredNode;
-        this.responseChannel = "aeron:udp?endpoint=" + host + ":0";
+        this.host = host;
         this.onFailure = onFailure;
     }
 
@@ -132,14 +133,8 @@ public final class EventCopy implements Agent
         final EventArchive.Recording source;
         final long sourcePosition;
         final long sourceStart;
-        try (AeronArchive peer = AeronArchive.connect(new AeronArchive.Context()
-            .aeron(localContext.aeron())
-            .ownsAeronClient(false)
-            .messageTimeoutNs(PEER_TIMEOUT_NS)
-            .credentialsSupplier(credentials)
-            .controlRequestChannel(channel)
-            .controlRequestStreamId(streamId)
-            .controlResponseChannel(responseChannel)))
+        try (AeronArchive peer = AeronArchive.connect(ConsumerCalls.context(
+            localContext.aeron(), members.nodes().get(nodeId), host, credentials, PEER_TIMEOUT_NS)))
         {
             source = EventArchive.find(peer);
             sourcePosition = null == source ? 0 : peer.getMaxRecordedPosition(source.recordingId());

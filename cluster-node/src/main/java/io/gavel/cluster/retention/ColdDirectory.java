@@ -5,10 +5,10 @@ import io.gavel.cluster.storage.Fault;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.format.SyncedFiles;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -235,13 +235,8 @@ public final class ColdDirectory
             warnings.accept(file + " was damaged, or of another venue or epoch: it is " + aside.getFileName() + " now");
         }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        for (final Path folder : List.of(file.getParent(), dir))
-        {
-            try (FileChannel channel = FileChannel.open(folder))
-            {
-                channel.force(true);
-            }
-        }
+        SyncedFiles.sync(file.getParent());
+        SyncedFiles.sync(dir);
     }
 
     /** From which position the limits alone keep the files. It looks at those before a position only. */

@@ -8,6 +8,7 @@ import io.gavel.cluster.logon.ArchiveAdditions;
 import io.gavel.cluster.storage.FaultException;
 import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.Recording;
+import io.gavel.process.Threads;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -152,8 +153,7 @@ final class ColdEvents implements AutoCloseable
             replay.end();
             return replay;
         }
-        final Thread thread = new Thread(replay, "cold-replay");
-        thread.setDaemon(true);
+        final Thread thread = Threads.daemons("cold-replay").newThread(replay);
         thread.start();
         replays.put(replay, thread);
         return replay;
@@ -195,16 +195,6 @@ final class ColdEvents implements AutoCloseable
     {
         isClosed = true;
         replays.keySet().forEach(ColdReplay::end);
-        try
-        {
-            for (final Thread thread : replays.values())
-            {
-                thread.join(TimeUnit.SECONDS.toMillis(5));
-            }
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        replays.values().forEach((thread) -> Threads.await(() -> thread.join(TimeUnit.SECONDS.toMillis(5))));
     }
 }

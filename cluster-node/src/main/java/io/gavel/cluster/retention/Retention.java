@@ -13,6 +13,7 @@ import io.gavel.cluster.storage.NodeStorage;
 import io.gavel.cluster.storage.Recording;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.monitoring.Meters;
+import io.gavel.process.Threads;
 import io.gavel.venue.ConsumerCalls;
 import io.gavel.venue.ConsumerPlace;
 import org.agrona.CloseHelper;
@@ -71,12 +72,7 @@ public final class Retention implements ArchiveAdditions, AutoCloseable
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Set<String> warned = new HashSet<>();
     private final long startMs = System.currentTimeMillis();
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3, (task) ->
-    {
-        final Thread thread = new Thread(task, "retention");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3, Threads.daemons("retention"));
     private AtomicCounter commitPosition;
     private AtomicCounter controlToggle;
     private volatile Node node;

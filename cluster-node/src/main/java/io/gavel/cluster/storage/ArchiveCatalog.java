@@ -265,10 +265,7 @@ public final class ArchiveCatalog
 
         private void require(final boolean condition, final long offset, final String expected, final String found)
         {
-            if (!condition)
-            {
-                throw new FaultException(new Fault(file.path(), offset, expected, found));
-            }
+            RecordingLogFile.require(condition, file.path(), offset, expected, found);
         }
 
         private static String hex(final int value)

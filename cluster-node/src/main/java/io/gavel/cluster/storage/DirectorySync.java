@@ -1,6 +1,7 @@
 package io.gavel.cluster.storage;
 
 import io.gavel.format.SyncedFiles;
+import io.gavel.process.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -64,7 +66,8 @@ public final class DirectorySync
     /** The same on a thread of its own. The result is false if it failed. */
     public CompletableFuture<Boolean> inBackground()
     {
-        return CompletableFuture.runAsync(this::now, DirectorySync::startThread).handle((nothing, failure) ->
+        final Executor ownThread = (task) -> Threads.daemons("directory-sync").newThread(task).start();
+        return CompletableFuture.runAsync(this::now, ownThread).handle((nothing, failure) ->
         {
             if (null != failure)
             {
@@ -72,13 +75,6 @@ public final class DirectorySync
             }
             return null == failure;
         });
-    }
-
-    private static void startThread(final Runnable task)
-    {
-        final Thread thread = new Thread(task, "directory-sync");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     static List<Path> list(final Path folder) throws IOException

@@ -19,4 +19,10 @@ public final class FaultException extends StorageException
     {
         return fault;
     }
+
+    /** For a reader that ends at its first fault. */
+    static void raise(final Fault fault)
+    {
+        throw new FaultException(fault);
+    }
 }

@@ -36,7 +36,7 @@ public record LastMessage(long position, List<Fragment> fragments)
         // No message reaches from one term into the next.
         long position = Math.max(recording.startPosition(), end - 1 & -(long)recording.termBufferLength());
         final List<Fragment> fragments = new ArrayList<>();
-        try (FrameReader frames = new FrameReader(files.archive(), recording, position, end, TailRepair::stop))
+        try (FrameReader frames = new FrameReader(files.archive(), recording, position, end, FaultException::raise))
         {
             while (frames.next())
             {

@@ -226,9 +226,6 @@ public final class NodeFormat
 
     private MessageReader open(final Recording recording)
     {
-        return new MessageReader(files, recording, recording.startPosition(), Long.MAX_VALUE, (fault) ->
-        {
-            throw new FaultException(fault);
-        });
+        return new MessageReader(files, recording, recording.startPosition(), Long.MAX_VALUE, FaultException::raise);
     }
 }

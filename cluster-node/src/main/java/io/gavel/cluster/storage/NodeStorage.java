@@ -144,10 +144,8 @@ public final class NodeStorage
     public List<Place> places(final Recording recording, final long from)
     {
         final List<Place> places = new ArrayList<>();
-        try (FrameReader frames = new FrameReader(files.archive(), recording, from, Long.MAX_VALUE, (fault) ->
-        {
-            throw new FaultException(fault);
-        }))
+        try (FrameReader frames =
+            new FrameReader(files.archive(), recording, from, Long.MAX_VALUE, FaultException::raise))
         {
             while (frames.next())
             {

@@ -52,17 +52,23 @@ public final class OpenRecordings
         if (frames.isTorn())
         {
             onTorn.accept(recording);
-            try (RandomAccessFile segment = new RandomAccessFile(
-                files.archive().resolve(recording.segmentFile(end)).toFile(), "rw"))
-            {
-                segment.setLength(end - recording.segmentBase(end));
-                segment.setLength(recording.segmentFileLength());
-                segment.getFD().sync();
-            }
+            eraseFrom(files, recording, end);
         }
         if (frames.isTorn() || !endsInDamage.get())
         {
             catalog.setStopPosition(recording, end);
+        }
+    }
+
+    /** Fills the segment that has a position with zeros from there on. */
+    static void eraseFrom(final NodeFiles files, final Recording recording, final long position) throws IOException
+    {
+        try (RandomAccessFile segment = new RandomAccessFile(
+            files.archive().resolve(recording.segmentFile(position)).toFile(), "rw"))
+        {
+            segment.setLength(position - recording.segmentBase(position));
+            segment.setLength(recording.segmentFileLength());
+            segment.getFD().sync();
         }
     }
 }

@@ -1,11 +1,7 @@
 package io.gavel.cluster.storage;
 
-import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
-
-import io.aeron.logbuffer.LogBufferDescriptor;
-import io.gavel.venue.EventStream;
 import java.util.function.Consumer;
-import org.agrona.BitUtil;
+import io.gavel.cluster.events.EventPositions;
 import org.agrona.DirectBuffer;
 
 /** One node's recorded events, held against those that the engine makes again, message by message. */
@@ -45,8 +41,9 @@ final class RecordedEvents implements AutoCloseable
         if (null == messages)
         {
             // Events are kept where the log before a snapshot was purged: those that are not made again come first.
-            messages = new MessageReader(storage.files(), recording,
-                Math.max(startOf(position, length), recording.startPosition()), Long.MAX_VALUE, this::onFault);
+            final long start = position - EventPositions.after(0, length);
+            messages = new MessageReader(
+                storage.files(), recording, Math.max(start, recording.startPosition()), Long.MAX_VALUE, this::onFault);
         }
         if (!messages.next())
         {
@@ -67,16 +64,6 @@ final class RecordedEvents implements AutoCloseable
         }
         compared += lastSeq - firstEventSeq + 1;
         lastEventSeq = lastSeq;
-    }
-
-    private static long startOf(final long position, final int length)
-    {
-        final int payloadMax = EventStream.MTU_LENGTH -
-            HEADER_LENGTH;
-        final int framed = length <= payloadMax ?
-            BitUtil.align(length + HEADER_LENGTH, 32) :
-            LogBufferDescriptor.computeFragmentedFrameLength(length, payloadMax);
-        return position - framed;
     }
 
     private int mismatch(final DirectBuffer buffer, final int offset, final int length)

@@ -72,7 +72,7 @@ public final class RecordingLogFile
     public static RecordingLogFile read(final NodeFiles files)
     {
         final List<Entry> entries = new ArrayList<>();
-        try (MappedFileOrEmpty source = new MappedFileOrEmpty(files.recordingLog()))
+        try (MappedFile source = MappedFile.open(files.recordingLog()))
         {
             require(0 == source.size() % ENTRY_LENGTH, files.recordingLog(), source.size() & -ENTRY_LENGTH,
                 "entries of " + ENTRY_LENGTH + " bytes", source.size() % ENTRY_LENGTH + " bytes left over");
@@ -246,36 +246,6 @@ public final class RecordingLogFile
         if (!condition)
         {
             throw new FaultException(new Fault(file, offset, expected, found));
-        }
-    }
-
-    /** An empty file cannot be mapped. */
-    private static final class MappedFileOrEmpty implements AutoCloseable
-    {
-        private final MappedFile mapped;
-
-        private MappedFileOrEmpty(final Path path)
-        {
-            mapped = 0 == path.toFile().length() && MappedFile.exists(path) ? null : MappedFile.open(path);
-        }
-
-        private int size()
-        {
-            return null == mapped ? 0 : mapped.size();
-        }
-
-        private DirectBuffer buffer()
-        {
-            return mapped.buffer();
-        }
-
-        @Override
-        public void close()
-        {
-            if (null != mapped)
-            {
-                mapped.close();
-            }
         }
     }
 }

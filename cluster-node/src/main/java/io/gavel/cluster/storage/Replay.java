@@ -2,6 +2,7 @@ package io.gavel.cluster.storage;
 
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.events.EventPositions;
+import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Exchange;
 import io.gavel.engine.InvariantViolation;
@@ -10,9 +11,6 @@ import io.gavel.venue.PackedEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.SemanticVersion;
 import org.agrona.collections.LongHashSet;
-
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 
 /**
  * Executes the log again, without a cluster: makes the calls of the engine that a node's service makes, in the same
@@ -79,7 +77,7 @@ public final class Replay implements LogConsumer, SnapshotConsumer
     {
         position = at;
         sessions.add(sessionId);
-        exchange.onSessionOpened(sessionId, participantId(principal), timestampNs);
+        exchange.onSessionOpened(sessionId, VenueAuthenticator.participantId(principal), timestampNs);
     }
 
     @Override
@@ -136,12 +134,6 @@ public final class Replay implements LogConsumer, SnapshotConsumer
         {
             snapshotPosition = at;
         }
-    }
-
-    private static int participantId(final byte[] principal)
-    {
-        return principal.length != Integer.BYTES ?
-            -1 : ByteBuffer.wrap(principal).order(ByteOrder.LITTLE_ENDIAN).getInt();
     }
 
     /** The state. */

@@ -73,10 +73,7 @@ public final class SnapshotReader
             entry.offset(), "a snapshot that the archive has whole", "recording " + entry.recordingId() +
             (null == recording ? ", which it has not" : " of a process that was killed"));
         bytes += recording.stopPosition() - recording.startPosition();
-        return new MessageReader(files, recording, recording.startPosition(), Long.MAX_VALUE, (fault) ->
-        {
-            throw new FaultException(fault);
-        });
+        return new MessageReader(files, recording, recording.startPosition(), Long.MAX_VALUE, FaultException::raise);
     }
 
     private void readConsensusModule(final RecordingLogFile.Entry entry)

@@ -123,7 +123,7 @@ public final class StartCheck implements LogConsumer
             return storage.log().stopPosition();
         }
         long end = from;
-        try (RaftLog entries = storage.openLog(from, Long.MAX_VALUE, StartCheck::fail))
+        try (RaftLog entries = storage.openLog(from, Long.MAX_VALUE, FaultException::raise))
         {
             while (entries.next(this))
             {
@@ -132,7 +132,7 @@ public final class StartCheck implements LogConsumer
             }
         }
         // A message whose last part is missing counts as well: it is of the log, and is passed over.
-        return Math.max(end, storage.endOf(storage.log(), StartCheck::fail));
+        return Math.max(end, storage.endOf(storage.log(), FaultException::raise));
     }
 
     // Where the catalog's checksum does not cover the stop position, the files themselves have to say it.
@@ -144,7 +144,7 @@ public final class StartCheck implements LogConsumer
                 AeronArchive.NULL_POSITION, log.startTimestampMs(), log.initialTermId(),
                 log.segmentFileLength(), log.termBufferLength(), log.mtuLength(), log.streamId(), log.channel(),
                 log.descriptorOffset(), false);
-            final long actual = storage.endOf(open, StartCheck::fail);
+            final long actual = storage.endOf(open, FaultException::raise);
             RecordingLogFile.require(actual == end, storage.catalog().file(), log.descriptorOffset(),
                 "the log's stop position " + actual + ", as its files have it", Long.toString(end));
         }
@@ -176,7 +176,7 @@ public final class StartCheck implements LogConsumer
     private static void replay(
         final NodeStorage storage, final RecordingLogFile.Snapshot snapshot, final long from)
     {
-        try (RecordedEvents events = new RecordedEvents(storage, StartCheck::fail))
+        try (RecordedEvents events = new RecordedEvents(storage, FaultException::raise))
         {
             final Replay replay = new Replay(events::compare, NodeBuild.newestBehaviour());
             if (null != snapshot)
@@ -184,7 +184,7 @@ public final class StartCheck implements LogConsumer
                 storage.snapshots().read(snapshot, replay);
                 replay.begin(from);
             }
-            try (RaftLog log = storage.openLog(from, Long.MAX_VALUE, StartCheck::fail))
+            try (RaftLog log = storage.openLog(from, Long.MAX_VALUE, FaultException::raise))
             {
                 while (log.next(replay))
                 {
@@ -194,15 +194,11 @@ public final class StartCheck implements LogConsumer
             }
             catch (final InvariantViolation e)
             {
-                fail(new Fault(storage.recordingLog().file(), 0, "a log that can be executed", e.getMessage()));
+                throw new FaultException(
+                    new Fault(storage.recordingLog().file(), 0, "a log that can be executed", e.getMessage()));
             }
             events.end(replay.eventSeq());
         }
-    }
-
-    private static void fail(final Fault fault)
-    {
-        throw new FaultException(fault);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.aeron.cluster.RecordingLog;
 import io.gavel.format.SyncedFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -113,14 +112,15 @@ public final class TailRepair
     public static void dropUnreachedSnapshots(final NodeFiles files) throws IOException
     {
         final TailRepair repair = new TailRepair(files);
-        repair.logEnd = repair.storage.endOf(repair.storage.log(), TailRepair::stop);
+        repair.logEnd = repair.storage.endOf(repair.storage.log(), FaultException::raise);
         repair.writeRecordingLog(Files.readAllBytes(files.recordingLog()), repair.unreachedSnapshots());
     }
 
     private long firstHole(final Recording recording)
     {
         long end = NodeStorage.lastFileOf(files, recording);
-        try (FrameReader frames = new FrameReader(files.archive(), recording, end, Long.MAX_VALUE, TailRepair::stop))
+        try (FrameReader frames =
+            new FrameReader(files.archive(), recording, end, Long.MAX_VALUE, FaultException::raise))
         {
             while (frames.next())
             {
@@ -159,7 +159,7 @@ public final class TailRepair
         {
             return;
         }
-        try (RaftLog entries = storage.openLog(logEnd, Long.MAX_VALUE, TailRepair::stop))
+        try (RaftLog entries = storage.openLog(logEnd, Long.MAX_VALUE, FaultException::raise))
         {
             while (entries.next(NoConsumer.NONE))
             {
@@ -171,11 +171,6 @@ public final class TailRepair
         {
             hasHole = true;
         }
-    }
-
-    static void stop(final Fault fault)
-    {
-        throw new FaultException(fault);
     }
 
     // Nothing may name what is gone, so the recording log changes first, then the catalog, and then the recordings.
@@ -271,16 +266,10 @@ public final class TailRepair
     private void truncate(final Recording recording, final long position) throws IOException
     {
         storage.catalog().setStopPosition(recording, position);
-        final long keptBytes = position - recording.segmentBase(position);
-        final Path segment = files.archive().resolve(recording.segmentFile(position));
-        if (keptBytes > 0 && Files.exists(segment))
+        if (position > recording.segmentBase(position) &&
+            Files.exists(files.archive().resolve(recording.segmentFile(position))))
         {
-            try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw"))
-            {
-                file.setLength(keptBytes);
-                file.setLength(recording.segmentFileLength());
-                file.getFD().sync();
-            }
+            OpenRecordings.eraseFrom(files, recording, position);
         }
         deleteSegments(recording, position);
     }

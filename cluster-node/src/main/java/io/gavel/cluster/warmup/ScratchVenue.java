@@ -6,7 +6,6 @@ import io.gavel.engine.Exchange;
 import io.gavel.engine.session.CommandBatch;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.util.SplittableRandom;
@@ -15,15 +14,13 @@ import java.util.SplittableRandom;
  * A venue that nobody knows of, with a few traders who place, replace and cancel orders around one price, so that some
  * trade, as the commands of a log would have them. It shares nothing with the venue of the node.
  */
-final class ScratchVenue
+final class ScratchVenue extends SetUpCommands
 {
-    private static final long OPERATOR_SESSION = 1;
     private static final long CAPACITY_BYTES = 1L << 30;
     private static final int TRADERS = 4;
     private static final int INSTRUMENTS = 8;
     private static final int ORDERS = 64;
-    private static final long TICK_SIZE = 10_000_000_000L;
-    private static final short DECIMALS = 4;
+    private static final long TICK_MINOR = 100;
     private static final long CASH_MINOR = 1_000_000_000_0000L;
     private static final long SHARES = 1_000_000_000L;
     private static final int MID_TICKS = 10_000;
@@ -32,12 +29,7 @@ final class ScratchVenue
     private static final int LOTS_MAX = 100;
     private static final long START_NS = 1_000_000_000L;
     private static final long COMMAND_NS = 1_000;
-    private static final int SCRAM_ITERATIONS = 4_096;
-    private static final int QUOTE_ASSET = 1;
-    private static final String WHY = "warm-up";
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final NewOrderSingleEncoder newOrder = new NewOrderSingleEncoder();
     private final OrderCancelRequestEncoder cancel = new OrderCancelRequestEncoder();
     private final OrderCancelReplaceRequestEncoder replace = new OrderCancelReplaceRequestEncoder();
@@ -47,7 +39,6 @@ final class ScratchVenue
     private final CommandBatch.Builder batch = new CommandBatch.Builder(0);
     private final Exchange exchange;
     private int accounts;
-    private long operatorSeq;
     private long lastClOrdId;
     private long timeNs = START_NS;
     private long commands;
@@ -55,20 +46,16 @@ final class ScratchVenue
     /** Lists instruments, and opens accounts with money and shares. */
     ScratchVenue(final EngineOutput output, final long seed)
     {
+        super("warm-up");
         random = new SplittableRandom(seed);
         exchange = new Exchange(output, Behaviour.EIGHTH);
         exchange.onNewLeadershipTerm(timeNs, Behaviour.EIGHTH);
         exchange.venue().capacity().bytes(CAPACITY_BYTES);
         exchange.onSessionOpened(OPERATOR_SESSION, 0, timeNs);
         resume(OPERATOR_SESSION);
-        addAsset("USD", DECIMALS);
         for (int i = 0; i < INSTRUMENTS; i++)
         {
-            addAsset("WARM" + i, (short)0);
-            final AddInstrumentEncoder encoder = new AddInstrumentEncoder().wrapAndApplyHeader(buffer, 0, header);
-            encoder.clientSeq(++operatorSeq).tickSize(TICK_SIZE).lotSize(1).baseAssetId(baseAssetId(i + 1))
-                .quoteAssetId(QUOTE_ASSET).symbol("WARM" + i).why(WHY);
-            execute(OPERATOR_SESSION, encoder.encodedLength());
+            addShare("WARM" + i, TICK_MINOR);
         }
         for (int trader = 0; trader < TRADERS; trader++)
         {
@@ -76,62 +63,23 @@ final class ScratchVenue
         }
     }
 
-    private void addAsset(final String symbol, final short decimals)
-    {
-        final AddAssetEncoder asset = new AddAssetEncoder().wrapAndApplyHeader(buffer, 0, header);
-        asset.clientSeq(++operatorSeq).decimals(decimals).symbol(symbol).why(WHY);
-        execute(OPERATOR_SESSION, asset.encodedLength());
-    }
-
-    private static int baseAssetId(final int instrumentId)
-    {
-        return QUOTE_ASSET + instrumentId;
-    }
-
     private void open(final int trader)
     {
-        final AddParticipantEncoder participant = new AddParticipantEncoder().wrapAndApplyHeader(buffer, 0, header);
-        participant.clientSeq(++operatorSeq).iterations(SCRAM_ITERATIONS).role(Role.TRADER).name("trader" + trader)
-            .ofParticipantId(AddParticipantEncoder.ofParticipantIdNullValue()).why(WHY);
-        for (int i = 0; i < AddParticipantEncoder.storedKeyLength(); i++)
-        {
-            participant.storedKey(i, (short)(1 + i)).serverKey(i, (short)(2 + i));
-        }
-        for (int i = 0; i < AddParticipantEncoder.saltLength(); i++)
-        {
-            participant.salt(i, (short)(3 + i));
-        }
-        execute(OPERATOR_SESSION, participant.encodedLength());
+        addTrader("trader" + trader);
         openAccount(trader);
         for (int instrument = 1; instrument <= INSTRUMENTS; instrument++)
         {
-            depositShares(instrument);
+            depositShares(accounts, instrument, SHARES);
         }
-        exchange.onSessionOpened(OPERATOR_SESSION + 1 + trader, trader + 1, timeNs);
-        resume(OPERATOR_SESSION + 1 + trader);
+        exchange.onSessionOpened(session(trader), trader + 1, timeNs);
+        resume(session(trader));
     }
 
     // The traders' accounts are opened in turns, from the first trader on.
     private void openAccount(final int trader)
     {
-        final AddAccountEncoder account = new AddAccountEncoder().wrapAndApplyHeader(buffer, 0, header);
-        account.clientSeq(++operatorSeq).participantId(trader + 1).status(AccountStatus.VERIFIED).why(WHY);
-        execute(OPERATOR_SESSION, account.encodedLength());
-        accounts++;
-        deposit(QUOTE_ASSET, CASH_MINOR);
-    }
-
-    private void depositShares(final int instrumentId)
-    {
-        deposit(baseAssetId(instrumentId), SHARES);
-    }
-
-    private void deposit(final int assetId, final long amountMinor)
-    {
-        final AdjustBalanceEncoder deposit = new AdjustBalanceEncoder().wrapAndApplyHeader(buffer, 0, header);
-        deposit.clientSeq(++operatorSeq).accountId(accounts).deltaMinor(amountMinor).assetId(assetId).requestKey(0)
-            .why(WHY);
-        execute(OPERATOR_SESSION, deposit.encodedLength());
+        addAccount(trader + 1);
+        depositMoney(++accounts, CASH_MINOR);
     }
 
     /** Opens more accounts, and enters orders that stay open. An account sells shares that it has, and buys any. */
@@ -140,7 +88,7 @@ final class ScratchVenue
         for (int i = 0; i < accountCount; i++)
         {
             openAccount(accounts % TRADERS);
-            depositShares(held(accounts - 1));
+            depositShares(accounts, held(accounts - 1), SHARES);
         }
         for (int i = 0; i < orderCount; i++)
         {
@@ -156,13 +104,6 @@ final class ScratchVenue
     private static int held(final int account)
     {
         return 1 + account / TRADERS % INSTRUMENTS;
-    }
-
-    private void resume(final long sessionId)
-    {
-        final ResumeEncoder encoder = new ResumeEncoder().wrapAndApplyHeader(buffer, 0, header);
-        encoder.lastReportSeq(0).correlationId(1).connectionId(0).sdkVersion(1);
-        execute(sessionId, encoder.encodedLength());
     }
 
     /** Of the venue. */
@@ -198,7 +139,7 @@ final class ScratchVenue
             clOrdIds[trader][slot] = 0;
             cancel.wrapAndApplyHeader(buffer, 0, header).clientSeq(++clientSeqs[trader]).orderId(0)
                 .origClOrdId(Long.toString(open));
-            execute(OPERATOR_SESSION + 1 + trader, cancel.encodedLength());
+            add(session(trader), cancel.encodedLength());
         }
         else
         {
@@ -207,7 +148,7 @@ final class ScratchVenue
                 .priceTicks(priceTicks()).orderQtyLots(1 + random.nextInt(LOTS_MAX));
             endFields(replace, OrderCancelReplaceRequestEncoder.stopPriceTicksEncodingOffset());
             replace.origClOrdId(Long.toString(open)).clOrdId(Long.toString(lastClOrdId));
-            execute(OPERATOR_SESSION + 1 + trader, replace.encodedLength());
+            add(session(trader), replace.encodedLength());
         }
     }
 
@@ -237,7 +178,7 @@ final class ScratchVenue
             .timeInForce(timeInForce);
         endFields(newOrder, NewOrderSingleEncoder.stopPriceTicksEncodingOffset());
         newOrder.clOrdId(Long.toString(clOrdId));
-        execute(OPERATOR_SESSION + 1 + trader, newOrder.encodedLength());
+        add(session(trader), newOrder.encodedLength());
     }
 
     private long priceTicks()
@@ -245,7 +186,8 @@ final class ScratchVenue
         return MID_TICKS - BAND_TICKS + random.nextInt(2 * BAND_TICKS + 1);
     }
 
-    private void execute(final long sessionId, final int bodyLength)
+    @Override
+    protected void add(final long sessionId, final int bodyLength)
     {
         timeNs += COMMAND_NS;
         commands++;
