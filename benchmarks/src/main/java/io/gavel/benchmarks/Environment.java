@@ -20,7 +20,7 @@ public record Environment(int cores, String processor, long memoryMib, String sy
     public static Environment here()
     {
         return new Environment(Runtime.getRuntime().availableProcessors(), field("/proc/cpuinfo", "model name", "-"),
-            Long.parseLong(field("/proc/meminfo", "MemTotal", "0").replaceAll("[^0-9]", "")) / 1024,
+            mib("/proc/meminfo", "MemTotal"),
             System.getProperty("os.name") + " " + System.getProperty("os.version"),
             System.getProperty("java.vm.name") + " " + System.getProperty("java.version"),
             ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
@@ -31,6 +31,12 @@ public record Environment(int cores, String processor, long memoryMib, String sy
     {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    /** An amount of memory that a file of Linux's {@code /proc} tells; 0 on another system. */
+    public static long mib(final String file, final String name)
+    {
+        return Long.parseLong(field(file, name, "0").replaceAll("[^0-9]", "")) / 1024;
     }
 
     private static String field(final String file, final String name, final String absent)
@@ -58,7 +64,6 @@ public record Environment(int cores, String processor, long memoryMib, String sy
     /** For a program: an object with the same figures. */
     public ObjectNode json()
     {
-        return Output.object().put("cores", cores).put("processor", processor).put("memoryMib", memoryMib)
-            .put("system", system).put("jdk", jdk).put("load", load);
+        return Output.JSON.valueToTree(this);
     }
 }

@@ -113,6 +113,12 @@ public record Rounds<R>(List<R> all)
         return String.format(Locale.ROOT, "%.1f ms", nanos / 1e6);
     }
 
+    /** A ratio or another small figure for a person. */
+    public static String decimals(final double value)
+    {
+        return String.format(Locale.ROOT, "%.2f", value);
+    }
+
     /** Percentiles in milliseconds. */
     public static ObjectNode latencyJson(final Histogram latencyNs)
     {

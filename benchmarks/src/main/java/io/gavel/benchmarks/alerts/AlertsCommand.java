@@ -8,12 +8,11 @@ import io.gavel.client.Report;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
+import io.gavel.venue.ProcessDirectory;
 import org.HdrHistogram.Histogram;
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -71,9 +70,9 @@ public final class AlertsCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         final AlertTape tape = new AlertTape(alerts, symbols, clients);
-        final Path files = Files.createTempDirectory(directory, "gavel-alerts");
-        try (ServerJvm server = new ServerJvm(AlertsServer.class, 1_024 + alerts / 8_000 + "m", false,
-            List.of(files, alerts, symbols, clients, rate)); Wires wires = new Wires())
+        try (ProcessDirectory files = ProcessDirectory.create(directory, "gavel-alerts-");
+            ServerJvm server = new ServerJvm(AlertsServer.class, 1_024 + alerts / 8_000 + "m", false,
+                List.of(files.path(), alerts, symbols, clients, rate)); Wires wires = new Wires())
         {
             final AlertClients all = new AlertClients(wires, tape);
             progress.onProgress("arming", 0, 3);
@@ -88,10 +87,6 @@ public final class AlertsCommand extends Benchmark
             all.endWarmUp();
             final long trades = trade(server, wires, seconds);
             return report(tape, trades, bytesEach, armingSeconds, all.awaitSilence());
-        }
-        finally
-        {
-            IoUtil.delete(files.toFile(), false);
         }
     }
 

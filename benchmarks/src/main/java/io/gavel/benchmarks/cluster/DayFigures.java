@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import static io.gavel.benchmarks.Rounds.decimals;
+
 /** The rate and some sizes in each tenth of a day, and what the plan said of the sizes. */
 final class DayFigures
 {
@@ -95,19 +97,14 @@ final class DayFigures
                 sizes.values().stream().map(size -> NodeCapacity.text(size.bytes[tenth])));
         }
         row(table, "planned", "", sizes.values().stream().map(size -> NodeCapacity.text(size.plannedBytes)));
-        row(table, "of the plan", "", sizes.values().stream().map(size -> ratio(size.ofPlan())));
-        row(table, "second half of first", "", sizes.values().stream().map(size -> ratio(size.growth())));
+        row(table, "of the plan", "", sizes.values().stream().map(size -> decimals(size.ofPlan())));
+        row(table, "second half of first", "", sizes.values().stream().map(size -> decimals(size.growth())));
         return table + String.format(Locale.ROOT, "%n%,d commands were answered as expected. The last tenth was %s " +
-            "as fast as the second.", commands, ratio(lastOfSecond()));
+            "as fast as the second.", commands, decimals(lastOfSecond()));
     }
 
     private static void row(final Table table, final Object name, final String rate, final Stream<String> cells)
     {
         table.row(Stream.concat(Stream.of(name, rate), cells).toArray());
-    }
-
-    private static String ratio(final double value)
-    {
-        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -44,10 +44,8 @@ record LoadShape(
     ObjectNode json()
     {
         final ObjectNode document = Output.object();
-        final var array = document.putArray("rates");
-        rates.forEach(array::add);
-        final ObjectNode properties = document.putObject("nodeProperties");
-        nodeProperties.forEach(properties::put);
+        document.set("rates", Output.JSON.valueToTree(rates));
+        document.set("nodeProperties", Output.JSON.valueToTree(nodeProperties));
         return document.put("seconds", seconds).put("warmUpSeconds", warmUpSeconds).put("rounds", rounds)
             .put("connections", connections).put("driven", isDriven).put("window", window)
             .put("directory", directory.toString())

@@ -5,22 +5,17 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
-import io.gavel.ops.venue.NodeStatus;
-import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.StateHash;
-import io.gavel.venue.Members;
 import org.HdrHistogram.Histogram;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The exchange's client: some connections, which take turns. */
 final class OrderLoad implements Load, AutoCloseable
 {
     private static final Duration BOUND = Duration.ofSeconds(60);
-    private static final long POLL_MS = 10;
 
     private final LocalVenue venue;
     private final GavelClient operator;
@@ -142,16 +137,7 @@ final class OrderLoad implements Load, AutoCloseable
         {
             throw new CommandFailure(hash.line());
         }
-        for (final Members.Node node : venue.members().nodes())
-        {
-            final AtomicInteger open = new AtomicInteger(-1);
-            new Patience(BOUND, POLL_MS).await(() ->
-            {
-                NodeStatus.of(node).ifPresent(status -> open.set(status.document().path("openOrders").asInt(-1)));
-                return open.get() == 0;
-            }, () -> new CommandFailure("expected node " + node.nodeId() + " to have no open order, actual " +
-                (open.get() < 0 ? "no answer" : open + " after " + BOUND.toSeconds() + " s")));
-        }
+        SideRound.awaitOnAllNodes(venue, "openOrders", 0);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.load.Load;
 import io.gavel.benchmarks.load.LoadLoop;
 import io.gavel.benchmarks.load.StepStats;
+import io.gavel.benchmarks.load.Wires;
 import io.gavel.cluster.EchoNode;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
@@ -22,8 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** A cluster of three nodes with one side in it, started for one round and checked at its end. */
 final class SideRound
@@ -89,7 +90,11 @@ final class SideRound
                 final List<StepStats> open = new ArrayList<>();
                 final StepStats closed = run(venue, load, open);
                 final long elections = newestTerm(venue) - term;
-                checkEchoes(venue, load);
+                // Where nothing got lost in an election, every node has executed exactly what was sent.
+                if (0 == load.lost())
+                {
+                    awaitOnAllNodes(venue, "commands", load.sent());
+                }
                 return new RoundStats(open, closed, cost, elections, 0, null);
             }
         }
@@ -187,22 +192,17 @@ final class SideRound
         }
     }
 
-    // Where nothing got lost in an election, every node has executed exactly what was sent.
-    private static void checkEchoes(final LocalVenue venue, final EchoLoad load) throws InterruptedException
+    /** Waits until a figure of each node's status has a value. */
+    static void awaitOnAllNodes(final LocalVenue venue, final String figure, final long expected)
+        throws InterruptedException
     {
-        if (load.lost() > 0)
-        {
-            return;
-        }
         for (final Members.Node node : venue.members().nodes())
         {
-            final AtomicLong commands = new AtomicLong(-1);
-            new Patience(BOUND, POLL_MS).await(() ->
-            {
-                NodeStatus.of(node).ifPresent(status -> commands.set(status.document().path("commands").asLong(-1)));
-                return commands.get() == load.sent();
-            }, () -> new CommandFailure("expected node " + node.nodeId() + " to have executed " + load.sent() +
-                " messages, actual " + commands));
+            final Optional<Long> actual = new Patience(BOUND, POLL_MS).poll(
+                () -> NodeStatus.of(node).map(status -> status.document().path(figure).asLong(-1)),
+                Optional.of(expected)::equals);
+            Wires.expect(Optional.of(expected).equals(actual), "node " + node.nodeId() + " to have " + expected + " " +
+                figure, actual.map(String::valueOf).orElse("no answer"));
         }
     }
 

@@ -7,7 +7,6 @@ import io.gavel.benchmarks.Rounds;
 import io.gavel.benchmarks.load.StepStats;
 import io.gavel.ops.cli.Output;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -22,15 +21,7 @@ record SideStats(Side side, Rounds<RoundStats> rounds)
     /** The open loop of all rounds: by rate, ascending. */
     List<StepStats> open()
     {
-        final List<StepStats> sums = new ArrayList<>(rounds.all().get(0).open());
-        for (final RoundStats round : rounds.all().subList(1, rounds.all().size()))
-        {
-            for (int i = 0; i < sums.size(); i++)
-            {
-                sums.set(i, sums.get(i).plus(round.open().get(i)));
-            }
-        }
-        return sums;
+        return rounds.all().get(0).open().stream().map(step -> at(step.rate())).toList();
     }
 
     /** The closed loop of all rounds: with the rate over all of them as what was achieved. */
@@ -42,13 +33,17 @@ record SideStats(Side side, Rounds<RoundStats> rounds)
     /** Whether a rate was held in every round: false where it was not in one. */
     boolean isSustained(final int rate)
     {
-        return rounds.all().stream().flatMap(round -> round.open().stream())
-            .filter(step -> step.rate() == rate).allMatch(StepStats::isSustained);
+        return steps(rate).allMatch(StepStats::isSustained);
     }
 
     StepStats at(final int rate)
     {
-        return open().stream().filter(step -> step.rate() == rate).findFirst().orElseThrow();
+        return steps(rate).reduce(StepStats::plus).orElseThrow();
+    }
+
+    private Stream<StepStats> steps(final int rate)
+    {
+        return rounds.all().stream().flatMap(round -> round.open().stream()).filter(step -> step.rate() == rate);
     }
 
     /** Of the closed loop, for each message. */

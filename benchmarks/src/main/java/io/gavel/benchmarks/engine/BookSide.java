@@ -1,6 +1,6 @@
 package io.gavel.benchmarks.engine;
 
-/** A side that is only books: it runs the flow's arrays, and writes what happens into a {@link ReportBuffer}. */
+/** A side that runs the flow's arrays, and writes what happens into a {@link ReportBuffer}. */
 abstract class BookSide implements EngineSide
 {
     final OrderFlow flow;

@@ -20,7 +20,7 @@ public final class CommandPathSide implements EngineSide
     // Null where each entry of the tape is one command.
     private final BatchTape batches;
     private final EventBuffer events;
-    private final Digester digester;
+    private final OrderCommands commands;
 
     /** How the flow's commands arrive. */
     enum Input
@@ -46,7 +46,7 @@ public final class CommandPathSide implements EngineSide
         this.tape = tape;
         this.batches = batches;
         this.events = events;
-        digester = new Digester(commands);
+        this.commands = commands;
     }
 
     /**
@@ -58,19 +58,7 @@ public final class CommandPathSide implements EngineSide
      */
     public static Maker prepare(final OrderFlow flow)
     {
-        return prepare(flow, VenueShape.of(flow.symbols()));
-    }
-
-    /**
-     * Encodes the flow for a venue of another size.
-     *
-     * @param venue that it is traded in, with all instruments of the flow.
-     * @return makes venues at the beginning of the flow.
-     * @throws CommandFailure where the venue refuses a command.
-     */
-    static Maker prepare(final OrderFlow flow, final VenueShape venue)
-    {
-        return prepare(flow, venue, Input.PLAIN);
+        return prepare(flow, Input.PLAIN);
     }
 
     /** Encodes the flow in another way, for the usual venue. */
@@ -79,7 +67,8 @@ public final class CommandPathSide implements EngineSide
         return prepare(flow, VenueShape.of(flow.symbols()), input);
     }
 
-    private static Maker prepare(final OrderFlow flow, final VenueShape venue, final Input input)
+    /** Encodes the flow for any venue that has all its instruments. */
+    static Maker prepare(final OrderFlow flow, final VenueShape venue, final Input input)
     {
         final CommandTape tape = new CommandTape();
         final VenueCommands operator = new VenueCommands(tape);
@@ -96,14 +85,13 @@ public final class CommandPathSide implements EngineSide
         final CommandTape.Reader reader = tape.reader();
         final Exchange exchange = setUp(first, reader, sessions, setUp);
         final int[] bytes = new int[flow.size()];
-        final Learner learner = new Learner(flow, commands);
         for (int i = 0; i < flow.size(); i++)
         {
             commands.encode(i);
             tape.end();
             reader.replay(exchange, 1);
             bytes[i] = first.position();
-            first.drain(learner.of(i));
+            first.drain(new Learner(flow, commands, i));
         }
         final int capacity = (int)Math.max(SLICE * 1_024, flow.sliceMax(bytes));
         return () ->
@@ -137,7 +125,7 @@ public final class CommandPathSide implements EngineSide
     @Override
     public void drain(final FlowDigest digest)
     {
-        events.drain(digester.into(digest));
+        events.drain(new Digester(commands, digest));
     }
 
     @Override
@@ -147,22 +135,8 @@ public final class CommandPathSide implements EngineSide
     }
 
     /** Takes reports to a digest. */
-    private static final class Digester implements EventBuffer.ReportListener
+    private record Digester(OrderCommands commands, FlowDigest digest) implements EventBuffer.ReportListener
     {
-        private final OrderCommands commands;
-        private FlowDigest digest;
-
-        private Digester(final OrderCommands commands)
-        {
-            this.commands = commands;
-        }
-
-        private Digester into(final FlowDigest taker)
-        {
-            digest = taker;
-            return this;
-        }
-
         @Override
         public void onReport(final ExecutionReportDecoder report)
         {
@@ -191,24 +165,8 @@ public final class CommandPathSide implements EngineSide
     }
 
     /** The brokers: learn the venue's ids of their orders. */
-    private static final class Learner implements EventBuffer.ReportListener
+    private record Learner(OrderFlow flow, OrderCommands commands, int index) implements EventBuffer.ReportListener
     {
-        private final OrderFlow flow;
-        private final OrderCommands commands;
-        private int index;
-
-        private Learner(final OrderFlow flow, final OrderCommands commands)
-        {
-            this.flow = flow;
-            this.commands = commands;
-        }
-
-        private Learner of(final int command)
-        {
-            index = command;
-            return this;
-        }
-
         @Override
         public void onReport(final ExecutionReportDecoder report)
         {

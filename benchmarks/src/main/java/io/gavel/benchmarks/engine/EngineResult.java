@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
+import static io.gavel.benchmarks.Rounds.decimals;
+
 /**
  * All flows.
  *
@@ -34,21 +36,10 @@ record EngineResult(String settings, List<FlowStats> flows, WholePathResult whol
         "each command, in the middle one of three rounds, or in one where the books are large. Bytes are those of\n" +
         "the median slice of commands; with growth, the mean of all slices, those included in which a table grew.";
 
-    boolean isRight()
-    {
-        return wrong().isEmpty();
-    }
-
-    /** What differs: one sentence, empty where nothing does. */
-    String wrong()
-    {
-        return Stream.concat(flows.stream(), wholePaths.flows().stream()).flatMap(FlowStats::wrong)
-            .collect(Collectors.joining("; "));
-    }
-
     Benchmark.Report report()
     {
-        return new Benchmark.Report(json(), text(), isRight() ? null : "the reports differ: " + wrong());
+        return FlowStats.report(Stream.concat(flows.stream(), wholePaths.flows().stream()), json(), text(),
+            "The reports of all sides are equal, and equal to those of naive books.", lastLine());
     }
 
     private ObjectNode json()
@@ -58,10 +49,8 @@ record EngineResult(String settings, List<FlowStats> flows, WholePathResult whol
         final ArrayNode array = document.putArray("flows");
         flows.forEach(flow -> array.add(flow.json()));
         document.set("wholePaths", wholePaths.json());
-        document.set("pacingAloneNs", Output.object().put("p50", alone.getValueAtPercentile(50))
-            .put("p99", alone.getValueAtPercentile(99)).put("p99.9", alone.getValueAtPercentile(99.9))
-            .put("max", alone.getMaxValue()));
-        return document.put("answersRight", isRight()).put("summary", lastLine());
+        SideStats.putPercentiles(document.putObject("pacingAloneNs"), alone);
+        return document;
     }
 
     private String text()
@@ -75,18 +64,15 @@ record EngineResult(String settings, List<FlowStats> flows, WholePathResult whol
             {
                 final Histogram latency = side.latencyNs();
                 table.row(flow.flow().name(), side.name(), Math.round(side.median()), Math.round(side.min()),
-                    Math.round(side.max()), ratio(flow.ratio(side.name(), SideKind.EXCHANGE_CORE)),
-                    ratio(flow.ratio(side.name(), SideKind.PARITY)), side.pacedPerSecond(),
+                    Math.round(side.max()), decimals(flow.ratio(side.name(), SideKind.EXCHANGE_CORE)),
+                    decimals(flow.ratio(side.name(), SideKind.PARITY)), side.pacedPerSecond(),
                     micros(latency.getValueAtPercentile(50)), micros(latency.getValueAtPercentile(99)),
                     micros(latency.getValueAtPercentile(99.9)), micros(latency.getMaxValue()),
-                    String.format(Locale.ROOT, "%.2f", side.bytesPerCommand()),
-                    String.format(Locale.ROOT, "%.2f", side.bytesPerCommandWithGrowth()),
+                    decimals(side.bytesPerCommand()), decimals(side.bytesPerCommandWithGrowth()),
                     side.isRight(flow.flow().expected()) ? "right" : "WRONG");
             }
         }
-        return settings + "\n\n" + table + "\n\n" + NOTES + "\n" + details() + wholePaths.text() +
-            (isRight() ? "The reports of all sides are equal, and equal to those of naive books." :
-                "WRONG: " + wrong()) + "\n" + lastLine();
+        return settings + "\n\n" + table + "\n\n" + NOTES + "\n" + details() + wholePaths.text();
     }
 
     private String details()
@@ -115,7 +101,7 @@ record EngineResult(String settings, List<FlowStats> flows, WholePathResult whol
         for (final MarketShape.Kind kind : MarketShape.Kind.values())
         {
             worst(SideKind.BOOK, kind).ifPresent(flow -> books.add(kind.text() + " " +
-                ratio(flow.ratio(SideKind.BOOK, SideKind.EXCHANGE_CORE)) +
+                decimals(flow.ratio(SideKind.BOOK, SideKind.EXCHANGE_CORE)) +
                 (MarketShape.Kind.ONE_SYMBOL == kind || MarketShape.Kind.FILE == kind ?
                     " (flow " + flow.flow().name() + ")" : "")));
         }
@@ -127,7 +113,7 @@ record EngineResult(String settings, List<FlowStats> flows, WholePathResult whol
             .filter(side -> SideKind.BOOK.equals(side.name()) || SideKind.COMMAND_PATH.equals(side.name()))
             .mapToDouble(SideStats::bytesPerCommand).max().orElse(0);
         return "ratio to exchange-core: book " + String.join(", ", books) + "; command path " +
-            ratio(path.ratio(SideKind.COMMAND_PATH, SideKind.EXCHANGE_CORE)) + " (flow " + path.flow().name() +
+            decimals(path.ratio(SideKind.COMMAND_PATH, SideKind.EXCHANGE_CORE)) + " (flow " + path.flow().name() +
             "); bytes per command " + Math.round(bytes);
     }
 
@@ -135,11 +121,6 @@ record EngineResult(String settings, List<FlowStats> flows, WholePathResult whol
     {
         return flows.stream().filter(flow -> List.of(kinds).contains(flow.kind()))
             .min(Comparator.comparingDouble(flow -> flow.ratio(side, SideKind.EXCHANGE_CORE)));
-    }
-
-    private static String ratio(final double value)
-    {
-        return String.format(Locale.ROOT, "%.2f", value);
     }
 
     private static String micros(final long nanos)

@@ -40,7 +40,7 @@ final class EngineRounds
         this.progress = progress;
         for (final SideKind side : sides)
         {
-            figures.add(new SideStats(side.name(), rounds));
+            figures.add(new SideStats(side.name()));
             makers.add(side.preparation().prepare(flow));
         }
         threads.getCurrentThreadAllocatedBytes();
@@ -183,7 +183,7 @@ final class EngineRounds
         if (round >= 0)
         {
             final double commands = (flow.size() - flow.fillSize()) * 1e9;
-            side.round(round, commands / wallNs, commands / Math.max(1, processorNs), digest);
+            side.round(commands / wallNs, commands / Math.max(1, processorNs), digest);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.gavel.benchmarks.engine;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gavel.benchmarks.Benchmark;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What was measured in one flow. */
@@ -20,6 +22,20 @@ record FlowStats(MarketShape.Kind kind, FlowOutline flow, List<SideStats> sides)
     boolean isRight()
     {
         return sides.stream().allMatch(side -> side.isRight(flow.expected()));
+    }
+
+    /**
+     * Ends a benchmark's document and text with whether the reports of all flows were right, and with a summary.
+     *
+     * @param right what the text says if they were.
+     */
+    static Benchmark.Report report(final Stream<FlowStats> flows, final ObjectNode document, final String text,
+        final String right, final String summary)
+    {
+        final String wrong = flows.flatMap(FlowStats::wrong).collect(Collectors.joining("; "));
+        return new Benchmark.Report(document.put("answersRight", wrong.isEmpty()).put("summary", summary),
+            text + (wrong.isEmpty() ? right : "WRONG: " + wrong) + "\n" + summary,
+            wrong.isEmpty() ? null : "the reports differ: " + wrong);
     }
 
     /** What differs: a sentence for each side whose reports are wrong. */

@@ -1,6 +1,8 @@
 package io.gavel.benchmarks.engine;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,11 @@ import picocli.CommandLine.Option;
 public final class GrowthCommand extends Benchmark
 {
     private static final int WARM_UP_ROUNDS = 1;
+    private static final String NOTES =
+        "One thread; reports are written to a flat buffer within the time. Each account trades in one symbol, and\n" +
+        "each session is a participant's. In a round all venues of a series are measured, one after another.\n" +
+        "Bytes are those of the median slice of commands; with growth, the mean of all slices, those included in\n" +
+        "which a table grew.";
 
     private final Function<VenueShape, List<SideKind>> sides;
     private final List<GrowthSeries> all;
@@ -58,8 +65,15 @@ public final class GrowthCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress)
     {
-        return new GrowthResult(settings(), EngineCommand.chosen(output, only, all, GrowthSeries::name).stream()
-            .map(series -> new GrowthStats(series, measure(series, progress))).toList()).report();
+        final List<GrowthStats> measured = EngineCommand.chosen(output, only, all, GrowthSeries::name).stream()
+            .map(series -> new GrowthStats(series, measure(series, progress))).toList();
+        final ObjectNode document = Output.object().put("settings", settings());
+        document.putArray("series").addAll(measured.stream().map(GrowthStats::json).toList());
+        final String tables = measured.stream().map(series -> series.text() + "\n\n").collect(Collectors.joining());
+        return FlowStats.report(measured.stream().flatMap(series -> series.points().stream()).map(GrowthPoint::figures),
+            document, settings() + "\n\n" + tables + NOTES + "\n",
+            "The reports of all sides are equal to those of naive books.",
+            "cost of a command: " + measured.stream().map(GrowthStats::summary).collect(Collectors.joining(", ")));
     }
 
     private List<GrowthPoint> measure(final GrowthSeries series, final Progress progress)

@@ -7,6 +7,8 @@ import io.gavel.ops.cli.Table;
 import java.util.List;
 import java.util.Locale;
 
+import static io.gavel.benchmarks.Rounds.decimals;
+
 /**
  * What was measured in one series.
  *
@@ -68,10 +70,5 @@ record GrowthStats(GrowthSeries series, List<GrowthPoint> points)
             array.add(json);
         }
         return document;
-    }
-
-    private static String decimals(final double value)
-    {
-        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -17,6 +17,7 @@ import exchange.core2.core.common.config.ExchangeConfiguration;
 import exchange.core2.core.common.config.OrdersProcessingConfiguration;
 import exchange.core2.core.common.config.PerformanceConfiguration;
 import exchange.core2.core.orderbook.OrderBookDirectImpl;
+import io.gavel.process.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ import java.util.stream.IntStream;
  * It has the accounts of the command path, and no journal. It gets the commands of {@link ExchangeCoreSide}, without
  * waiting for their results. A command's timestamp is its place in the flow.
  */
-final class PipelineSide implements EngineSide
+final class PipelineSide extends BookSide
 {
     // On two cores, yielding beats blocking and spinning. No other size of ring or group was clearly faster.
     private static final CoreWaitStrategy WAIT = CoreWaitStrategy.YIELDING;
@@ -45,9 +46,7 @@ final class PipelineSide implements EngineSide
     private static final List<Logger> LOGS =
         List.of(Logger.getLogger("exchange.core2"), Logger.getLogger("net.openhft.chronicle"));
 
-    private final OrderFlow flow;
     private final Orders orders;
-    private final ReportBuffer reports;
     private final ExchangeCore core;
     private final ExchangeApi api;
     private volatile String failure;
@@ -64,11 +63,8 @@ final class PipelineSide implements EngineSide
 
     private PipelineSide(final OrderFlow flow, final Orders orders)
     {
-        this.flow = flow;
+        super(flow, new ReportBuffer(reportsMax(flow)));
         this.orders = orders;
-        final FlowDigest all = flow.expected();
-        reports = new ReportBuffer((int)Math.min(
-            (long)SLICES_AT_ONCE * flow.reportsMax(), all.accepted() + all.trades() + all.canceled() + all.replaced()));
         LOGS.forEach(log -> log.setLevel(Level.WARNING));
         core = new ExchangeCore(this::onResult, configuration());
         api = core.getApi();
@@ -97,15 +93,15 @@ final class PipelineSide implements EngineSide
             .performanceCfg(PerformanceConfiguration.baseBuilder().matchingEnginesNum(1).riskEnginesNum(1)
                 .waitStrategy(WAIT).ringBufferSize(RING_SIZE).msgsInGroupLimit(GROUP_SIZE)
                 .maxGroupDurationNs(GROUP_NS_MAX).orderBookFactory(OrderBookDirectImpl::new)
-                .threadFactory(PipelineSide::daemon).build())
+                .threadFactory(Threads.daemons("exchange-core")).build())
             .build();
     }
 
-    private static Thread daemon(final Runnable stage)
+    private static int reportsMax(final OrderFlow flow)
     {
-        final Thread thread = new Thread(stage, "exchange-core");
-        thread.setDaemon(true);
-        return thread;
+        final FlowDigest all = flow.expected();
+        return (int)Math.min(
+            (long)SLICES_AT_ONCE * flow.reportsMax(), all.accepted() + all.trades() + all.canceled() + all.replaced());
     }
 
     private PipelineSide open(final VenueShape venue)
@@ -262,18 +258,6 @@ final class PipelineSide implements EngineSide
             reports.replaced(result.orderId, result.price, flow.quantity(i));
             ExchangeCoreSide.report(result, reports);
         }
-    }
-
-    @Override
-    public void drain(final FlowDigest digest)
-    {
-        reports.drain(digest);
-    }
-
-    @Override
-    public void discard()
-    {
-        reports.clear();
     }
 
     @Override

@@ -54,7 +54,7 @@ public record SideKind(String name, EngineSide.Preparation preparation)
     static List<SideKind> in(final VenueShape venue)
     {
         return List.of(
-            new SideKind(COMMAND_PATH, flow -> CommandPathSide.prepare(flow, venue)),
+            new SideKind(COMMAND_PATH, flow -> CommandPathSide.prepare(flow, venue, CommandPathSide.Input.PLAIN)),
             new SideKind(BOOK, GavelBookSide::prepare),
             new SideKind(EXCHANGE_CORE, flow -> () -> ExchangeCoreSide.direct(flow)));
     }

@@ -3,7 +3,7 @@ package io.gavel.benchmarks.engine;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Rounds;
 import io.gavel.ops.cli.Output;
-import java.util.Arrays;
+import java.util.ArrayList;
 import org.HdrHistogram.Histogram;
 
 /** What was measured of one side in one flow. */
@@ -12,23 +12,22 @@ final class SideStats
     private static final double NANOS = 1e9;
 
     private final String name;
-    private final double[] rates;
-    private final double[] processorRates;
-    private final FlowDigest[] digests;
-    private long bytes;
-    private long commands;
-    private double[] bytesOfSlices = new double[64];
-    private int slices;
-    private int slicesThatAllocated;
+    private final Rounds<Round> rounds = new Rounds<>(new ArrayList<>());
+    private final Rounds<Slice> slices = new Rounds<>(new ArrayList<>());
     private long pacedPerSecond;
     private Histogram latencyNs = new Histogram(3);
 
-    SideStats(final String name, final int rounds)
+    private record Round(double perSecond, double perProcessorSecond, FlowDigest digest)
+    {
+    }
+
+    private record Slice(long bytes, int commands)
+    {
+    }
+
+    SideStats(final String name)
     {
         this.name = name;
-        rates = new double[rounds];
-        processorRates = new double[rounds];
-        digests = new FlowDigest[rounds];
     }
 
     String name()
@@ -37,23 +36,14 @@ final class SideStats
     }
 
     /** A round: commands a second by the clock, and by the time that the thread had a processor. */
-    void round(final int round, final double perSecond, final double perProcessorSecond, final FlowDigest digest)
+    void round(final double perSecond, final double perProcessorSecond, final FlowDigest digest)
     {
-        rates[round] = perSecond;
-        processorRates[round] = perProcessorSecond;
-        digests[round] = digest;
+        rounds.all().add(new Round(perSecond, perProcessorSecond, digest));
     }
 
     void allocated(final long sliceBytes, final int sliceCommands)
     {
-        bytes += sliceBytes;
-        commands += sliceCommands;
-        if (slices == bytesOfSlices.length)
-        {
-            bytesOfSlices = Arrays.copyOf(bytesOfSlices, 2 * slices);
-        }
-        bytesOfSlices[slices++] = (double)sliceBytes / sliceCommands;
-        slicesThatAllocated += 0 == sliceBytes ? 0 : 1;
+        slices.all().add(new Slice(sliceBytes, sliceCommands));
     }
 
     void latency(final long perSecond, final Histogram histogram)
@@ -64,23 +54,19 @@ final class SideStats
 
     boolean isRight(final FlowDigest expected)
     {
-        return Arrays.stream(digests).allMatch(expected::isEqualTo);
+        return rounds.all().stream().map(Round::digest).allMatch(expected::isEqualTo);
     }
 
     /** Of the first round that reported something else. */
     FlowDigest wrongDigest(final FlowDigest expected)
     {
-        return Arrays.stream(digests).filter(digest -> !expected.isEqualTo(digest)).findFirst().orElseThrow();
-    }
-
-    FlowDigest lastDigest()
-    {
-        return digests[digests.length - 1];
+        return rounds.all().stream().map(Round::digest).filter(digest -> !expected.isEqualTo(digest))
+            .findFirst().orElseThrow();
     }
 
     double median()
     {
-        return Rounds.median(rates);
+        return rounds.median(Round::perSecond);
     }
 
     /** Of the median round. */
@@ -101,34 +87,34 @@ final class SideStats
 
     double min()
     {
-        return Arrays.stream(rates).min().orElse(0);
+        return rounds.min(Round::perSecond);
     }
 
     double max()
     {
-        return Arrays.stream(rates).max().orElse(0);
+        return rounds.max(Round::perSecond);
     }
 
     /** In the median slice: what every command costs, without the tables that grew now and then. */
     double bytesPerCommand()
     {
-        return Rounds.median(Arrays.copyOf(bytesOfSlices, slices));
+        return slices.median(slice -> (double)slice.bytes / slice.commands);
     }
 
     /** On average over all slices, with the tables that grew. */
     double bytesPerCommandWithGrowth()
     {
-        return (double)bytes / commands;
+        return (double)slices.sum(Slice::bytes) / slices.sum(Slice::commands);
     }
 
     int slices()
     {
-        return slices;
+        return slices.all().size();
     }
 
-    int slicesThatAllocated()
+    long slicesThatAllocated()
     {
-        return slicesThatAllocated;
+        return slices.all().stream().filter(slice -> 0 != slice.bytes).count();
     }
 
     long pacedPerSecond()
@@ -146,20 +132,25 @@ final class SideStats
         final ObjectNode document = Output.object();
         document.set("commandsPerSecond", Output.object().put("median", Math.round(median()))
             .put("min", Math.round(min())).put("max", Math.round(max())));
-        document.put("commandsPerProcessorSecond", Math.round(Rounds.median(processorRates)));
+        document.put("commandsPerProcessorSecond", Math.round(rounds.median(Round::perProcessorSecond)));
         document.set("nsPerCommand", Output.object().put("median", rounded(nanosPerCommand()))
             .put("min", rounded(nanosPerCommandMin())).put("max", rounded(nanosPerCommandMax())));
         if (0 != latencyNs.getTotalCount())
         {
-            document.set("latencyNs", Output.object().put("pacedPerSecond", pacedPerSecond)
-                .put("p50", latencyNs.getValueAtPercentile(50)).put("p99", latencyNs.getValueAtPercentile(99))
-                .put("p99.9", latencyNs.getValueAtPercentile(99.9)).put("max", latencyNs.getMaxValue())
-                .put("commands", latencyNs.getTotalCount()));
+            putPercentiles(document.putObject("latencyNs").put("pacedPerSecond", pacedPerSecond), latencyNs)
+                .put("commands", latencyNs.getTotalCount());
         }
+        final FlowDigest last = rounds.all().get(rounds.all().size() - 1).digest;
         return document.put("bytesPerCommand", rounded(bytesPerCommand()))
             .put("bytesPerCommandWithGrowth", rounded(bytesPerCommandWithGrowth()))
-            .put("slices", slices).put("slicesThatAllocated", slicesThatAllocated)
-            .put("digest", String.format("%016x", lastDigest().tradeValue())).put("isRight", isRight(expected));
+            .put("slices", slices()).put("slicesThatAllocated", slicesThatAllocated())
+            .put("digest", String.format("%016x", last.tradeValue())).put("isRight", isRight(expected));
+    }
+
+    static ObjectNode putPercentiles(final ObjectNode document, final Histogram latencyNs)
+    {
+        return document.put("p50", latencyNs.getValueAtPercentile(50)).put("p99", latencyNs.getValueAtPercentile(99))
+            .put("p99.9", latencyNs.getValueAtPercentile(99.9)).put("max", latencyNs.getMaxValue());
     }
 
     private static double rounded(final double value)

@@ -6,7 +6,8 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+
+import static io.gavel.benchmarks.Rounds.decimals;
 
 /**
  * The command path and its variants beside the whole pipeline of exchange-core.
@@ -39,15 +40,15 @@ record WholePathResult(List<FlowStats> flows)
             for (final SideStats side : flow.sides())
             {
                 table.row(flow.flow().name(), side.name(), Math.round(side.median()), Math.round(side.min()),
-                    Math.round(side.max()), text(flow.ratio(side.name(), SideKind.PIPELINE)),
-                    text(flow.ratio(side.name(), SideKind.COMMAND_PATH)),
-                    SideKind.PIPELINE.equals(side.name()) ? null : text(side.bytesPerCommand()),
+                    Math.round(side.max()), decimals(flow.ratio(side.name(), SideKind.PIPELINE)),
+                    decimals(flow.ratio(side.name(), SideKind.COMMAND_PATH)),
+                    SideKind.PIPELINE.equals(side.name()) ? null : decimals(side.bytesPerCommand()),
                     side.isRight(flow.flow().expected()) ? "right" : "WRONG");
             }
         }
         return flows.stream().min(Comparator.comparingDouble(WholePathResult::toPipeline))
             .map(worst -> "\nOur whole path on one thread, beside exchange-core's whole pipeline on all cores:\n" +
-                table + "\nratio to exchange-core's pipeline: command path " + text(toPipeline(worst)) + " (flow " +
+                table + "\nratio to exchange-core's pipeline: command path " + decimals(toPipeline(worst)) + " (flow " +
                 worst.flow().name() + ")\n\n")
             .orElse("");
     }
@@ -55,10 +56,5 @@ record WholePathResult(List<FlowStats> flows)
     private static double toPipeline(final FlowStats flow)
     {
         return flow.ratio(SideKind.COMMAND_PATH, SideKind.PIPELINE);
-    }
-
-    private static String text(final double value)
-    {
-        return String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.benchmarks.fanout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.Environment;
 import io.gavel.benchmarks.ProcessorUse;
 import io.gavel.benchmarks.ServerJvm;
 import io.gavel.benchmarks.load.Wires;
@@ -14,8 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +28,6 @@ public final class FanoutCommand extends Benchmark
     private static final int SECONDS_MAX = 3_600;
     private static final int WARM_UP_SECONDS = 20;
     private static final String HEAP = "1g";
-    private static final Path PROCESSES = Path.of("/proc");
 
     @Option(names = "--clients", defaultValue = "10000", paramLabel = "COUNT",
         description = "WebSocket clients (default: ${DEFAULT-VALUE}).")
@@ -135,7 +133,8 @@ public final class FanoutCommand extends Benchmark
             final long processorBeforeNs = ProcessorUse.totalNs(server.pid());
             final FanoutClients.Count count = all.read(seconds);
             final Stats stats = Stats.of(count, (System.nanoTime() - startNs) / 1e9,
-                (ProcessorUse.totalNs(server.pid()) - processorBeforeNs) / 1e9, memoryMib(server));
+                (ProcessorUse.totalNs(server.pid()) - processorBeforeNs) / 1e9,
+                Environment.mib("/proc/" + server.pid() + "/status", "VmRSS:"));
             if (0 == count.updates())
             {
                 throw new CommandFailure(side.text + ": no update came to any client");
@@ -148,17 +147,5 @@ public final class FanoutCommand extends Benchmark
     {
         return new ServerJvm(FanoutServer.class, HEAP, false, Side.BROADCAST != side ? List.of(symbols, rate) :
             List.of(symbols, rate, Math.max(1, symbolsEach * rate / 10)));
-    }
-
-    private static long memoryMib(final ServerJvm server) throws IOException
-    {
-        final Path status = PROCESSES.resolve(Long.toString(server.pid())).resolve("status");
-        if (!Files.exists(status))
-        {
-            // Not Linux: the figure is left out.
-            return 0;
-        }
-        return Files.readAllLines(status).stream().filter(line -> line.startsWith("VmRSS:"))
-            .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024).findFirst().orElse(0);
     }
 }

@@ -15,6 +15,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
+import io.gavel.ops.venue.VenueChild;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -80,7 +81,8 @@ public final class FeedsCommand extends Benchmark
         final Path directory = Files.createTempDirectory("gavel-feeds");
         loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
         venue = new MadeVenue(loop, symbols);
-        try (ServerJvm gateway = new ServerJvm(FeedsServer.class, "1g", true, List.of(configure(directory)));
+        try (ServerJvm gateway =
+            new ServerJvm(VenueChild.class, "1g", true, List.of(VenueChild.GATEWAY, configure(directory)));
             Wires wires = new Wires())
         {
             progress.onProgress("subscribing", 0, 3);

@@ -82,7 +82,7 @@ public final class ItchCommand extends Benchmark
         try (FeedSide side = GAVEL.equals(name) ? new GavelSide() : new NassauSide())
         {
             final long startNs = System.nanoTime();
-            events.play(side.publisher(), side::transfer);
+            events.play(side);
             final double rate = side.messages() * 1e9 / (System.nanoTime() - startNs);
             // A system may hand the last packets over a moment later. They count for the answer, and not for the rate.
             do

@@ -60,12 +60,6 @@ final class RecordedEvents implements EngineOutput
     {
     }
 
-    /** Sends what the events so far have made, and receives it. */
-    interface Transfer
-    {
-        void run() throws IOException;
-    }
-
     RecordedEvents(final int commandCount, final Progress progress)
     {
         setUp();
@@ -77,8 +71,9 @@ final class RecordedEvents implements EngineOutput
     }
 
     /** Gives all events to a publisher, with a transfer after each burst. */
-    void play(final EventListener publisher, final Transfer transfer) throws IOException
+    void play(final FeedSide side) throws IOException
     {
+        final EventListener publisher = side.publisher();
         long eventSeq = 0;
         for (int at = 0; at < tapeBytes; at += Integer.BYTES + tape.getInt(at))
         {
@@ -86,10 +81,10 @@ final class RecordedEvents implements EngineOutput
             publisher.onEvent(templateId, tape, at + Integer.BYTES, tape.getInt(at), ++eventSeq);
             if (0 == eventSeq % EVENTS_PER_BURST)
             {
-                transfer.run();
+                side.transfer();
             }
         }
-        transfer.run();
+        side.transfer();
     }
 
     Outcome outcome()

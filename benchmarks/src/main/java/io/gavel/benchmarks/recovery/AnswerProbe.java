@@ -7,6 +7,7 @@ import io.gavel.client.GavelException;
 import io.gavel.client.NewOrder;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.process.Threads;
 import io.gavel.schema.Side;
 import io.gavel.schema.TimeInForce;
 
@@ -32,7 +33,6 @@ final class AnswerProbe implements AutoCloseable
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong longestGapNs = new AtomicLong();
     private final Disconnects disconnects = new Disconnects();
-    private final Thread thread = new Thread(this::run, "answer-probe");
     private final GavelClient client;
     private final NewOrder order;
     private volatile boolean isRunning = true;
@@ -51,8 +51,7 @@ final class AnswerProbe implements AutoCloseable
             .connectionListener(disconnects));
         order = NewOrder.limit(symbol, Side.BUY, 1, "0.01").account(accountId).timeInForce(TimeInForce.IOC);
         lastAnswerNs = System.nanoTime();
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemons("answer-probe").newThread(this::run).start();
     }
 
     private void run()

@@ -42,7 +42,7 @@ public final class RecoveryCommand extends Benchmark
         for (final int count : orders)
         {
             progress.onProgress("state machine with " + count + " orders", 0, 0);
-            engine.add(EngineRecovery.measure(flow, count));
+            engine.add(EngineStats.measure(flow, count));
         }
         return measureVenue(flow, engine, progress).report();
     }

@@ -7,13 +7,12 @@ import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
 import io.gavel.reporter.Reporter;
 import io.gavel.reporter.ledger.Ledger;
-import org.agrona.IoUtil;
+import io.gavel.venue.ProcessDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -66,9 +65,9 @@ public final class ReportsCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
-        final Path work = Files.createTempDirectory(directory, "gavel-reports");
-        try
+        try (ProcessDirectory files = ProcessDirectory.create(directory, "gavel-reports-"))
         {
+            final Path work = files.path();
             if (0 != orders.signum())
             {
                 final Recording usual =
@@ -86,10 +85,6 @@ public final class ReportsCommand extends Benchmark
                     progress), work.resolve("kafka"), progress);
             }
             return new Report(document, table.toString(), null);
-        }
-        finally
-        {
-            IoUtil.delete(work.toFile(), false);
         }
     }
 

@@ -22,7 +22,7 @@ public final class VenueChild
     static final String NODE = "node";
 
     /** Runs a gateway. */
-    static final String GATEWAY = "gateway";
+    public static final String GATEWAY = "gateway";
 
     /** Runs the command whose arguments are the lines of the configuration file. */
     static final String COMMAND = "command";
