@@ -1,6 +1,5 @@
 package io.gavel.mutation;
 
-import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -104,20 +103,13 @@ public final class Mutator
     {
         final byte[] tail = new byte[random.nextInt(1, EXTENSION_MAX)];
         random.nextBytes(tail);
-        return joined(message, message.length, tail, 0);
+        return RawCaller.joined(message, tail);
     }
 
     private byte[] spliced(final byte[] message, final byte[] other)
     {
-        return joined(message, random.nextInt(message.length + 1), other, random.nextInt(other.length + 1));
-    }
-
-    private static byte[] joined(final byte[] head, final int headLength, final byte[] tail, final int tailOffset)
-    {
-        final ByteArrayOutputStream both = new ByteArrayOutputStream();
-        both.write(head, 0, headLength);
-        both.write(tail, tailOffset, tail.length - tailOffset);
-        return both.toByteArray();
+        return RawCaller.joined(Arrays.copyOf(message, random.nextInt(message.length + 1)),
+            Arrays.copyOfRange(other, random.nextInt(other.length + 1), other.length));
     }
 
     private int offset(final int bound)

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -104,10 +105,9 @@ public final class ClusterCommand extends Benchmark
             Files.getFileStore(directory).type());
         final List<Side> sides = Stream.of(Side.values()).filter(side -> isTls || side != Side.GAVEL_TLS)
             .filter(side -> withBatches || side != Side.ECHO_BATCHES).toList();
-        final Map<Side, Rounds<RoundStats>> figures = Rounds.inTurns(sides, Side::text, rounds,
-            (side, step) -> new SideRound(side, shape, step, progress).measure());
-        return new ClusterResult(
-            shape, figures.entrySet().stream().map(side -> new SideStats(side.getKey(), side.getValue())).toList())
-            .report();
+        final Map<Side, SideStats> figures = new EnumMap<>(Side.class);
+        Rounds.inTurns(sides, Side::text, rounds, (side, step) -> new SideRound(side, shape, step, progress).measure())
+            .forEach((side, all) -> figures.put(side, new SideStats(side, all)));
+        return new ClusterResult(shape, figures).report();
     }
 }

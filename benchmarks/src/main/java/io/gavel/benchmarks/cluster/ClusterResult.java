@@ -11,6 +11,7 @@ import io.gavel.ops.explain.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,14 +21,9 @@ import java.util.stream.Stream;
  *
  * @param sides in the order of {@link Side}.
  */
-record ClusterResult(LoadShape shape, List<SideStats> sides)
+record ClusterResult(LoadShape shape, Map<Side, SideStats> sides)
 {
     private static final int PEAK = 215_000;
-
-    private SideStats of(final Side side)
-    {
-        return sides.stream().filter(each -> each.side() == side).findAny().orElseThrow();
-    }
 
     /** The rate that has to be held: the peak, or what was asked for. */
     private int peak()
@@ -37,17 +33,13 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
 
     private List<Explanation> explanations()
     {
-        return of(Side.GAVEL).rounds().all().stream().map(RoundStats::explanation).filter(Objects::nonNull).toList();
+        return sides.get(Side.GAVEL).rounds().all().stream().map(RoundStats::explanation)
+            .filter(Objects::nonNull).toList();
     }
 
     double throughputRatio(final Side peer)
     {
-        return of(Side.GAVEL).closed().achieved() / of(peer).closed().achieved();
-    }
-
-    private boolean has(final Side side)
-    {
-        return sides.stream().anyMatch(each -> each.side() == side);
+        return sides.get(Side.GAVEL).closed().achieved() / sides.get(peer).closed().achieved();
     }
 
     private double tlsRatio()
@@ -57,7 +49,8 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
 
     private double p99Ratio()
     {
-        return of(Side.GAVEL).at(shape.average()).microsAt(99) / of(Side.ECHO).at(shape.average()).microsAt(99);
+        return sides.get(Side.GAVEL).at(shape.average()).microsAt(99) /
+            sides.get(Side.ECHO).at(shape.average()).microsAt(99);
     }
 
     Benchmark.Report report()
@@ -70,18 +63,18 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         final ObjectNode document = Output.object();
         document.set("load", shape.json());
         explanations().forEach(each -> document.withArrayProperty("explanations").add(each.document()));
-        sides.forEach(figures -> document.set(figures.side().text(), figures.json()));
-        if (has(Side.ECHO_BATCHES))
+        sides.forEach((side, figures) -> document.set(side.text(), figures.json()));
+        if (sides.containsKey(Side.ECHO_BATCHES))
         {
             document.put("throughputToEchoWithBatches", rounded(throughputRatio(Side.ECHO_BATCHES)));
         }
-        if (has(Side.GAVEL_TLS))
+        if (sides.containsKey(Side.GAVEL_TLS))
         {
             document.put("tlsToDirect", rounded(tlsRatio()));
         }
         return document.put("throughputToEcho", rounded(throughputRatio(Side.ECHO)))
             .put("throughputToEchoWithEvents", rounded(throughputRatio(Side.ECHO_EVENTS)))
-            .put("sustained", of(Side.GAVEL).isSustained(peak())).put("lost", of(Side.GAVEL).lost())
+            .put("sustained", sides.get(Side.GAVEL).isSustained(peak())).put("lost", sides.get(Side.GAVEL).lost())
             .put("p99ToEcho", rounded(p99Ratio())).put("answersRight", true).put("statesEqual", true)
             .put("summary", lastLine());
     }
@@ -97,14 +90,14 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
             "SIDE", ">RATE", ">ACHIEVED", ">P50", ">P99", ">P99.9", ">MAX", ">LOST", "SUSTAINED");
         for (final int rate : shape.rates())
         {
-            for (final SideStats figures : sides)
+            for (final SideStats figures : sides.values())
             {
                 final StepStats step = figures.at(rate);
                 row(table, figures, step, rate + "/s", figures.isSustained(rate) ? "yes" :
                     "not sustained: " + Math.round(step.achieved()) + "/s");
             }
         }
-        for (final SideStats figures : sides)
+        for (final SideStats figures : sides.values())
         {
             row(table, figures, figures.closed(), "closed", null);
         }
@@ -118,9 +111,9 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
                 .collect(Collectors.joining()) +
             "Every answer was as it had to be, money and shares are all there, and the nodes have one state hash.\n" +
             String.format(Locale.ROOT, "throughput %.2f of the echo with events%n", throughputRatio(Side.ECHO_EVENTS)) +
-            (has(Side.ECHO_BATCHES) ? String.format(
+            (sides.containsKey(Side.ECHO_BATCHES) ? String.format(
                 Locale.ROOT, "throughput %.2f of the echo with batches%n", throughputRatio(Side.ECHO_BATCHES)) : "") +
-            (has(Side.GAVEL_TLS) ?
+            (sides.containsKey(Side.GAVEL_TLS) ?
                 String.format(Locale.ROOT, "throughput over TLS %.2f of the direct SDK%n", tlsRatio()) : "") +
             lastLine();
     }
@@ -130,7 +123,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
         final List<String> headings = new ArrayList<>(List.of("SIDE", ">LOG BYTES", ">EVENT BYTES"));
         Stream.of(ProcessorUse.Part.values()).forEach(part -> headings.add(">" + part));
         final Table table = new Table(headings.toArray(String[]::new));
-        for (final SideStats figures : sides)
+        for (final SideStats figures : sides.values())
         {
             final List<Object> cells = new ArrayList<>(List.of(figures.side().text(),
                 Math.round(figures.each(RoundStats.Cost::logBytes)),
@@ -159,7 +152,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
     private String interruptions()
     {
         final StringBuilder text = new StringBuilder();
-        for (final SideStats figures : sides)
+        for (final SideStats figures : sides.values())
         {
             if (figures.elections() + figures.disconnects() > 0)
             {
@@ -172,7 +165,7 @@ record ClusterResult(LoadShape shape, List<SideStats> sides)
 
     private String lastLine()
     {
-        final SideStats gavel = of(Side.GAVEL);
+        final SideStats gavel = sides.get(Side.GAVEL);
         return String.format(Locale.ROOT,
             "throughput %.2f of echo; %d/s sustained: %s, lost %d; p99 at %d/s %.2f of echo",
             throughputRatio(Side.ECHO), peak(), gavel.isSustained(peak()) ? "yes" : "no", gavel.lost(),

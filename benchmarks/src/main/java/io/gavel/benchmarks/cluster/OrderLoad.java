@@ -5,6 +5,7 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.StateHash;
 import org.HdrHistogram.Histogram;
 
@@ -52,7 +53,7 @@ final class OrderLoad implements Load, AutoCloseable
         }
     }
 
-    private void fill()
+    private void fill() throws InterruptedException
     {
         for (int i = 0; i < MixedFlow.DEPTH; i++)
         {
@@ -64,16 +65,8 @@ final class OrderLoad implements Load, AutoCloseable
                 }
             }
         }
-        final long startNs = System.nanoTime();
-        while (unanswered() > 0)
-        {
-            poll();
-            if (System.nanoTime() - startNs > BOUND.toNanos())
-            {
-                throw new CommandFailure(unanswered() + " orders have no answer for " + BOUND.toSeconds() + " s");
-            }
-            Thread.onSpinWait();
-        }
+        new Patience(BOUND, 0).await(() -> 0 == poll() && 0 == unanswered(),
+            () -> new CommandFailure(unanswered() + " orders have no answer for " + BOUND.toSeconds() + " s"));
     }
 
     @Override

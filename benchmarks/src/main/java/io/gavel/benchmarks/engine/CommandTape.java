@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Committed commands, or a snapshot's records, one behind the other outside the heap, as a log or an archive has them.
  */
-public final class CommandTape
+public final class CommandTape implements VenueCommands.Sink
 {
     // Most tapes are short.
     private static final int FIRST_CHUNK_BYTES = 1 << 20;
@@ -32,6 +32,7 @@ public final class CommandTape
      *
      * @param length of it, bytes.
      */
+    @Override
     public void add(
         final long sessionId, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {

@@ -30,19 +30,12 @@ public final class VenueCommands extends SetUpCommands
     private long gatewaySession;
     private long timeNs = COMMAND_NS;
 
-    /** Takes each command, as {@link CommandTape#add} does. */
+    /** Takes each command, to keep it or to execute it at once. */
     public interface Sink
     {
         void add(long sessionId, long timeNs, DirectBuffer buffer, int offset, int length);
     }
 
-    /** Nothing encoded. */
-    public VenueCommands(final CommandTape tape)
-    {
-        this(tape::add);
-    }
-
-    /** For who executes each command at once. */
     public VenueCommands(final Sink tape)
     {
         super(WHY);
@@ -108,19 +101,6 @@ public final class VenueCommands extends SetUpCommands
 
     /** Enters a limit order of a participant, from 0. */
     public void order(
-        final int participant,
-        final long accountId,
-        final long clOrdId,
-        final int instrumentId,
-        final Side side,
-        final long priceTicks,
-        final long lots,
-        final TimeInForce timeInForce)
-    {
-        order(participant, accountId, Long.toString(clOrdId), instrumentId, side, priceTicks, lots, timeInForce);
-    }
-
-    void order(
         final int participant,
         final long accountId,
         final String clOrdId,

@@ -18,29 +18,22 @@ record VenueSize(int openOrders, int symbols, int accounts, int sessions)
     enum Dimension
     {
         /** Orders that rest in the books. */
-        OPEN_ORDERS("open orders"),
+        OPEN_ORDERS,
         /** Books. */
-        SYMBOLS("symbols"),
+        SYMBOLS,
         /** Who holds money and shares. */
-        ACCOUNTS("accounts"),
+        ACCOUNTS,
         /** Participants with a connection each. */
-        SESSIONS("sessions");
-
-        private final String text;
-
-        Dimension(final String text)
-        {
-            this.text = text;
-        }
+        SESSIONS;
 
         String text()
         {
-            return text;
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
 
         String optionName()
         {
-            return text.replace(' ', '-');
+            return text().replace(' ', '-');
         }
 
         /** Whether books alone, without money and sessions, can tell a difference. */

@@ -1,20 +1,15 @@
 package io.gavel.benchmarks.fanout;
 
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.republish.StreamInterval;
 import io.gavel.gateway.republish.TextFrame;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
@@ -54,23 +49,17 @@ final class Broadcast
 
     private int bind()
     {
-        final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, NioIoHandler.newFactory());
+        final EventLoopGroup loops = EventLoops.start(EVENT_LOOPS, "broadcast");
         for (final EventExecutor loop : loops)
         {
             loop.scheduleAtFixedRate(
                 this::tell, StreamInterval.DEFAULT_MS, StreamInterval.DEFAULT_MS, TimeUnit.MILLISECONDS);
         }
-        return ((InetSocketAddress)new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, 4_096).childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(new ChannelInitializer<SocketChannel>()
-            {
-                @Override
-                protected void initChannel(final SocketChannel channel)
-                {
-                    channel.pipeline().addLast(new HttpServerCodec(), new HttpObjectAggregator(8_192),
-                        new WebSocketServerProtocolHandler("/v1/stream"), new Joiner());
-                }
-            }).bind("127.0.0.1", 0).syncUninterruptibly().channel().localAddress()).getPort();
+        final Channel server = EventLoops.server(channel -> channel.pipeline().addLast(new HttpServerCodec(),
+            new HttpObjectAggregator(8_192), new WebSocketServerProtocolHandler("/v1/stream"), new Joiner()))
+            .group(loops).option(ChannelOption.SO_BACKLOG, 4_096).childOption(ChannelOption.TCP_NODELAY, true)
+            .bind("127.0.0.1", 0).syncUninterruptibly().channel();
+        return ((InetSocketAddress)server.localAddress()).getPort();
     }
 
     /** Counts a client in once the handshake is done. */

@@ -69,12 +69,6 @@ public final class FanoutCommand extends Benchmark
     /** What one side did. */
     private record Stats(double updatesPerSecond, double p50Ms, double p99Ms, double cores, long memoryMib)
     {
-        private static Stats of(
-            final FanoutClients.Count count, final double wallSeconds, final double processorSeconds, final long mib)
-        {
-            return new Stats(count.updates() / wallSeconds, count.latencyNs().getValueAtPercentile(50) / 1e6,
-                count.latencyNs().getValueAtPercentile(99) / 1e6, processorSeconds / wallSeconds, mib);
-        }
     }
 
     @Override
@@ -132,14 +126,15 @@ public final class FanoutCommand extends Benchmark
             final long startNs = System.nanoTime();
             final long processorBeforeNs = ProcessorUse.totalNs(server.pid());
             final FanoutClients.Count count = all.read(seconds);
-            final Stats stats = Stats.of(count, (System.nanoTime() - startNs) / 1e9,
-                (ProcessorUse.totalNs(server.pid()) - processorBeforeNs) / 1e9,
-                Environment.mib("/proc/" + server.pid() + "/status", "VmRSS:"));
+            final double wallNs = System.nanoTime() - startNs;
+            final double cores = (ProcessorUse.totalNs(server.pid()) - processorBeforeNs) / wallNs;
             if (0 == count.updates())
             {
                 throw new CommandFailure(side.text + ": no update came to any client");
             }
-            return stats;
+            return new Stats(count.updates() * 1e9 / wallNs, count.latencyNs().getValueAtPercentile(50) / 1e6,
+                count.latencyNs().getValueAtPercentile(99) / 1e6, cores,
+                Environment.mib("/proc/" + server.pid() + "/status", "VmRSS:"));
         }
     }
 

@@ -9,6 +9,7 @@ import io.gavel.benchmarks.ServerJvm;
 import io.gavel.benchmarks.load.Schedule;
 import io.gavel.benchmarks.load.Wires;
 import io.gavel.gateway.GatewayContext;
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.gateway.republish.StreamInterval;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Output;
@@ -17,8 +18,6 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueChild;
 import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -79,7 +78,7 @@ public final class FeedsCommand extends Benchmark
     protected Report measure(final Progress progress) throws Exception
     {
         final Path directory = Files.createTempDirectory("gavel-feeds");
-        loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
+        loop = EventLoops.start(1, "made-venue").next();
         venue = new MadeVenue(loop, symbols);
         try (ServerJvm gateway =
             new ServerJvm(VenueChild.class, "1g", true, List.of(VenueChild.GATEWAY, configure(directory)));

@@ -2,16 +2,14 @@ package io.gavel.benchmarks.feeds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.benchmarks.load.Schedule;
+import io.gavel.gateway.http.EventLoops;
 import io.gavel.ops.cli.Output;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
@@ -51,16 +49,9 @@ final class MadeVenue extends SimpleChannelInboundHandler<TextWebSocketFrame>
     /** Returns its address. */
     String listen()
     {
-        final Channel server = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
-            .childHandler(new ChannelInitializer<Channel>()
-            {
-                @Override
-                protected void initChannel(final Channel channel)
-                {
-                    channel.pipeline().addLast(new HttpServerCodec(), new HttpObjectAggregator(1024),
-                        new WebSocketServerProtocolHandler("/v2"), MadeVenue.this);
-                }
-            }).bind("127.0.0.1", 0).syncUninterruptibly().channel();
+        final Channel server = EventLoops.server(channel -> channel.pipeline().addLast(
+            new HttpServerCodec(), new HttpObjectAggregator(1024), new WebSocketServerProtocolHandler("/v2"), this))
+            .group(loop).bind("127.0.0.1", 0).syncUninterruptibly().channel();
         loop.scheduleWithFixedDelay(this::sendDue, 1, 1, TimeUnit.MILLISECONDS);
         loop.scheduleWithFixedDelay(() -> send("{\"channel\":\"heartbeat\"}"), 1, 1, TimeUnit.SECONDS);
         return "ws://127.0.0.1:" + ((InetSocketAddress)server.localAddress()).getPort() + "/v2";

@@ -66,7 +66,7 @@ final class RecordedEvents implements EngineOutput
         for (int i = 0; i < commandCount; i++)
         {
             progress.onProgress("recording", i, commandCount);
-            command(i + 1);
+            command(Integer.toString(i + 1));
         }
     }
 
@@ -114,7 +114,7 @@ final class RecordedEvents implements EngineOutput
         }
     }
 
-    private void command(final long clOrdId)
+    private void command(final String clOrdId)
     {
         final int slot = random.nextInt(ORDERS_MAX);
         final int broker = slot % BROKERS;

@@ -114,8 +114,8 @@ record OpenOrderFlow(int accounts, int participants, int instruments, long seed)
         for (int order = 0; order < orders; order++)
         {
             final int account = account(order);
-            commands.order(owner(account), account + 1, order + 1, instrument(order) + 1, side(order),
-                priceTicks(order), lots(order), TimeInForce.GTC);
+            commands.order(owner(account), account + 1, Integer.toString(order + 1), instrument(order) + 1,
+                side(order), priceTicks(order), lots(order), TimeInForce.GTC);
         }
     }
 

@@ -1,12 +1,17 @@
 package io.gavel.benchmarks.recovery;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import io.gavel.ops.cli.Table;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,6 +21,8 @@ public final class RecoveryCommand extends Benchmark
 {
     private static final int ORDERS_MAX = OpenOrderFlow.PARTICIPANTS * 262_144;
     private static final int ACCOUNTS_MAX = 1_000_000;
+    private static final List<String> PHASES = List.of(
+        "processMs", "filesMs", "partsMs", "stateMs", "eventsMs", "electionMs", "logMs", "totalMs");
 
     @Option(names = "--orders", split = ",", defaultValue = "10000,100000,1000000", paramLabel = "COUNT",
         description = "Numbers of open orders, ascending (default: ${DEFAULT-VALUE}).")
@@ -44,7 +51,7 @@ public final class RecoveryCommand extends Benchmark
             progress.onProgress("state machine with " + count + " orders", 0, 0);
             engine.add(EngineStats.measure(flow, count));
         }
-        return measureVenue(flow, engine, progress).report();
+        return measureVenue(flow, engine, progress);
     }
 
     @Override
@@ -67,7 +74,7 @@ public final class RecoveryCommand extends Benchmark
         }
     }
 
-    private RecoveryResult measureVenue(
+    private Report measureVenue(
         final OpenOrderFlow flow,
         final List<EngineStats> engine,
         final Progress progress) throws IOException, InterruptedException
@@ -88,7 +95,13 @@ public final class RecoveryCommand extends Benchmark
             progress.onProgress("restoring " + largest + " orders onto blank directories", 0, 0);
             final MeasuredVenue.Restored restored = venue.restoreAll();
             venue.check("after the restore onto blank directories");
-            return new RecoveryResult(accounts, seed, heap, sizes, rate, venue.commands(), restored);
+            final ObjectNode document = Output.object().put("accounts", accounts).put("seed", seed)
+                .put("nodeHeap", heap);
+            document.putArray("sizes").addAll(sizes.stream().map(SizeStats::json).toList());
+            document.put("replayCommands", venue.commands()).put("replayCommandsPerSecond", rate)
+                .put("restoreMs", restored.restoreMs()).put("startAfterRestoreMs", restored.startMs())
+                .put("statesEqual", true);
+            return new Report(document, text(sizes, venue.commands(), rate, restored), null);
         }
     }
 
@@ -110,5 +123,69 @@ public final class RecoveryCommand extends Benchmark
         final MeasuredVenue.Start one = venue.restartFollower();
         venue.check("after the restart of a node with " + count + " orders");
         return new SizeStats(alone, snapshot, all, one, fillRate);
+    }
+
+    private String text(
+        final List<SizeStats> sizes, final long replayed, final long replayRate, final MeasuredVenue.Restored restored)
+    {
+        final Table venue = new Table(">OPEN ORDERS", ">SNAPSHOT PAUSE", ">CLIENTS WAIT", ">SIZE", ">ALL NODES HAVE IT",
+            ">ELECTIONS", ">LOAD", ">RESTART OF ALL", ">OF ONE NODE", ">FILLED AT");
+        final Table engine = new Table(">OPEN ORDERS", ">HASH", ">WRITE", ">LOAD", ">HEAP", ">REPLAY");
+        final Table phases = new Table(">OPEN ORDERS", "NODES", ">PROCESS", ">FILES", ">PARTS", ">STATE", ">EVENTS",
+            ">ELECTION", ">LOG", ">IN ALL");
+        for (final SizeStats size : sizes)
+        {
+            phases(phases, size.orders(), "all", size.all().phases());
+            phases(phases, size.orders(), "one", size.one().phases());
+            venue.row(size.orders(), ms(size.snapshot().pauseMs()), ms(size.snapshot().clientGapMs()),
+                mib(size.snapshot().bytes()), ms(size.snapshot().totalMs()), size.snapshot().elections(),
+                ms(size.loadMs()), ms(size.all().firstMs()), ms(size.one().firstMs()), rate(size.fillRate()));
+            final EngineStats alone = size.engine();
+            engine.row(alone.orders(), ms(alone.hashNs() / 1_000_000), ms(alone.writeNs() / 1_000_000),
+                ms(alone.loadNs() / 1_000_000), mib(alone.heapBytes()), rate(alone.replayRate()));
+        }
+        return accounts + " accounts, three nodes with a heap of " + heap + ", seed " +
+            seed + "\n\n" + venue +
+            "\n\nWhere the start of the slowest node went:\n" + phases +
+            "\n\nThe state machine alone, on one thread:\n" + engine +
+            "\n\nA node without a snapshot replayed " + replayed + " commands at " + rate(replayRate) +
+            ".\nThree blank directories were restored from a node's in " + ms(restored.restoreMs()) +
+            ", and their nodes answered " + ms(restored.startMs()) +
+            " after they were started.\n" +
+            "State hashes, open orders and accounts were equal on all nodes after each step.\n" +
+            lastLine(sizes.get(sizes.size() - 1), replayRate);
+    }
+
+    private static void phases(final Table table, final int orders, final String nodes, final JsonNode phases)
+    {
+        final List<Object> cells = new ArrayList<>(List.of(orders, nodes));
+        for (final String phase : PHASES)
+        {
+            cells.add(ms(phases.path(phase).asLong()));
+        }
+        table.row(cells.toArray());
+    }
+
+    private static String lastLine(final SizeStats largest, final long replayRate)
+    {
+        final long pauseMs = Math.max(largest.snapshot().pauseMs(), largest.snapshot().clientGapMs());
+        return String.format(Locale.ROOT,
+            "%d open orders: snapshot pause %.1f s, restart %.1f s; replay %d commands/s", largest.orders(),
+            pauseMs / 1_000.0, largest.all().firstMs() / 1_000.0, replayRate);
+    }
+
+    private static String ms(final long millis)
+    {
+        return millis + " ms";
+    }
+
+    private static String mib(final long bytes)
+    {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / 1_048_576.0);
+    }
+
+    private static String rate(final long perSecond)
+    {
+        return perSecond + "/s";
     }
 }

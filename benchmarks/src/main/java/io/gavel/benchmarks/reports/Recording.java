@@ -297,8 +297,8 @@ final class Recording implements EventSource
         private int order(final int instrumentId, final Side side, final long priceTicks, final long lots, final int i)
         {
             final int accountId = 1 + random.nextInt(ACCOUNTS);
-            commands.order(accountId % BROKERS, accountId, orders + i + 1, instrumentId, side, priceTicks, lots,
-                Side.BUY == side ? TimeInForce.IOC : TimeInForce.GTC);
+            commands.order(accountId % BROKERS, accountId, Long.toString(orders + i + 1), instrumentId, side,
+                priceTicks, lots, Side.BUY == side ? TimeInForce.IOC : TimeInForce.GTC);
             return accountId % BROKERS;
         }
     }

@@ -6,13 +6,12 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.venue.Members;
-import org.agrona.IoUtil;
+import io.gavel.venue.ProcessDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,11 +60,11 @@ public final class GatewayRestartCommand extends Benchmark
     @Override
     protected Report measure(final Progress progress) throws Exception
     {
-        final Path files = Files.createTempDirectory(directory, "gavel-restart");
         final Members members = members();
         final long endNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         final EventTape tape = new EventTape(endNs - TimeUnit.MILLISECONDS.toNanos(events));
-        try (EventRecorder recorder = new EventRecorder(files.resolve("archive"), members.nodes().get(0), tape))
+        try (ProcessDirectory files = ProcessDirectory.create(directory, "gavel-restart-");
+            EventRecorder recorder = new EventRecorder(files.path().resolve("archive"), members.nodes().get(0), tape))
         {
             for (long batch = 0; tape.eventSeq() < events; batch++)
             {
@@ -76,8 +75,8 @@ public final class GatewayRestartCommand extends Benchmark
                 }
             }
             final long bytes = recorder.awaitRecorded();
-            try (GatewayProcess alive = new GatewayProcess(files.resolve("alive"), members);
-                GatewayProcess killed = new GatewayProcess(files.resolve("killed"), members))
+            try (GatewayProcess alive = new GatewayProcess(files.path().resolve("alive"), members);
+                GatewayProcess killed = new GatewayProcess(files.path().resolve("killed"), members))
             {
                 progress.onProgress("two gateways replay all events", 0, 0);
                 final Duration patience = RESTART.plusSeconds(events / 10_000);
@@ -95,10 +94,6 @@ public final class GatewayRestartCommand extends Benchmark
                 killed.await(tape.eventSeq(), true, RESTART);
                 return report(bytes, seconds, cpuSeconds, differences(alive, killed));
             }
-        }
-        finally
-        {
-            IoUtil.delete(files.toFile(), false);
         }
     }
 

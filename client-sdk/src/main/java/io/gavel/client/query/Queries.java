@@ -29,6 +29,7 @@ import io.gavel.schema.FeeTableReplyDecoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -46,6 +47,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import static io.gavel.client.transport.Message.message;
@@ -150,41 +152,25 @@ public final class Queries
     /** When days roll. */
     public static Query<?, ?, Optional<DayRoll>> dayRoll()
     {
-        return new Query<DayRollReplyDecoder, DayRoll, Optional<DayRoll>>(
-            "the query for the roll of days", 0,
+        return single("the query for the roll of days",
             (id, after) -> message(new DayRollQueryEncoder()).correlationId(id),
             new DayRollReplyDecoder(),
-            (reply, instruments, rows) ->
-            {
-                if (reply.secondOfDay() >= 0)
-                {
-                    rows.add(new DayRoll(LocalTime.ofSecondOfDay(reply.secondOfDay()), ZoneId.of(reply.zone())));
-                }
-                return 0;
-            },
-            (rows) -> rows.stream().findFirst());
+            (reply) -> reply.secondOfDay() < 0 ? Optional.empty() :
+            Optional.of(new DayRoll(LocalTime.ofSecondOfDay(reply.secondOfDay()), ZoneId.of(reply.zone()))));
     }
 
     /** The newest corporate action. */
     public static Query<?, ?, Optional<CorporateAction>> corporateAction()
     {
-        return new Query<CorporateActionReplyDecoder, CorporateAction, Optional<CorporateAction>>(
-            "the query for the corporate action", 0,
+        return single("the query for the corporate action",
             (id, after) -> message(new CorporateActionQueryEncoder()).correlationId(id),
             new CorporateActionReplyDecoder(),
-            (reply, instruments, rows) ->
-            {
-                if (reply.actionId() != 0)
-                {
-                    rows.add(new CorporateAction(reply.actionId(), WireEnum.ACTION_TYPE.get(reply.actionTypeRaw()),
-                        reply.assetId(), reply.newShares(), reply.oldShares(),
-                        BigDecimal.valueOf(reply.cashAmount(), reply.cashDecimals()), reply.cashAssetId(),
-                        reply.payerAccountId(), reply.underWay() == 1, reply.lastAccountId(), reply.accountCount(),
-                        reply.holders(), reply.paidMinor()));
-                }
-                return 0;
-            },
-            (rows) -> rows.stream().findFirst());
+            (reply) -> reply.actionId() == 0 ? Optional.empty() :
+            Optional.of(new CorporateAction(reply.actionId(), WireEnum.ACTION_TYPE.get(reply.actionTypeRaw()),
+            reply.assetId(), reply.newShares(), reply.oldShares(),
+            BigDecimal.valueOf(reply.cashAmount(), reply.cashDecimals()), reply.cashAssetId(),
+            reply.payerAccountId(), reply.underWay() == 1, reply.lastAccountId(), reply.accountCount(),
+            reply.holders(), reply.paidMinor())));
     }
 
     /** The logged corporate actions behind one. */
@@ -363,35 +349,26 @@ public final class Queries
     /** Who is asking. */
     public static Query<?, ?, Identity> self()
     {
-        return new Query<SelfReplyDecoder, Identity, Identity>(
-            "the query for who is logged on", 0,
+        return single("the query for who is logged on",
             (id, after) -> message(new SelfQueryEncoder()).correlationId(id),
             new SelfReplyDecoder(),
-            (reply, instruments, rows) ->
-            {
-                rows.add(new Identity(reply.participantId(), reply.name(), WireEnum.ROLE.get(reply.roleRaw()),
-                    reply.ofParticipantId(), reply.timeNs(), reply.eventSeq(), reply.killed() == 1,
-                    Math.max(0, reply.epoch())));
-                return 0;
-            },
-            (rows) -> rows.get(0));
+            (reply) -> new Identity(reply.participantId(), reply.name(), WireEnum.ROLE.get(reply.roleRaw()),
+            reply.ofParticipantId(), reply.timeNs(), reply.eventSeq(), reply.killed() == 1,
+            Math.max(0, reply.epoch())));
     }
 
     /** The venue's id and its restores. */
     public static Query<?, ?, Epochs> epochs()
     {
-        return new Query<EpochReplyDecoder, Epochs, Epochs>(
-            "the query for the epochs", 0,
+        return single("the query for the epochs",
             (id, after) -> message(new EpochQueryEncoder()).correlationId(id),
             new EpochReplyDecoder(),
-            (reply, instruments, rows) ->
+            (reply) ->
             {
                 final List<Epochs.Restore> restores = new ArrayList<>();
                 reply.restores().forEach((row) -> restores.add(new Epochs.Restore(row.epoch(), row.afterSeq())));
-                rows.add(new Epochs(reply.venueId(), restores));
-                return 0;
-            },
-            (rows) -> rows.get(0));
+                return new Epochs(reply.venueId(), restores);
+            });
     }
 
     /** The asker's fee rates. */
@@ -413,19 +390,10 @@ public final class Queries
     /** The calendar of a group. */
     public static Query<?, ?, Optional<TradingHours>> tradingHours(final int groupId)
     {
-        return new Query<CalendarReplyDecoder, TradingHours, Optional<TradingHours>>(
-            "the query for the calendar of group " + groupId, 0,
+        return single("the query for the calendar of group " + groupId,
             (id, after) -> message(new CalendarQueryEncoder()).correlationId(id).groupId(groupId),
             new CalendarReplyDecoder(),
-            (reply, instruments, rows) ->
-            {
-                if (reply.weekdays() != 0)
-                {
-                    rows.add(tradingHours(reply));
-                }
-                return 0;
-            },
-            (rows) -> rows.stream().findFirst());
+            (reply) -> reply.weekdays() == 0 ? Optional.empty() : Optional.of(tradingHours(reply)));
     }
 
     private static TradingHours tradingHours(final CalendarReplyDecoder reply)
@@ -480,5 +448,16 @@ public final class Queries
             (pages) -> new TradingStates(
                 pages.get(pages.size() - 1).isMarketHalted(), pages.get(pages.size() - 1).isMarketKilled(),
                 pages.stream().flatMap((page) -> page.instruments().stream()).toList()));
+    }
+
+    /** A query whose answer is one message. */
+    private static <D extends MessageDecoderFlyweight, T> Query<D, T, T> single(
+        final String description, final Query.Question question, final D decoder, final Function<D, T> answer)
+    {
+        return new Query<D, T, T>(description, 0, question, decoder, (reply, instruments, rows) ->
+        {
+            rows.add(answer.apply(reply));
+            return 0;
+        }, (rows) -> rows.get(0));
     }
 }

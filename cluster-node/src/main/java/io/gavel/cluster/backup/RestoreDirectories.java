@@ -1,5 +1,6 @@
 package io.gavel.cluster.backup;
 
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.ReadingProgress;
 import io.gavel.format.SyncedFiles;
 import java.io.IOException;
@@ -27,10 +28,6 @@ final class RestoreDirectories
 
     private static final String STAGED = ".restoring";
     private static final String REPLACED = ".restoring-replaces";
-    private static final String ARCHIVE = "archive";
-    private static final String CLUSTER = "cluster";
-    private static final String CATALOG = "archive.catalog";
-    private static final String RECORDING_LOG = "recording.log";
     private static final String SEGMENT = ".rec";
     private static final String STARTED = "node-state.dat";
     private static final int BLOCK = 1024 * 1024;
@@ -84,8 +81,8 @@ final class RestoreDirectories
         {
             delete(staged(i));
             delete(replaced(i));
-            Files.createDirectories(staged(i).resolve(ARCHIVE));
-            Files.createDirectories(staged(i).resolve(CLUSTER));
+            Files.createDirectories(NodeFiles.ofLocked(staged(i)).archive());
+            Files.createDirectories(NodeFiles.ofLocked(staged(i)).cluster());
         }
     }
 
@@ -95,7 +92,7 @@ final class RestoreDirectories
         try (Stream<Path> files = Files.list(dir))
         {
             return files.findAny().isEmpty() ||
-                Files.exists(dir.resolve(MARK)) && !Files.exists(dir.resolve(CLUSTER).resolve(STARTED));
+                Files.exists(dir.resolve(MARK)) && !Files.exists(NodeFiles.ofLocked(dir).cluster().resolve(STARTED));
         }
     }
 
@@ -108,12 +105,12 @@ final class RestoreDirectories
         throws IOException
     {
         final List<Path> files = new ArrayList<>();
-        try (Stream<Path> archive = Files.list(from.resolve(ARCHIVE)))
+        try (Stream<Path> archive = Files.list(NodeFiles.ofLocked(from).archive()))
         {
             archive.filter((file) -> file.getFileName().toString().endsWith(SEGMENT) ||
-                CATALOG.equals(file.getFileName().toString())).sorted().forEach(files::add);
+                file.equals(NodeFiles.ofLocked(from).catalog())).sorted().forEach(files::add);
         }
-        files.add(from.resolve(CLUSTER).resolve(RECORDING_LOG));
+        files.add(NodeFiles.ofLocked(from).recordingLog());
         long total = 0;
         for (final Path file : files)
         {
