@@ -64,6 +64,7 @@ public record Environment(int cores, String processor, long memoryMib, String sy
     /** For a program: an object with the same figures. */
     public ObjectNode json()
     {
-        return Output.JSON.valueToTree(this);
+        return Output.object().put("cores", cores).put("processor", processor).put("memoryMib", memoryMib)
+            .put("system", system).put("jdk", jdk).put("load", load);
     }
 }

@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import static io.gavel.benchmarks.engine.EngineRounds.counter;
+
 /** Measures the engine alone beside exchange-core and parity-match. */
 @Command(name = "engine", description = "The engine alone beside exchange-core and parity-match, on the same flows.")
 public final class EngineCommand extends Benchmark
@@ -75,10 +77,10 @@ public final class EngineCommand extends Benchmark
     {
         final OrderFlow read = null == file ? null : FlowReader.read(file, output::progress);
         final List<FlowStats> flows = eachFlow(read, progress, flow -> new EngineRounds(sides, flow, rounds,
-            new RunProgress(progress, "flow " + flow.name(), EngineRounds.runs(sides.size(), rounds, flow))).measure());
+            counter(progress, "flow " + flow.name(), EngineRounds.runs(sides.size(), rounds, flow))).measure());
         // Afterwards: they take other branches of the same code, which would change how it is compiled for the rest.
         final List<FlowStats> whole = wholePaths.isEmpty() ? List.of() : eachFlow(read, progress, flow ->
-            new EngineRounds(wholePaths, flow, rounds, new RunProgress(progress, "whole paths, flow " + flow.name(),
+            new EngineRounds(wholePaths, flow, rounds, counter(progress, "whole paths, flow " + flow.name(),
                 EngineRounds.rateRuns(wholePaths.size(), rounds))).measureRates());
         final Histogram alone = OpenLoop.alone(flows.get(0).flow().commands());
         return new EngineResult(settings(), flows, new WholePathResult(whole), alone).report();

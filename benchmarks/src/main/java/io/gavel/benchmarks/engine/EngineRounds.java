@@ -1,10 +1,12 @@
 package io.gavel.benchmarks.engine;
 
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Progress;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -27,17 +29,17 @@ final class EngineRounds
         (com.sun.management.ThreadMXBean)ManagementFactory.getThreadMXBean();
     private final OrderFlow flow;
     private final int rounds;
-    private final RunProgress progress;
+    private final Runnable onRun;
     private final List<SideStats> figures = new ArrayList<>();
     private final List<EngineSide.Maker> makers = new ArrayList<>();
     // What asking for allocated bytes allocates itself.
     private final long askingBytes;
 
-    EngineRounds(final List<SideKind> sides, final OrderFlow flow, final int rounds, final RunProgress progress)
+    EngineRounds(final List<SideKind> sides, final OrderFlow flow, final int rounds, final Runnable onRun)
     {
         this.flow = flow;
         this.rounds = rounds;
-        this.progress = progress;
+        this.onRun = onRun;
         for (final SideKind side : sides)
         {
             figures.add(new SideStats(side.name()));
@@ -46,6 +48,13 @@ final class EngineRounds
         threads.getCurrentThreadAllocatedBytes();
         final long before = threads.getCurrentThreadAllocatedBytes();
         askingBytes = threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    /** Tells, as each run begins, how many of all are done. A run is a side's, in a round. */
+    static Runnable counter(final Progress progress, final String name, final int runs)
+    {
+        final AtomicInteger done = new AtomicInteger();
+        return () -> progress.onProgress(name, done.getAndIncrement(), runs);
     }
 
     /** How often {@link #measure()} runs a side. */
@@ -142,7 +151,7 @@ final class EngineRounds
 
     private void run(final int index, final Run run)
     {
-        progress.next();
+        onRun.run();
         final SideStats side = figures.get(index);
         try (EngineSide engine = makers.get(index).make())
         {

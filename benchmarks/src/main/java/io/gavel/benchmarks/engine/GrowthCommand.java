@@ -2,6 +2,7 @@ package io.gavel.benchmarks.engine;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.benchmarks.Benchmark;
+import io.gavel.benchmarks.engine.GrowthStats.Point;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import java.util.ArrayList;
@@ -70,22 +71,22 @@ public final class GrowthCommand extends Benchmark
         final ObjectNode document = Output.object().put("settings", settings());
         document.putArray("series").addAll(measured.stream().map(GrowthStats::json).toList());
         final String tables = measured.stream().map(series -> series.text() + "\n\n").collect(Collectors.joining());
-        return FlowStats.report(measured.stream().flatMap(series -> series.points().stream()).map(GrowthPoint::figures),
+        return FlowStats.report(measured.stream().flatMap(series -> series.points().stream()).map(Point::figures),
             document, settings() + "\n\n" + tables + NOTES + "\n",
             "The reports of all sides are equal to those of naive books.",
             "cost of a command: " + measured.stream().map(GrowthStats::summary).collect(Collectors.joining(", ")));
     }
 
-    private List<GrowthPoint> measure(final GrowthSeries series, final Progress progress)
+    private List<Point> measure(final GrowthSeries series, final Progress progress)
     {
         final List<OrderFlow> flows = draw(series, progress);
         final List<EngineRounds> venues = new ArrayList<>();
         final int runs = (WARM_UP_ROUNDS + rounds) * flows.size() * sides(series, 0).size();
-        final RunProgress runProgress = new RunProgress(progress, "series " + series.name(), runs);
+        final Runnable onRun = EngineRounds.counter(progress, "series " + series.name(), runs);
         for (int i = 0; i < flows.size(); i++)
         {
             progress.onProgress("encoding commands, series " + series.name(), i, flows.size());
-            venues.add(new EngineRounds(sides(series, i), flows.get(i), rounds, runProgress));
+            venues.add(new EngineRounds(sides(series, i), flows.get(i), rounds, onRun));
         }
         // Venues take turns, so that what else the machine does meanwhile is spread over all of them.
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++)
@@ -95,11 +96,10 @@ public final class GrowthCommand extends Benchmark
                 venue.measure(round);
             }
         }
-        final List<GrowthPoint> points = new ArrayList<>();
+        final List<Point> points = new ArrayList<>();
         for (int i = 0; i < flows.size(); i++)
         {
-            final int size = series.sizes().get(i);
-            points.add(new GrowthPoint(size, series.venue(size),
+            points.add(new Point(series.sizes().get(i),
                 new FlowStats(MarketShape.Kind.GROWTH, flows.get(i).outline(), venues.get(i).figures())));
         }
         return points;

@@ -6,6 +6,7 @@ import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Table;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 import static io.gavel.benchmarks.Rounds.decimals;
 
@@ -14,16 +15,21 @@ import static io.gavel.benchmarks.Rounds.decimals;
  *
  * @param points smallest first.
  */
-record GrowthStats(GrowthSeries series, List<GrowthPoint> points)
+record GrowthStats(GrowthSeries series, List<Point> points)
 {
+    /** What was measured in one venue. */
+    record Point(int size, FlowStats figures)
+    {
+    }
+
     /** What a command costs in a venue, in relation to the smallest of the series. */
-    private double growth(final GrowthPoint point, final String side)
+    private double growth(final Point point, final String side)
     {
         return point.figures().side(side).nanosPerCommand() /
             points.get(0).figures().side(side).nanosPerCommand();
     }
 
-    private GrowthPoint largest()
+    private Point largest()
     {
         return points.get(points.size() - 1);
     }
@@ -41,7 +47,7 @@ record GrowthStats(GrowthSeries series, List<GrowthPoint> points)
         // The points of a side stand together, as they are what is compared.
         for (int i = 0; i < points.get(0).figures().sides().size(); i++)
         {
-            for (final GrowthPoint point : points)
+            for (final Point point : points)
             {
                 final SideStats side = point.figures().sides().get(i);
                 table.row(String.format(Locale.ROOT, "%,d", point.size()), side.name(),
@@ -61,9 +67,11 @@ record GrowthStats(GrowthSeries series, List<GrowthPoint> points)
         final ObjectNode document = Output.object().put("series", series.name())
             .put("still", series.still().without(series.dimension())).put("usedCommands", series.usedCommands());
         final ArrayNode array = document.putArray("points");
-        for (final GrowthPoint point : points)
+        for (final Point point : points)
         {
-            final ObjectNode json = point.json();
+            final ObjectNode json = point.figures().json().put("size", point.size());
+            Stream.of(VenueSize.Dimension.values())
+                .forEach(dimension -> json.put(dimension.optionName(), series.venue(point.size()).of(dimension)));
             final ObjectNode growth = json.putObject("ofSmallest");
             point.figures().sides().forEach(side -> growth.put(side.name(),
                 Math.round(growth(point, side.name()) * 1e3) / 1e3));

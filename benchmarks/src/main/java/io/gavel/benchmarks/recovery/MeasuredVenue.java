@@ -15,7 +15,6 @@ import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.StateHash;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
-import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -242,8 +241,7 @@ final class MeasuredVenue implements AutoCloseable
         final int follower = follower();
         final long commands = fill.commands();
         venue.killNode(follower);
-        try (RecordingLog log = new RecordingLog(
-            new File(new File(venue.directory().toFile(), "node" + follower), "cluster"), false))
+        try (RecordingLog log = new RecordingLog(venue.nodeData(follower).resolve("cluster").toFile(), false))
         {
             while (log.invalidateLatestSnapshot())
             {

@@ -12,20 +12,9 @@ import org.agrona.concurrent.IdleStrategy;
  * Fills a hole at the end of this node's recording from a peer: recordings are identical by position, so that what a
  * peer has between two positions is what this node lost.
  */
-final class EventRefill
+record EventRefill(EventArchive local, EventPeers peers, IdleStrategy idle)
 {
     private static final long PEER_CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-
-    private final EventArchive local;
-    private final EventPeers peers;
-    private final IdleStrategy idle;
-
-    EventRefill(final EventArchive local, final EventPeers peers, final IdleStrategy idle)
-    {
-        this.local = local;
-        this.peers = peers;
-        this.idle = idle;
-    }
 
     /**
      * Replicates from the first peer that has it.
