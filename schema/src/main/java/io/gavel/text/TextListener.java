@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 /** Hands over the whole text messages of the JDK's WebSocket client as they come, and tells how the stream ended. */
 public final class TextListener implements WebSocket.Listener
 {
-    private final MessageParts parts = new MessageParts(MessageParts.LENGTH_MAX);
+    private final MessageParts parts;
     private final CompletableFuture<Integer> end = new CompletableFuture<>();
     private final Handler handler;
 
@@ -21,7 +21,14 @@ public final class TextListener implements WebSocket.Listener
 
     public TextListener(final Handler handler)
     {
+        this(handler, MessageParts.LENGTH_MAX);
+    }
+
+    /** The same with another bound on a message's characters. */
+    public TextListener(final Handler handler, final int lengthMax)
+    {
         this.handler = handler;
+        parts = new MessageParts(lengthMax);
     }
 
     /** The status with which the server closed. Fails with the error of the connection, or of the handler. */

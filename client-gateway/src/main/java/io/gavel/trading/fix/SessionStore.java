@@ -5,7 +5,7 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.gateway.projection.Statements;
+import io.gavel.trading.records.Statements;
 import quickfix.MessageStore;
 import quickfix.MessageUtils;
 import quickfix.field.MsgType;

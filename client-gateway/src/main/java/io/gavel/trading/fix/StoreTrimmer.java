@@ -3,7 +3,7 @@ package io.gavel.trading.fix;
 import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.gateway.projection.Statements;
+import io.gavel.trading.records.Statements;
 import quickfix.MessageUtils;
 import quickfix.field.SendingTime;
 

@@ -1,6 +1,5 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.Statements;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
-import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;

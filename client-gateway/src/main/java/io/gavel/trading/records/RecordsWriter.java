@@ -9,7 +9,6 @@ import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.AccountAddedDecoder;
 import io.gavel.schema.AdminReportDecoder;
 import io.gavel.schema.ApiKeyAddedDecoder;

@@ -1,6 +1,5 @@
 package io.gavel.trading.records;
 
-import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.records.RecordsReader.Row;
 

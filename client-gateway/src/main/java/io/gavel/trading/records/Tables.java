@@ -5,7 +5,6 @@ import io.gavel.gateway.projection.Migration;
 import io.gavel.gateway.projection.Progress;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.Statements;
 
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,7 +2,6 @@ package io.gavel.trading.records;
 
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Statements;
 
 import java.sql.Connection;
 import java.sql.SQLException;

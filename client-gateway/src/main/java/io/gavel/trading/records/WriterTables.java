@@ -2,7 +2,6 @@ package io.gavel.trading.records;
 
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.Statements;
 import io.gavel.process.Threads;
 import org.agrona.CloseHelper;
 

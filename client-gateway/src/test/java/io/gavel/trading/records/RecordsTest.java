@@ -15,7 +15,6 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.Sql;
 import io.gavel.gateway.projection.SqliteDatabase;
-import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.ApiKeyRevokedEncoder;
 import io.gavel.schema.FeeAccountSetEncoder;
 import io.gavel.schema.OrdStatus;

@@ -18,6 +18,12 @@ public final class Sql
         T call() throws SQLException;
     }
 
+    /** Makes something of a row. */
+    public interface Mapper<T>
+    {
+        T read(ResultSet row) throws SQLException;
+    }
+
     /** Statements that give none. */
     public interface Work
     {
@@ -90,7 +96,7 @@ public final class Sql
     }
 
     /** Makes something of each row. */
-    public static <T> List<T> list(final Connection connection, final Statements.Mapper<T> mapper, final String sql,
+    public static <T> List<T> list(final Connection connection, final Mapper<T> mapper, final String sql,
         final long... values) throws SQLException
     {
         try (PreparedStatement query = bind(connection.prepareStatement(sql), values))
@@ -100,7 +106,7 @@ public final class Sql
     }
 
     /** Makes something of each row. The query stays open. */
-    public static <T> List<T> list(final PreparedStatement query, final Statements.Mapper<T> mapper)
+    public static <T> List<T> list(final PreparedStatement query, final Mapper<T> mapper)
         throws SQLException
     {
         try (ResultSet rows = query.executeQuery())
@@ -115,7 +121,7 @@ public final class Sql
     }
 
     /** What is made of the first row, for a query that has one at most. */
-    public static <T> Optional<T> first(final Connection connection, final Statements.Mapper<T> mapper,
+    public static <T> Optional<T> first(final Connection connection, final Mapper<T> mapper,
         final String sql, final long... values) throws SQLException
     {
         return list(connection, mapper, sql, values).stream().findFirst();

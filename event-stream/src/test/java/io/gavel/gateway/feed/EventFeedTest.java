@@ -288,6 +288,7 @@ class EventFeedTest
             second.publish(missed.get(i));
         }
         workUntilDelivered(14);
+        workUntil(() -> 1 == feed.counters().node());
 
         // Back with a recording that ends where it ended, it catches up only after the other one has died.
         workUntil(() -> FeedState.LIVE == feed.counters().state());

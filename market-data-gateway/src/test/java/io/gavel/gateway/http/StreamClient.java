@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class StreamClient
 {
     private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final TextListener listener = new TextListener(received::add);
+    private final TextListener listener = new TextListener(received::add, Integer.MAX_VALUE);
     private final WebSocket socket;
 
     private final JsonNode feed;

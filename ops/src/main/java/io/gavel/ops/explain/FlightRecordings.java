@@ -5,6 +5,7 @@ import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +30,7 @@ public final class FlightRecordings
      * @param pids    by the file that each process is to write.
      * @param longest after which they end by themselves, should the caller be gone.
      */
-    public FlightRecordings(final Map<Path, Long> pids, final Duration longest)
-        throws IOException, InterruptedException
+    public FlightRecordings(final Map<Path, Long> pids, final Duration longest) throws IOException
     {
         this.pids = pids;
         for (final Map.Entry<Path, Long> each : pids.entrySet())
@@ -44,7 +44,7 @@ public final class FlightRecordings
     }
 
     /** Ends them, and has their files written. */
-    public List<Path> stop() throws IOException, InterruptedException
+    public List<Path> stop() throws IOException
     {
         for (final long pid : pids.values())
         {
@@ -53,11 +53,18 @@ public final class FlightRecordings
         return List.copyOf(pids.keySet());
     }
 
-    private static void jcmd(final long pid, final String expected, final List<String> words)
-        throws IOException, InterruptedException
+    private static void jcmd(final long pid, final String expected, final List<String> words) throws IOException
     {
-        final String said =
-            new Subprocess(Jvm.tool("jcmd"), Long.toString(pid)).arguments(words).call(JCMD_TIMEOUT).output();
+        final String said;
+        try
+        {
+            said = new Subprocess(Jvm.tool("jcmd"), Long.toString(pid)).arguments(words).call(JCMD_TIMEOUT).output();
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(words.get(0) + " in process " + pid + " was interrupted");
+        }
         if (!said.contains(expected))
         {
             throw new CommandFailure(words.get(0) + " failed in process " + pid + " (" +

@@ -2,7 +2,7 @@ package io.gavel.reporter.ledger;
 
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.projection.Retention;
-import io.gavel.gateway.projection.Statements;
+import io.gavel.trading.records.Statements;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

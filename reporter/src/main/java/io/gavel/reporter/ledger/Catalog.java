@@ -1,7 +1,6 @@
 package io.gavel.reporter.ledger;
 
 import io.gavel.events.TypedEvents;
-import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.AssetAddedDecoder;
 import io.gavel.schema.AssetRenamedDecoder;
 import io.gavel.schema.FeeAccountSetDecoder;
@@ -12,6 +11,7 @@ import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
+import io.gavel.trading.records.Statements;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;

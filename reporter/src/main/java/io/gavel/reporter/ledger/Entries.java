@@ -1,7 +1,7 @@
 package io.gavel.reporter.ledger;
 
-import io.gavel.gateway.projection.Statements;
 import io.gavel.schema.Liquidity;
+import io.gavel.trading.records.Statements;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -5,7 +5,7 @@ import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.projection.Database;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.Statements;
+import io.gavel.trading.records.Statements;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;

@@ -6,7 +6,6 @@ import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Sql;
-import io.gavel.gateway.projection.Statements;
 import io.gavel.reporter.ledger.Entry.Amount;
 import io.gavel.reporter.ledger.Entry.Kind;
 import io.gavel.reporter.ledger.Entry.Party;
@@ -24,6 +23,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.SnapshotAccountsDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
+import io.gavel.trading.records.Statements;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,4 +1,7 @@
-package io.gavel.gateway.projection;
+package io.gavel.trading.records;
+
+import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.gateway.projection.Sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -19,8 +22,9 @@ public final class Statements
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
     /** Makes something of a row. */
-    public interface Mapper<T>
+    public interface Mapper<T> extends Sql.Mapper<T>
     {
+        @Override
         T read(ResultSet row) throws SQLException;
     }
 
