@@ -4,6 +4,7 @@ import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.VenueFolder;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 
@@ -27,8 +28,11 @@ record NodeConfiguration(Path file, Path dataDir, Members members, int nodeId)
                 throw new ConfigurationException(NodeSetting.NODE_ID.key() + "=" + nodeId + " is not among the " +
                     members.nodes().size() + " members");
             }
+            // The command up starts its nodes in their venue's folder.
+            final Path folder = file.toAbsolutePath().getParent();
+            final Path workingDir = new VenueFolder(folder).exists() ? folder : Path.of("").toAbsolutePath();
             return new NodeConfiguration(
-                file, Path.of(value(properties, NodeSetting.DATA_DIR)).toAbsolutePath(), members, nodeId);
+                file, workingDir.resolve(value(properties, NodeSetting.DATA_DIR)), members, nodeId);
         }
         catch (final IOException e)
         {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** The folder that {@code init} writes and {@code up} runs: a whole venue, or one machine's part of it. */
-record VenueFolder(Path path)
+public record VenueFolder(Path path)
 {
     static final String PROCESSES = "processes.yaml";
     static final String MARKET = "market.yaml";
@@ -36,7 +36,8 @@ record VenueFolder(Path path)
         return path.resolve("logs");
     }
 
-    boolean exists()
+    /** Whether {@code init} has written it. */
+    public boolean exists()
     {
         return Files.exists(path.resolve(PROCESSES));
     }
