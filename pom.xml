@@ -86,7 +86,7 @@
     <jvm.compiler></jvm.compiler>
     <!-- JUnit tags: slow starts nodes, processes or a browser; long takes a minute of that, and is run on request. -->
     <tests.excluded>long</tests.excluded>
-    <!-- JVMs that run a module's test classes side by side. Drills and benchmarks have one, as they have deadlines. -->
+    <!-- JVMs that run a module's test classes side by side: at most three, for which the ports are shared out. -->
     <forkCount>2</forkCount>
     <lint.newer></lint.newer>
   </properties>
@@ -572,7 +572,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <!-- Most of a test JVM's time goes to loading classes. Child processes still verify theirs. -->
+            <argLine>-Xmx1g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- The default is the file system's order, which differs from clone to clone. -->

@@ -11,6 +11,8 @@
   <description>The member's side: a retail broker, a smart order router and a market maker.</description>
 
   <properties>
+    <!-- Its tests often wait for servers. -->
+    <forkCount>3</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

@@ -11,6 +11,8 @@
   <description>Orders and accounts over REST, for clients in any language.</description>
 
   <properties>
+    <!-- Its tests often wait for servers. -->
+    <forkCount>3</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

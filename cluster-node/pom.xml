@@ -11,6 +11,8 @@
   <description>The matching state machine and the Aeron Cluster node around it.</description>
 
   <properties>
+    <!-- Its tests often wait for servers. -->
+    <forkCount>3</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

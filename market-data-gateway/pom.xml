@@ -11,6 +11,8 @@
   <description>Books, trades, candles and quotes from the event stream, over REST and WebSocket.</description>
 
   <properties>
+    <!-- Its tests often wait for servers. -->
+    <forkCount>3</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

@@ -11,6 +11,8 @@
   <description>The gavel command line.</description>
 
   <properties>
+    <!-- Its tests often wait for servers. -->
+    <forkCount>3</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

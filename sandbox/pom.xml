@@ -11,6 +11,8 @@
   <description>A venue in one JVM, to test against.</description>
 
   <properties>
+    <!-- Its tests often wait for servers. -->
+    <forkCount>3</forkCount>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

@@ -43,9 +43,9 @@ public final class TestCluster implements AutoCloseable
     /** Read once, as that hashes every class file. */
     static final NodeBuild BUILD = NodeBuild.read();
 
-    // Each of two test JVMs has half of them, as it can't see the ports of the other's node that is down.
-    private static final int BASE_PORT_MIN = 20_000 + 6_000 * (Integer.getInteger("tests.fork", 0) % 2);
-    private static final int BASE_PORT_MAX = BASE_PORT_MIN + 6_000;
+    // Each of three test JVMs has a third of them, as it can't see the ports of another's node that is down.
+    private static final int BASE_PORT_MIN = 20_000 + 4_000 * (Integer.getInteger("tests.fork", 0) % 3);
+    private static final int BASE_PORT_MAX = BASE_PORT_MIN + 4_000;
     private static final int PORT_BLOCK_TRIES = 1_000;
     // Blocks follow each other, so that tests which run side by side never get the same one.
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 16));

@@ -1,6 +1,5 @@
 package io.gavel.trading.records;
 
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

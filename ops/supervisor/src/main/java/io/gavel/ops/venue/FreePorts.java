@@ -16,11 +16,11 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Finds ports of the loopback address that nobody uses, in blocks as nodes take them. */
 public final class FreePorts
 {
-    // Each of two test JVMs takes half of the ports, as it can't see those of the other's node that is down.
+    // Each of three test JVMs takes a third of the ports, as it can't see those of another's node that is down.
     private static final int TEST_FORK = Integer.getInteger("tests.fork", -1);
     // Below the range from which Linux, macOS and Windows give out ports by themselves.
-    private static final int FIRST = 1 == TEST_FORK % 2 ? 26_000 : 20_000;
-    private static final int LAST = 0 == TEST_FORK % 2 ? 26_000 : 32_000;
+    private static final int FIRST = 20_000 + 4_000 * (Math.max(0, TEST_FORK) % 3);
+    private static final int LAST = TEST_FORK < 0 ? 32_000 : FIRST + 4_000;
     private static final int TRIES = 400;
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int REMEMBERED_BLOCKS = 100;
