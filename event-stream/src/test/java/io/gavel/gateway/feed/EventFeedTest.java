@@ -292,8 +292,9 @@ class EventFeedTest
 
         // Back with a recording that ends where it ended, it catches up only after the other one has died.
         workUntil(() -> FeedState.LIVE == feed.counters().state());
-        first.start();
         second.close();
+        workUntil(() -> -1 == feed.counters().node());
+        first.start();
         workUntil(() -> FeedState.CATCHING_UP == feed.counters().state() && 0 == feed.counters().node());
         for (final byte[] batch : missed)
         {
