@@ -7,9 +7,11 @@ import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32;
 
 /**
  * Keeps one share of the tests tagged {@code long}, where the property {@code tests.share} is K/N. Each test lies in
@@ -45,10 +47,18 @@ public final class ShareFilter implements PostDiscoveryFilter
         final List<String> siblings = longTestsByClass.computeIfAbsent(type.getUniqueId(), id -> type.getChildren()
             .stream().filter(ShareFilter::isLong).map(each -> each.getUniqueId().toString()).sorted().toList());
         // A class's tests are dealt out in turn, so that no share gets many of the drills.
-        final long place = (long)method.getClassName().hashCode() + siblings.indexOf(test.getUniqueId().toString());
+        final long place = placeOf(method.getClassName()) + siblings.indexOf(test.getUniqueId().toString());
         final String[] parts = share.split("/");
         return FilterResult.includedIf(
             Math.floorMod(place, Integer.parseInt(parts[1])) + 1 == Integer.parseInt(parts[0]));
+    }
+
+    // String's own hash gives few remainders to names that have a word twice, as "fix.FixCommandTest" does.
+    static long placeOf(final String className)
+    {
+        final CRC32 hash = new CRC32();
+        hash.update(className.getBytes(StandardCharsets.UTF_8));
+        return hash.getValue();
     }
 
     private static boolean isLong(final TestDescriptor test)

@@ -12,6 +12,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,6 +35,15 @@ class ShareFilterTest
             all.addAll(tests);
         }
         assertEquals(List.of("first()", "second()", "third(int)"), all.stream().sorted().toList());
+    }
+
+    @Test
+    void shouldSpreadClassesWhoseNamesAreAlike()
+    {
+        final long shares = Stream.of("Alerts", "Broker", "Durability", "Failover", "Fanout", "Recovery", "Rest")
+            .map(name -> "io.gavel.benchmarks." + name.toLowerCase(Locale.ROOT) + "." + name + "CommandTest")
+            .map(name -> Math.floorMod(ShareFilter.placeOf(name), 24)).distinct().count();
+        assertTrue(shares >= 5, () -> "seven classes lie in " + shares + " shares");
     }
 
     private static List<String> testsOf(final String share)
