@@ -190,6 +190,12 @@ public final class DrillVenue implements AutoCloseable
         broken.add(nodeId);
     }
 
+    /** Sends a process a signal, such as STOP. */
+    public static void signal(final String name, final long pid) throws IOException, InterruptedException
+    {
+        Subprocess.signal(name, pid);
+    }
+
     /** Waits for a leader: that of the newest term, as those nodes say that can answer. */
     public int awaitLeader() throws InterruptedException
     {

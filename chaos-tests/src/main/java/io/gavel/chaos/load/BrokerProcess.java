@@ -148,7 +148,7 @@ public final class BrokerProcess implements AutoCloseable
     }
 
     /** Kills it (SIGKILL), and returns when its process is gone. */
-    public synchronized void kill()
+    public synchronized void kill() throws InterruptedException
     {
         process.kill();
     }
