@@ -28,6 +28,7 @@ public final class Subprocess implements AutoCloseable
 
     private final ProcessBuilder builder = new ProcessBuilder().redirectError(Redirect.INHERIT);
     private Path log;
+    private boolean outlivesInterrupt;
     // The newest; null before the first start.
     private volatile Process process;
 
@@ -107,6 +108,13 @@ public final class Subprocess implements AutoCloseable
         return this;
     }
 
+    /** Lets it run on if the thread that waits in {@link #call} is interrupted, where half its work would do harm. */
+    public Subprocess outlivingInterrupt()
+    {
+        outlivesInterrupt = true;
+        return this;
+    }
+
     /** Starts it, and returns at once. */
     public synchronized Subprocess start() throws IOException
     {
@@ -128,14 +136,18 @@ public final class Subprocess implements AutoCloseable
             log(output).start().process.getOutputStream().close();
             if (!endsWithin(timeout))
             {
+                kill();
                 throw new IOException(this + " did not end within " + timeout.toSeconds() + " s");
             }
             return new Result(status(), new String(said.readNBytes(OUTPUT_BYTES_MAX), StandardCharsets.UTF_8).strip());
         }
         finally
         {
-            Files.delete(output);
-            kill();
+            if (!outlivesInterrupt)
+            {
+                kill();
+            }
+            Files.deleteIfExists(output);
         }
     }
 

@@ -43,6 +43,22 @@ class SubprocessTest
     }
 
     @Test
+    void shouldKillACommandAtAnInterruptUnlessItIsToOutliveIt()
+    {
+        try (Subprocess ended = new Subprocess("sleep", "600");
+            Subprocess kept = new Subprocess("sleep", "600").outlivingInterrupt())
+        {
+            for (final Subprocess command : List.of(ended, kept))
+            {
+                Thread.currentThread().interrupt();
+                assertThrows(InterruptedException.class, () -> command.run(PATIENCE));
+            }
+            assertFalse(ended.isAlive());
+            assertTrue(kept.isAlive());
+        }
+    }
+
+    @Test
     void shouldStartAgainOnlyAfterItsEndAndKeepItsLog(@TempDir final Path directory) throws Exception
     {
         try (Subprocess child = new Subprocess("sh", "-c", "read line; echo $line; echo '  at frame'; exit 2"))

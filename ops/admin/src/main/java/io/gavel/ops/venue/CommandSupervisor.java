@@ -28,6 +28,6 @@ public record CommandSupervisor(String startCommand, String restartCommand, Dura
     {
         final String command =
             template.strip().replace("{node}", Integer.toString(node.nodeId())).replace("{host}", node.host());
-        new Subprocess(command.split("\\s+")).run(timeout);
+        new Subprocess(command.split("\\s+")).outlivingInterrupt().run(timeout);
     }
 }
