@@ -82,12 +82,15 @@
     <!-- What Aeron, Agrona and Chronicle Map need of the JDK; the launcher ./gavel gives the same. -->
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/java.io=ALL-UNNAMED --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens jdk.compiler/com.sun.tools.javac=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED --add-exports java.base/sun.nio.ch=ALL-UNNAMED --add-exports jdk.unsupported/sun.misc=ALL-UNNAMED --add-exports jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</jvm.opens>
     <jvm.newer></jvm.newer>
-    <!-- Modules whose tests mostly start servers go without the optimising compiler, which would take a core. -->
+    <!-- Modules whose tests are short, or mostly start servers, go without the optimising compiler. -->
     <jvm.compiler></jvm.compiler>
     <!-- JUnit tags: slow starts nodes, processes or a browser; long takes a minute of that, and is run on request. -->
     <tests.excluded>long</tests.excluded>
     <!-- JVMs that run a module's test classes side by side: at most three, for which the ports are shared out. -->
     <forkCount>2</forkCount>
+    <tests.fork>${surefire.forkNumber}</tests.fork>
+    <!-- ./gavel test runs three lanes of modules side by side. A module names another lane in the same way. -->
+    <skipTests>${tests.skip.lane1}</skipTests>
     <lint.newer></lint.newer>
   </properties>
 
@@ -573,7 +576,7 @@
           <version>3.5.3</version>
           <configuration>
             <!-- Most of a test JVM's time goes to loading classes. Child processes still verify theirs. -->
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${surefire.forkNumber} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <argLine>-Xmx1g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${tests.fork} -Djava.io.tmpdir=${project.build.directory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- The default is the file system's order, which differs from clone to clone. -->

@@ -12,6 +12,7 @@
 
   <properties>
     <forkCount>1</forkCount>
+    <skipTests>${tests.skip.lane2}</skipTests>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

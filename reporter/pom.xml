@@ -11,6 +11,7 @@
   <description>What comes after the trade: statements, settlement, tax, compliance, and the export to Kafka.</description>
 
   <properties>
+    <skipTests>${tests.skip.lane2}</skipTests>
     <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
   </properties>
 

@@ -11,6 +11,7 @@
   <description>The SBE schemas and the codecs generated from them.</description>
 
   <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
     <!-- The launcher sets it where the codecs are newer than their schemas. -->
     <codecs.skip>false</codecs.skip>
   </properties>

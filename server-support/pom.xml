@@ -10,6 +10,10 @@
   <artifactId>server-support</artifactId>
   <description>What every server needs: metrics, logs, format versions, TLS, limits and problem documents.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>de.siegmar</groupId>

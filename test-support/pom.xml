@@ -10,6 +10,10 @@
   <artifactId>test-support</artifactId>
   <description>What tests of several modules share: reference book, flows, golden scripts.</description>
 
+  <properties>
+    <jvm.compiler>-XX:TieredStopAtLevel=1</jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gavel</groupId>

@@ -209,7 +209,7 @@ class HostileMarketTest
             final long refused = mallory.answers(RejectReason.RATE_EXCEEDED);
             // The burst and the rate let so many through. On a busy machine, that is more than two seconds' worth.
             final long allowed = RATE + RATE * (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + 1);
-            assertTrue(refused >= HOSTILE_ORDERS * 4 / 5 - allowed, "refused above the rate: " + refused);
+            assertTrue(refused >= Math.max(1, HOSTILE_ORDERS * 4 / 5 - allowed), "refused above the rate: " + refused);
             return refused;
         }
     }

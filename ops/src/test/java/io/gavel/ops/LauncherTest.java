@@ -251,6 +251,26 @@ class LauncherTest
     }
 
     @Test
+    void shouldCompileOnceAndThenTestThreeLanesOfWhichAnyMayFail() throws Exception
+    {
+        for (final int failing : List.of(0, 1, 2, 3))
+        {
+            script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n[[ $* = *test-compile* ]] && exit 0\n" +
+                "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0'\n" +
+                "[[ $* != *-Dtests.fork=" + failing + "* ]]\n");
+            final Ended ended = run(root.resolve("gavel"), path(), "test", "-Dflow.seeds=7");
+
+            assertEquals(0 == failing ? 0 : 1, ended.status);
+            assertTrue(ended.out.get(0).endsWith("test-compile -Dflow.seeds=7"), ended.out::toString);
+            assertEquals(List.of("1 without 2 3", "2 without 1 3", "3 without 1 2"), ended.out.stream()
+                .filter(line -> line.contains("-Dtests.fork")).map(line -> line.replaceFirst(
+                    ".*fork=(.).*seeds=7 -Dtests.skip.lane(.) -Dtests.skip.lane(.)", "$1 without $2 $3"))
+                .sorted().toList());
+            assertTrue(ended.out.get(ended.out.size() - 1).startsWith("gavel test: 9 tests"), ended.out::toString);
+        }
+    }
+
+    @Test
     void shouldTestOneShareOfTheLongTestsAndRefuseAShareThatDoesNotExist() throws Exception
     {
         script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n");

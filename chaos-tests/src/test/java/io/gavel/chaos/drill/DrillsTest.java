@@ -14,6 +14,6 @@ class DrillsTest
     @Test
     void shouldLoseAndDoubleNothingWhenLeaderAndGatewayAreKilled() throws InterruptedException
     {
-        Drills.assertPassWithPatientNodes("leader-kill", "gateway-kill");
+        Drills.assertPassWithPatientNodes(Drills.named("leader-kill"), Drills.named("gateway-kill"));
     }
 }

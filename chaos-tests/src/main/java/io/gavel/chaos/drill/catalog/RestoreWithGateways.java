@@ -34,20 +34,27 @@ final class RestoreWithGateways
 
     static Drill drill()
     {
+        return drill(2);
+    }
+
+    static Drill drill(final int restores)
+    {
         return new Drill("restore-with-gateways",
             "a restore loses trades; SDK, REST, stream and FIX clients go back by themselves, and miss nothing after",
-            60, RestoreWithGateways::run)
+            60, stage -> run(stage, restores))
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix())
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()));
     }
 
-    private static void run(final DrillStage stage) throws Exception
+    private static void run(final DrillStage stage, final int restores) throws Exception
     {
         try (RestoredClients clients = new RestoredClients(stage.venue(), stage.load(), "R"))
         {
             clients.trade(stage.random().nextInt(4, 12));
-            loseAndRestore(stage, clients, 1, false);
-            loseAndRestore(stage, clients, 2, false);
+            for (int restore = 1; restore <= restores; restore++)
+            {
+                loseAndRestore(stage, clients, restore, false);
+            }
         }
     }
 
