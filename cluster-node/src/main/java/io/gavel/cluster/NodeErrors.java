@@ -34,6 +34,10 @@ public final class NodeErrors implements ErrorHandler
     // The archive says so, and has moved the recording's end there all the same: the node could never follow again.
     private static final Pattern CUT_AMID_AN_ENTRY =
         Pattern.compile("ERROR - response for correlationId=\\d+, error: \\d+ position not aligned to a data header");
+    // A follower asks again for the log that it lacks while the replay of its first try is still closing. A later try
+    // succeeds.
+    private static final Pattern EARLY_CATCH_UP =
+        Pattern.compile("existing publication has clashing sessionId=.*\\|alias=catchup-followerId-");
     private static final String NO_SPACE = "No space left on device";
     private static final String OTHERS = "other errors and warnings";
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -175,6 +179,7 @@ public final class NodeErrors implements ErrorHandler
     {
         // A member in a container has no name while it is down.
         return error instanceof AeronEvent || error.getCause() instanceof UnknownHostException ||
+            null != error.getMessage() && EARLY_CATCH_UP.matcher(error.getMessage()).find() ||
             error instanceof AeronException aeron && AeronException.Category.WARN == aeron.category();
     }
 

@@ -44,6 +44,18 @@ class NodeErrorsTest
     }
 
     @Test
+    void shouldOnlyWarnOfAFollowerThatAsksTooSoonAgainToCatchUp()
+    {
+        final String clash = "existing publication has clashing sessionId=322704468 for streamId=100 channel=" +
+            "aeron:udp?endpoint=127.0.0.1:9013|session-id=322704468|linger=0ns|alias=";
+        errors.onError(new InvalidChannelException(clash + "catchup-followerId-1|eos=false"));
+        errors.onError(new ArchiveException("failed to create replay publication: " + clash + "catchup-followerId-1"));
+        assertEquals(0, errors.count());
+        errors.onError(new InvalidChannelException(clash + "log"));
+        assertEquals(1, errors.count());
+    }
+
+    @Test
     void shouldSayThatTheDiskIsFullWhereTheErrorDoesNot()
     {
         final long[] usableBytes = { 1 << 20 };

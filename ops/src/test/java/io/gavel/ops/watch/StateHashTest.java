@@ -78,6 +78,7 @@ class StateHashTest
         assertFalse(hash.isMajorityEqual());
         assertEquals("state hash 00000000000000ff: node 0 has none yet, node 1 has none yet, node 2 has none yet",
             hash.line());
+        assertTrue(hash.text().endsWith("\nnot every node has given this hash"), hash::text);
     }
 
     @Test
@@ -88,6 +89,7 @@ class StateHashTest
         assertFalse(hash.areEqual());
         assertEquals("state hash 00000000000000fe: node 0 has '00000000000000ff', node 1 has '00000000000000ff', " +
             "node 2 has '00000000000000ff'", hash.line());
+        assertTrue(hash.text().endsWith("\nthe nodes do NOT agree"), hash::text);
     }
 
     @Test
@@ -98,6 +100,7 @@ class StateHashTest
         assertFalse(two.areEqual());
         assertTrue(two.isMajorityEqual());
         assertEquals("state hash 00000000000000ff: node 0 equal, node 1 equal, node 2 does not answer", two.line());
+        assertTrue(two.text().endsWith("UNREACHABLE\nnot every node has given this hash"), two::text);
         assertFalse(hash(255, up, down).isMajorityEqual(), "one of two is no majority");
     }
 

@@ -95,7 +95,17 @@ public record StateHash(VenueStatus status, String hash, long eventSeq)
                 ", state hash " + node.stateHash() + " at log position " + node.stateHashLogPosition()))
                 .orElse("UNREACHABLE")).append('\n');
         }
-        return text.append(areEqual() ? "all nodes agree" : "the nodes do NOT agree").toString();
+        return text.append(areEqual() ? "all nodes agree" : isAnyDifferent() ? "the nodes do NOT agree" :
+            "not every node has given this hash").toString();
+    }
+
+    private boolean isAnyDifferent()
+    {
+        final List<NodeStatus> nodes =
+            status.answers().stream().filter(node -> node.stateHashEventSeq() > eventSeq).toList();
+        return !nodes.stream().allMatch(this::isDone) || nodes.stream().anyMatch(node -> nodes.stream().anyMatch(
+            other -> other.stateHashLogPosition() == node.stateHashLogPosition() &&
+            !other.stateHash().equals(node.stateHash())));
     }
 
     /** All nodes in one line. */
