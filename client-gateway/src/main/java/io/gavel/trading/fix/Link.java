@@ -292,7 +292,8 @@ final class Link extends ApplicationAdapter
     {
         if (!registry.isCurrent(definition))
         {
-            logOut("an operator has changed the session");
+            logOut(registry.find(definition.compId).isPresent() ? "an operator has changed the session" :
+                "an operator has removed the session");
         }
         if (isResetDue())
         {

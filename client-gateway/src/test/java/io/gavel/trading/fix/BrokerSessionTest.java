@@ -409,6 +409,17 @@ class BrokerSessionTest
     }
 
     @Test
+    void shouldTellASessionThatItIsRemoved() throws Exception
+    {
+        try (Socket socket = connect())
+        {
+            exchange(socket, key);
+            registry.remove(session.compId);
+            assertTrue(read(socket).contains("an operator has removed the session"));
+        }
+    }
+
+    @Test
     void shouldAskForTheSessionsCertificate() throws Exception
     {
         Certificates.selfSigned(directory, "localhost");

@@ -80,8 +80,7 @@ class VenueKeeperTest
 
             Files.createFile(folder.resolve("node0.down"));
             await().until(() -> said.size() == 4);
-            assertEquals(
-                List.of(down, "starting node0", "node0 was killed by signal 15; starting it again", down), said);
+            assertEquals(List.of(down, "starting node0", "starting node0 again, as was asked", down), said);
             assertFalse(node.isAlive());
         }
         finally

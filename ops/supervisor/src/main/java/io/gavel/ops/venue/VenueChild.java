@@ -68,7 +68,7 @@ public final class VenueChild
         {
             System.err.println("standard input failed, as it does when the parent is gone: " + e);
         }
-        System.err.println("the parent process is gone: ending");
+        System.err.println("ending, as the parent process has asked for that or is gone");
         // A clean end first, but an end in any case.
         CompletableFuture.delayedExecutor(GRACE_MS, TimeUnit.MILLISECONDS, Runnable::run)
             .execute(() -> Runtime.getRuntime().halt(1));

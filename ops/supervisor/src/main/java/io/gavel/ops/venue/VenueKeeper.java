@@ -152,17 +152,19 @@ public final class VenueKeeper implements AutoCloseable
     private boolean followRequests(final ChildProcess child, final Watch watch) throws IOException, InterruptedException
     {
         final boolean isKeptDown = isKeptDown(child);
-        if (Files.deleteIfExists(requests.resolve(child.name() + ".restart")) || isKeptDown)
+        final boolean isRestarted = Files.deleteIfExists(requests.resolve(child.name() + ".restart"));
+        if (isRestarted || isKeptDown)
         {
             child.terminate();
             child.awaitEnd();
             watch.delayMs = MOMENT_MS;
         }
-        if (isKeptDown != watch.wasKeptDown)
+        if (isKeptDown != watch.wasKeptDown || isRestarted)
         {
             watch.wasKeptDown = isKeptDown;
             watch.seenMs = nowMs();
-            progress.accept(isKeptDown ? absence(child) : "starting " + child.name());
+            progress.accept(isKeptDown ? absence(child) :
+                "starting " + child.name() + (isRestarted ? " again, as was asked" : ""));
             start(child);
         }
         return isKeptDown;
