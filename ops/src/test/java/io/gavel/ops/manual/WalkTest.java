@@ -96,7 +96,7 @@ class WalkTest
         up();
         assertEquals(businessHash(restored), businessHash(reader.follow(reader.take("./gavel hash"))));
 
-        reader.followUntil("(cd ");
+        reader.followUntil("./gavel rebuild-node");
         awaitLine("up", "node1 stays down");
         reader.finishPage();
     }
