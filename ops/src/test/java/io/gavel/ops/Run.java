@@ -97,10 +97,16 @@ public record Run(int status, String out, String err)
     /** Runs a command whose clients log on by a connector. */
     public static Run connected(final VenueOptions.Connector connector, final String... arguments)
     {
+        return connected(connector, Caller.PROGRAM, arguments);
+    }
+
+    /** Runs a caller's command whose clients log on by a connector. */
+    public static Run connected(final VenueOptions.Connector connector, final Caller caller, final String... arguments)
+    {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
         final int status = Gavel.commandLineFor(
-            arguments, new PrintWriter(out), new PrintWriter(err), connector, Caller.PROGRAM).execute(arguments);
+            arguments, new PrintWriter(out), new PrintWriter(err), connector, caller).execute(arguments);
         return new Run(status, out.toString(), err.toString());
     }
 

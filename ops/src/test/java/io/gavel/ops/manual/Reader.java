@@ -1,6 +1,7 @@
 package io.gavel.ops.manual;
 
 import io.gavel.ops.Run;
+import io.gavel.ops.cli.Caller;
 import io.gavel.ops.cli.VenueOptions;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -122,7 +123,9 @@ final class Reader implements AutoCloseable
     {
         if (command.startsWith("./gavel "))
         {
-            final Run run = Run.connected(connector, Run.words(replaced(command).substring("./gavel ".length())));
+            final Caller caller = new Caller(Map.of("XDG_CONFIG_HOME", home.toString()), false, null, null);
+            final Run run =
+                Run.connected(connector, caller, Run.words(replaced(command).substring("./gavel ".length())));
             return run.status() == 0 ? run.out() : run.out() + run.err();
         }
         final Path errors = clone.resolve("errors");

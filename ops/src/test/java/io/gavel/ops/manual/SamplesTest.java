@@ -3,6 +3,7 @@ package io.gavel.ops.manual;
 import io.gavel.client.GavelClient;
 import io.gavel.client.Redirected;
 import io.gavel.ops.Run;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
 import io.gavel.reporter.Reporter;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import javax.tools.ToolProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import javax.tools.ToolProvider;
 
 import static io.gavel.sandbox.Sandbox.PASSWORD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -51,7 +53,7 @@ class SamplesTest
 
     @Test
     @SuppressWarnings("try")
-    void shouldMakeTheFirstTradeAndAddAFixMember() throws Exception
+    void shouldMakeTheFirstTradeAndReportItAndGiveAccess() throws Exception
     {
         start(Instant.now());
         sandbox.clock().run(1);
@@ -67,8 +69,15 @@ class SamplesTest
             reader.take("./gavel up");
             reader.finishPage();
 
+            readReports();
+
             reader.replacements.put(":9878", ":" + gateways.fixPort());
             reader.open("operating/fix-member.md");
+            reader.finishPage();
+
+            reader.open("operating/access.md");
+            final Sample newKey = reader.take("./gavel key new");
+            reader.replacements.put(apiKey(newKey.output()), apiKey(reader.follow(newKey)));
             reader.finishPage();
         }
     }
@@ -90,6 +99,23 @@ class SamplesTest
         reader.followUntil("./gavel kill");
         sandbox.clock().advance(MORNING);
         reader.finishPage();
+    }
+
+    @Test
+    void shouldChangeWhatIsListedAndPlanAndKeepAContext() throws Exception
+    {
+        start(Sandbox.START);
+        applyMarket(null);
+        final Path market = venue.resolve("market.yaml");
+        Files.writeString(market, Files.readString(market)
+            .replace("\ninstruments:\n", "\ninstruments:\n  - {symbol: MSFT, tick: 0.01, lot: 1}\n"));
+        reader.run("./gavel order new AAPL sell 101 180.00 --participant bob");
+        reader.run("./gavel order new AAPL buy 101 180.00");
+        for (final String page : List.of("symbols", "market-file", "corporate-actions", "capacity", "command-line"))
+        {
+            reader.open("operating/" + page + ".md");
+            reader.finishPage();
+        }
     }
 
     @Test
@@ -121,6 +147,25 @@ class SamplesTest
         reader.check(bot, printed.toString(StandardCharsets.UTF_8));
     }
 
+    private void readReports() throws Exception
+    {
+        reader.open("operating/reports.md");
+        reader.followUntil("./gavel report tax");
+        reader.run("./gavel order new AAPL buy 40 319.00 --participant bob");
+        reader.run("./gavel order new AAPL sell 40 319.00");
+        reader.finishPage();
+
+        reader.run("./gavel order new AAPL sell 10 320.00");
+        reader.run("./gavel order new AAPL buy 10 320.00");
+        reader.open("operating/compliance.md");
+        reader.finishPage();
+    }
+
+    private static String apiKey(final String printed)
+    {
+        return printed.replaceFirst("(?s)API key +(\\w+).*", "$1");
+    }
+
     private void start(final Instant time) throws IOException
     {
         sandbox = Sandbox.start(time, 0);
@@ -141,7 +186,7 @@ class SamplesTest
         Files.writeString(secrets.resolve("bob.password"), PASSWORD);
         Files.copy(VenueFile.class.getResourceAsStream("market.yaml"), venue.resolve("market.yaml"));
         Files.createDirectories(venue.resolve("data/fix"));
-        new VenueFile("127.0.0.1:9000", gateway, gateway,
+        new VenueFile("127.0.0.1:" + FreePorts.blocks(1), gateway, gateway,
             Map.of(VenueFile.OPERATOR, PASSWORD, "alice", PASSWORD, "bob", PASSWORD), "alice",
             Path.of("data", "fix"), "data/reporter").write(venue.resolve(VenueFile.NAME));
         VenuePointer.write(VenuePointer.ofProject(), venue.resolve(VenueFile.NAME));
