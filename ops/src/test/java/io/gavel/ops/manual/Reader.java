@@ -31,7 +31,8 @@ final class Reader implements AutoCloseable
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
     // They change nothing, and show what follows an action only after a moment.
-    private static final String ASKED_AGAIN = "\\./gavel (status|hash|trades|report|purge .*--dry-run)\\b.*";
+    private static final String ASKED_AGAIN =
+        "\\./gavel (status|hash|trades|report|consumer list|purge .*--dry-run)\\b.*";
 
     /** The working directory. */
     final Path clone;

@@ -64,6 +64,7 @@ class WalkTest
         reader.open("operating/fix-member.md");
         reader.finishPage();
         restoreAndRebuild();
+        watchAndForgetAConsumer();
     }
 
     private void doTutorial() throws Exception
@@ -99,6 +100,28 @@ class WalkTest
         reader.followUntil("./gavel rebuild-node");
         awaitLine("up", "node1 stays down");
         reader.finishPage();
+    }
+
+    private void watchAndForgetAConsumer() throws Exception
+    {
+        reader.open("operating/monitor.md");
+        reader.followUntil("./gavel explain");
+        final Process trading = start("second-bot", Sample.of("tutorial.md").stream().map(Sample::command)
+            .filter(command -> command.startsWith("java ")).findFirst().orElseThrow());
+        awaitLine("second-bot", " bought ");
+        reader.replacements.put("explain --for 30s", "explain --for 5s");
+        reader.finishPage();
+        stop(trading);
+
+        reader.open("operating/retention.md");
+        final Sample list = reader.take("./gavel consumer list");
+        reader.replacements.put(reporterName(list.output()), reporterName(reader.follow(list)));
+        reader.finishPage();
+    }
+
+    private static String reporterName(final String printed)
+    {
+        return printed.replaceFirst("(?s).*\n(reporter-\\S+).*", "$1");
     }
 
     private static String businessHash(final String printed)
