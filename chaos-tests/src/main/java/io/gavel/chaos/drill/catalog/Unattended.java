@@ -13,6 +13,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalReporter;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.VenueContext;
 import org.agrona.IoUtil;
 
@@ -41,6 +42,7 @@ final class Unattended
     private static final Pattern LATER_FILE_OF_LOG_OR_EVENTS = Pattern.compile("[01]-[1-9][0-9]*\\.rec");
     private static final int SNAPSHOT_FILES_MAX = 12;
     private static final int COMMANDS_PER_SECOND = 50;
+    private static final long POLL_MS = 100;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final DrillStage stage;
@@ -127,7 +129,9 @@ final class Unattended
         }
         regulars.trade(2);
         VenueOptions.done(stage.load().operator().operator().because("drill").closeDay());
-        diskBytes.add(fullestNodeBytes());
+        // A node deletes files in the background, and one that was just started may not have done so yet.
+        diskBytes.add(new Patience(PATIENCE, POLL_MS).poll(this::fullestNodeBytes,
+            bytes -> day <= 2 * DAYS / 3 || bytes <= middleBytes() + SEGMENT_BYTES));
         stage.progress("day " + day + " has ended: log and events take " + (diskBytes.get(day - 1) >> 20) +
             " MiB behind their first files");
         if (hasKill)
@@ -227,9 +231,14 @@ final class Unattended
         return Stream.of(venue.nodeData(node).resolve("archive").toFile().listFiles());
     }
 
+    private long middleBytes()
+    {
+        return Collections.max(diskBytes.subList(DAYS / 3, 2 * DAYS / 3));
+    }
+
     private void checkPurged() throws InterruptedException
     {
-        final long middle = Collections.max(diskBytes.subList(DAYS / 3, 2 * DAYS / 3));
+        final long middle = middleBytes();
         final long last = Collections.max(diskBytes.subList(2 * DAYS / 3, DAYS));
         stage.check(last <= middle + SEGMENT_BYTES,
             "expected the disk to level off at " + middle + " bytes, and it grew to " + last + ": " + diskBytes);
