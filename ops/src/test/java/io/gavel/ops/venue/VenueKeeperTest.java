@@ -48,6 +48,34 @@ class VenueKeeperTest
     }
 
     @Test
+    void shouldNotStartAProcessBeforeItsTurnForARestartThatIsLeftOver(@TempDir final Path folder) throws Exception
+    {
+        final NodePlacement idle = new NodePlacement();
+        idle.commandPrefix.addAll(List.of("sh", "-c", "exec cat"));
+        final ChildProcess node =
+            new ChildProcess("node0", "64m", VenueChild.NODE, folder, folder.resolve("node0.log"), idle, null);
+        final VenueChildren children = new VenueChildren();
+        children.addNode(node);
+        final List<String> said = new CopyOnWriteArrayList<>();
+        try (VenueKeeper keeper = new VenueKeeper(children, said::add))
+        {
+            keeper.takeRequestsIn(folder);
+            // Once it has taken the second file, it has done all that the first made it do.
+            for (int i = 0; i < 2; i++)
+            {
+                final Path request = Files.createFile(folder.resolve("node0.restart"));
+                await().until(() -> Files.notExists(request));
+            }
+            assertEquals(List.of(), said);
+            assertEquals(0, node.starts());
+        }
+        finally
+        {
+            children.end();
+        }
+    }
+
+    @Test
     void shouldKeepAProcessDownAndRestartItAsTheConsoleOfInitAsks(@TempDir final Path folder) throws Exception
     {
         Run.of("init", folder.toString(), "--nodes", "1", "--port", Integer.toString(FreePorts.blocks(2)));

@@ -152,7 +152,9 @@ public final class VenueKeeper implements AutoCloseable
     private boolean followRequests(final ChildProcess child, final Watch watch) throws IOException, InterruptedException
     {
         final boolean isKeptDown = isKeptDown(child);
-        final boolean isRestarted = Files.deleteIfExists(requests.resolve(child.name() + ".restart"));
+        // A request that is left over from an earlier run must not start a process before its turn.
+        final boolean isRestarted =
+            Files.deleteIfExists(requests.resolve(child.name() + ".restart")) && child.pid() >= 0;
         if (isRestarted || isKeptDown)
         {
             child.terminate();
