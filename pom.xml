@@ -575,8 +575,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <!-- Most of a test JVM's time goes to loading classes. Child processes still verify theirs. -->
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${tests.fork} -Djava.io.tmpdir=${project.build.directory}</argLine>
+            <!-- Most of a test JVM's time goes to loading classes. Child processes still verify theirs.
+                 A media driver fills its counters with zeros at each start, so the tests' drivers have few. -->
+            <argLine>-Xmx1g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Daeron.counters.buffer.length=1m ${jvm.opens} ${jvm.newer} ${jvm.compiler} -Dtests.fork=${tests.fork} -Djava.io.tmpdir=${project.build.directory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- The default is the file system's order, which differs from clone to clone. -->

@@ -61,6 +61,7 @@ class CrashTest
     }
 
     @Test
+    @Tag("long")
     void shouldLoseNothingAndRepeatNothingWithTwoInstancesOnPostgres() throws IOException, SQLException
     {
         try (PostgresServer server = new PostgresServer(); Firm opened = new Firm(server.newSchema()))

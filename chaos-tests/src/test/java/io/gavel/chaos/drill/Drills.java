@@ -5,7 +5,6 @@ import io.gavel.ops.venue.VenueContext;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,7 +14,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Runs drills in a test. How long a failover takes is for {@code ./gavel drill}, on a machine that does nothing else:
  * here no time is held against a bound.
  */
-public final class Drills
+final class Drills
 {
     private static final long SEED = Long.getLong("gavel.drill.seed", 20200130L);
     private static final int BOUND_FACTOR = Integer.MAX_VALUE;
@@ -27,23 +26,18 @@ public final class Drills
     /** Runs one round of each, and then executes the logs again. */
     static void assertPass(final String... names) throws InterruptedException
     {
-        assertPass(UnaryOperator.identity(), Stream.of(names).map(Drills::named).toArray(Drill[]::new));
-    }
-
-    static Drill named(final String name)
-    {
-        return DrillCatalog.named(name).orElseThrow(() -> new AssertionError(name + " is no drill"));
+        assertPass(UnaryOperator.identity(), names);
     }
 
     /** The same with nodes that wait longer for each other, so that tests beside this one cause no elections. */
-    public static void assertPassWithPatientNodes(final Drill... drills) throws InterruptedException
+    static void assertPassWithPatientNodes(final String... names) throws InterruptedException
     {
         assertPass(venue -> venue
             .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.election.timeout", "500ms")
-            .nodeProperty("gavel.startup.canvass.timeout", "4s"), drills);
+            .nodeProperty("gavel.startup.canvass.timeout", "4s"), names);
     }
 
-    private static void assertPass(final UnaryOperator<VenueContext> venues, final Drill... drills)
+    private static void assertPass(final UnaryOperator<VenueContext> venues, final String... names)
         throws InterruptedException
     {
         System.out.println("drill: -Dgavel.drill.seed=" + SEED);
@@ -51,9 +45,10 @@ public final class Drills
             new DrillSettings(1, null, SEED, false, BOUND_FACTOR, line -> System.out.println("drill: " + line));
         try (DrillRun run = new DrillRun(settings, venues))
         {
-            for (final Drill drill : drills)
+            for (final String name : names)
             {
-                final String name = drill.name();
+                final Drill drill =
+                    DrillCatalog.named(name).orElseThrow(() -> new AssertionError(name + " is no drill"));
                 final DrillResult result = run.run(drill);
                 assumeTrue(result.skipped() == null, () -> name + " was skipped: " + result.skipped());
                 assertEquals(List.of(), result.failures(),

@@ -6,14 +6,29 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.concurrent.TimeUnit;
 
-/** Two drills on one venue: the second check goes on where the first ended. */
+/** Drills with nodes that wait longer for each other, so that tests beside these cause no elections. */
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class DrillsTest
 {
     @Test
+    void shouldLoseAndDoubleNothingWhenTheLeaderIsKilled() throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes("leader-kill");
+    }
+
+    /** Two drills on one venue: the second check goes on where the first ended. */
+    @Test
+    @Tag("long")
     void shouldLoseAndDoubleNothingWhenLeaderAndGatewayAreKilled() throws InterruptedException
     {
-        Drills.assertPassWithPatientNodes(Drills.named("leader-kill"), Drills.named("gateway-kill"));
+        Drills.assertPassWithPatientNodes("leader-kill", "gateway-kill");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldTakeBackWhatARestoreHasLostAtClientsOfEveryKind() throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes("restore-with-gateways");
     }
 }

@@ -57,6 +57,7 @@ class ReplayVenueTest
         }
     }
 
+    @Tag("long")
     @Test
     void shouldReplayTheRealMorning() throws IOException
     {

@@ -27,6 +27,7 @@ final class RestoreWithGateways
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final long POLL_MS = 20;
     private static final int COMMANDS_PER_SECOND = 50;
+    private static final int RESTORES = 2;
 
     private RestoreWithGateways()
     {
@@ -34,24 +35,19 @@ final class RestoreWithGateways
 
     static Drill drill()
     {
-        return drill(2);
-    }
-
-    static Drill drill(final int restores)
-    {
         return new Drill("restore-with-gateways",
             "a restore loses trades; SDK, REST, stream and FIX clients go back by themselves, and miss nothing after",
-            60, stage -> run(stage, restores))
+            60, RestoreWithGateways::run)
             .venuePerRound(() -> new VenueContext().withClientGateway("--requests=0").withFix())
             .clients(new Clients(0, 0, COMMANDS_PER_SECOND, Build.own()));
     }
 
-    private static void run(final DrillStage stage, final int restores) throws Exception
+    private static void run(final DrillStage stage) throws Exception
     {
         try (RestoredClients clients = new RestoredClients(stage.venue(), stage.load(), "R"))
         {
             clients.trade(stage.random().nextInt(4, 12));
-            for (int restore = 1; restore <= restores; restore++)
+            for (int restore = 1; restore <= RESTORES; restore++)
             {
                 loseAndRestore(stage, clients, restore, false);
             }
