@@ -2,10 +2,12 @@ package io.gavel.events;
 
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.feed.EventSearch;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.venue.PackedEvents;
-import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
 
 /**
  * Events of an engine in the same process. A position is the number of batches before it.
@@ -23,6 +25,7 @@ public record MemoryEvents(List<byte[]> batches) implements EventSource
             private final PackedEvents events = new PackedEvents();
             private Checkpoint reached = from;
             private long lastSeq;
+            private long lastTimeNs;
 
             @Override
             public int poll()
@@ -36,8 +39,10 @@ public record MemoryEvents(List<byte[]> batches) implements EventSource
                 {
                     listener.onEvent(template, buffer, offset, length, seq);
                     lastSeq = seq;
+                    lastTimeNs = EventSearch.timeNs(buffer, offset);
                 });
-                reached = new Checkpoint(lastSeq, reached.position() + 1);
+                // The time is negated because the position is where the batch ends.
+                reached = new Checkpoint(lastSeq, reached.position() + 1, -lastTimeNs);
                 return 1;
             }
 

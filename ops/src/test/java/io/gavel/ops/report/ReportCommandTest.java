@@ -46,12 +46,20 @@ class ReportCommandTest
             batch(new AccountAddedEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(3).accountId(1)
                 .participantId(1)),
             batch(new BalanceAdjustedEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(4).accountId(1)
-                .deltaMinor(1_250).assetId(1)));
+                .timeNs(3_000_000_000L).deltaMinor(1_250).assetId(1)));
         try (Reporter reporter = Reporter.launch(
             new Reporter.Context().directory(directory.resolve("reporter")).source(new MemoryEvents(batches))))
         {
             await().until(() -> 4 == reporter.eventSeq());
         }
+    }
+
+    @Test
+    void shouldSayHowFarTheEventsOfAnOpenDayGo()
+    {
+        final Run run = report("statement --day 1970-01-01");
+
+        assertTrue((run.out() + run.err()).contains("events up to 4, at 1970-01-01T00:00:03Z."), run::out);
     }
 
     private static byte[] batch(final MessageEncoderFlyweight event)
