@@ -125,7 +125,7 @@ public final class StatusClient
     /**
      * Waits until every node has hashed its state for the same command.
      *
-     * @param eventSeq of the report that answered the command, which is next to the event with the hash.
+     * @param eventSeq of the report that answered the command, which comes just before the event with the hash.
      * @return the hash of each, by node id, in hex.
      */
     public String[] awaitStateHashes(final long eventSeq)
@@ -135,7 +135,7 @@ public final class StatusClient
         {
             final int nodeId = i;
             Awaitility.await("state hash of node " + i + " at event " + eventSeq).atMost(TIMEOUT)
-                .until(() -> Math.abs(number(nodeId, "stateHashEventSeq") - eventSeq) == 1);
+                .until(() -> number(nodeId, "stateHashEventSeq") == eventSeq + 1);
             hashes[i] = text(i, "stateHash");
         }
         return hashes;
