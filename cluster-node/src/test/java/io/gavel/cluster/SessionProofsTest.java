@@ -99,7 +99,7 @@ class SessionProofsTest
             final List<DirectBuffer> frames = forgeries(own, logon.keys()).subList(0, 1);
             final long commands = status("commands");
             send(own.ingressPublication(), frames);
-            await().until(() -> commands + 1 == status("commands"));
+            await().untilAsserted(() -> assertEquals(commands + 1, status("commands")));
 
             assertRefused(operator, own.ingressPublication(), frames);
 
@@ -142,7 +142,7 @@ class SessionProofsTest
                 new SelfQueryEncoder().wrapAndApplyHeader(query, 0, new MessageHeaderEncoder()).limit());
             final long commands = status("commands");
             await().until(() -> old.offer(query, 0, length) > 0);
-            await().until(() -> commands + 1 == status("commands"));
+            await().untilAsserted(() -> assertEquals(commands + 1, status("commands")));
             assertTrue(venue.status(venue.leader()).contains("\"strict\":false,\"oldCallers\":[\"operator\"]"));
             assertForgeriesChangeNothing(operator, NO_KEYS);
             assertRefused(operator, ingress(), forgeries(old, NO_KEYS));
@@ -242,6 +242,9 @@ class SessionProofsTest
 
     private VenueClient operator()
     {
-        return new VenueClient(venue.members(), "operator", OPERATOR_PASSWORD);
+        final VenueClient operator = new VenueClient(venue.members(), "operator", OPERATOR_PASSWORD);
+        // A node answers a Resume before it counts it, and a command only afterwards.
+        operator.hashState();
+        return operator;
     }
 }
