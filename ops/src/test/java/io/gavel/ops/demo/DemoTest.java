@@ -421,11 +421,15 @@ class DemoTest
         final JsonNode document = summary.document();
         assertEquals(SEED, document.path("seed").asLong());
         assertTrue(document.path("stateHashesEqual").asBoolean());
-        assertEquals(document.path("events").asLong(), document.path("gateway").path("eventSeq").asLong());
+        // The crowd has stopped, but the venue's timers and its other clients may add events between two looks.
+        final long events = document.path("events").asLong();
+        assertTrue(document.path("gateway").path("eventSeq").asLong() >= events, document::toString);
         assertEquals(0, document.path("gateway").path("gaps").asLong(-1));
         for (final JsonNode node : document.path("nodes"))
         {
-            assertEquals(document.path("events").asLong(), node.path("eventSeq").asLong());
+            final long eventSeq = node.path("eventSeq").asLong();
+            assertEquals(summary.hash().eventSeq() + 1, node.path("stateHashEventSeq").asLong());
+            assertTrue(eventSeq > summary.hash().eventSeq() && eventSeq <= events, document::toString);
         }
         assertFalse(summary.text().contains("problem"), summary.text());
     }
