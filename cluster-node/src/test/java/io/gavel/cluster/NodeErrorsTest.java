@@ -1,16 +1,17 @@
 package io.gavel.cluster;
 
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.aeron.Publication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.driver.exceptions.InvalidChannelException;
 import io.gavel.cluster.backup.StagedNode;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,11 +19,12 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class NodeErrorsTest
 {
@@ -52,6 +54,15 @@ class NodeErrorsTest
         errors.onError(new ArchiveException("failed to create replay publication: " + clash + "catchup-followerId-1"));
         assertEquals(0, errors.count());
         errors.onError(new InvalidChannelException(clash + "log"));
+        assertEquals(1, errors.count());
+    }
+
+    @Test
+    void shouldOnlyWarnOfACopyOfTheLogThatIsWholeAndEndsLate()
+    {
+        errors.onError(new ClusterException("log replication failed to stop"));
+        assertEquals(0, errors.count());
+        errors.onError(new ClusterException("unexpected stop position for replication"));
         assertEquals(1, errors.count());
     }
 
