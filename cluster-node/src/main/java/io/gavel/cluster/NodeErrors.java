@@ -38,9 +38,10 @@ public final class NodeErrors implements ErrorHandler
     // succeeds.
     private static final Pattern EARLY_CATCH_UP =
         Pattern.compile("existing publication has clashing sessionId=.*\\|alias=catchup-followerId-");
-    // A follower has copied all of the log that it lacked, and its archive was slow to say so. The election tries
-    // again, as it does after a copy that stalls, which Aeron itself calls a warning.
-    private static final String LATE_END_OF_COPY = "ERROR - log replication failed to stop";
+    // A follower gives up a copy of the log that is slow, and its election tries again. The follower says the first
+    // of these sentences, and the archive that was to send the copy says one of the others.
+    private static final Pattern ABANDONED_COPY = Pattern.compile("ERROR - (log replication failed to stop|" +
+        "no connection established for replayChannel=|stream closed before replay complete)");
     private static final String NO_SPACE = "No space left on device";
     private static final String OTHERS = "other errors and warnings";
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -182,7 +183,7 @@ public final class NodeErrors implements ErrorHandler
     {
         // A member in a container has no name while it is down.
         return error instanceof AeronEvent || error.getCause() instanceof UnknownHostException ||
-            LATE_END_OF_COPY.equals(error.getMessage()) ||
+            null != error.getMessage() && ABANDONED_COPY.matcher(error.getMessage()).lookingAt() ||
             null != error.getMessage() && EARLY_CATCH_UP.matcher(error.getMessage()).find() ||
             error instanceof AeronException aeron && AeronException.Category.WARN == aeron.category();
     }

@@ -67,6 +67,17 @@ class NodeErrorsTest
     }
 
     @Test
+    void shouldOnlyWarnOfAReplayWhoseCallerHasGivenUp()
+    {
+        final String abandoned = "no connection established for replayChannel=aeron:udp?endpoint=127.0.0.1:39245";
+        errors.onError(new ArchiveException(abandoned + ", replayStreamId=100, recordingId=1"));
+        errors.onError(new ArchiveException("stream closed before replay complete, recordingId=1"));
+        assertEquals(0, errors.count());
+        errors.onError(new ArchiveException("recording segment not found, alias=" + abandoned));
+        assertEquals(1, errors.count());
+    }
+
+    @Test
     void shouldSayThatTheDiskIsFullWhereTheErrorDoesNot()
     {
         final long[] usableBytes = { 1 << 20 };
