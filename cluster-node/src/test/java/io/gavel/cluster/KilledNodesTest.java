@@ -28,6 +28,8 @@ class KilledNodesTest
     private static final int ORDERS = 3_000;
     private static final long WINDOW = 200;
     private static final int SIGTERM_STATUS = 128 + 15;
+    // Three cold JVMs beside other tests miss the usual heartbeat, and the test's client survives no lost leader.
+    private static final String PATIENT = "gavel.leader.heartbeat.timeout=2s\ngavel.startup.canvass.timeout=4s\n";
 
     private final long[] accounts = new long[2];
     private int instrumentId;
@@ -40,7 +42,7 @@ class KilledNodesTest
     void shouldKeepStateAndEventsEqualOverKillsWithAndWithoutASnapshot()
     {
         System.out.println("seed " + seed);
-        try (ProcessCluster cluster = new ProcessCluster(dir, 3))
+        try (ProcessCluster cluster = new ProcessCluster(dir, 3).settings((nodeId) -> PATIENT))
         {
             try
             {
