@@ -200,7 +200,8 @@ final class OrderQueries
 
     CompletableFuture<ExecutionReport> firstOfList(final Key key, final OrderRecord order)
     {
-        return lookups.read(records -> records.executions(key.participantId(), order.orderId(), 0, 1))
+        return lookups.readAtOnce(key.participantId(),
+            records -> records.executions(key.participantId(), order.orderId(), 0, 1))
             .thenApply(first -> first.stream().map(Execution::report)
             .filter(report -> OrdType.ONE_CANCELS_OTHER == report.ordType()).findFirst()
             .orElseThrow(() -> Refusal.error(-2011, "Order list does not exist.")));

@@ -93,7 +93,13 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
 
     static ExecutionReportDecoder decode(final byte[] event)
     {
-        return new ExecutionReportDecoder().wrapAndApplyHeader(new UnsafeBuffer(event), 0, new MessageHeaderDecoder());
+        return decode(event, 0);
+    }
+
+    static ExecutionReportDecoder decode(final byte[] bytes, final int offset)
+    {
+        return new ExecutionReportDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(bytes), offset, new MessageHeaderDecoder());
     }
 
     private static ExecutionReport report(final ExecutionReportDecoder event, final Catalog catalog)

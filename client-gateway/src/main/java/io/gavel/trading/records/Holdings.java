@@ -82,7 +82,7 @@ final class Holdings
     Holdings(final WriterTables tables)
     {
         this.tables = tables;
-        feeAccountId = tables.now().number("SELECT fee_account_id FROM updates_state");
+        feeAccountId = tables.now().number("SELECT fee_account_id FROM record_state");
     }
 
     /** An event names an account's owner; it is complete where this event made it, perhaps again after a restore. */
@@ -91,7 +91,7 @@ final class Holdings
         if (isComplete || NOBODY == participantId(accountId))
         {
             owners.put(accountId, new Owner(participantId, isComplete));
-            tables.now().update("INSERT INTO accounts (id, participant_id, is_complete) VALUES (?, ?, ?) " +
+            tables.now().update("INSERT INTO record_accounts (id, participant_id, is_complete) VALUES (?, ?, ?) " +
                 "ON CONFLICT (id) DO UPDATE SET participant_id = excluded.participant_id, " +
                 "is_complete = excluded.is_complete", accountId, participantId, isComplete ? 1 : 0);
         }
@@ -107,13 +107,14 @@ final class Holdings
     {
         return owners.computeIfAbsent(accountId, id -> tables.unchanged().first(
             row -> new Owner(row.getInt(1), 1 == row.getInt(2)),
-            "SELECT participant_id, is_complete FROM accounts WHERE id = ?", id).orElse(new Owner(NOBODY, false)));
+            "SELECT participant_id, is_complete FROM record_accounts WHERE id = ?", id)
+            .orElse(new Owner(NOBODY, false)));
     }
 
     void onFeeAccount(final long accountId)
     {
         feeAccountId = accountId;
-        tables.now().update("UPDATE updates_state SET fee_account_id = ?", accountId);
+        tables.now().update("UPDATE record_state SET fee_account_id = ?", accountId);
     }
 
     /** An event tells a balance. It cannot be followed from there where the account may get fees unnoticed. */
@@ -130,7 +131,7 @@ final class Holdings
     long balanceMinor(final long accountId, final Asset asset)
     {
         return balances.computeIfAbsent(new Key(accountId, asset.assetId()), key -> tables.unchanged().first(
-            row -> row.getLong(1), "SELECT minor FROM balances WHERE account_id = ? AND asset_id = ?",
+            row -> row.getLong(1), "SELECT minor FROM record_balances WHERE account_id = ? AND asset_id = ?",
             accountId, key.id()).orElse(owner(accountId).isComplete() ? 0L : UNKNOWN));
     }
 
@@ -181,7 +182,8 @@ final class Holdings
         flush();
         return tables.now().list(
             row -> Map.entry(row.getLong(1), new Bought(row.getLong(2), new BigDecimal(row.getString(3)))),
-            "SELECT account_id, lots, average_ticks FROM positions WHERE instrument_id = ? AND lots > 0", instrumentId);
+            "SELECT account_id, lots, average_ticks FROM record_positions WHERE instrument_id = ? AND lots > 0",
+            instrumentId);
     }
 
     /** Settles one side of a trade. */
@@ -240,7 +242,7 @@ final class Holdings
         final Key key = new Key(accountId, instrument.instrumentId());
         positions.compute(key, (same, held) -> change.apply(null != held ? held : tables.unchanged().first(
             row -> new Bought(row.getLong(1), new BigDecimal(row.getString(2))), "SELECT lots, average_ticks " +
-            "FROM positions WHERE participant_id = ? AND account_id = ? AND instrument_id = ?",
+            "FROM record_positions WHERE participant_id = ? AND account_id = ? AND instrument_id = ?",
             participantId(accountId), accountId, key.id()).orElse(new Bought(0, BigDecimal.ZERO))));
         changedPositions.add(key);
     }
@@ -251,9 +253,9 @@ final class Holdings
         flush();
         evict();
         final Statements sql = tables.now();
-        sql.update("DELETE FROM balances");
-        sql.update("DELETE FROM positions");
-        sql.update("UPDATE accounts SET is_complete = 0");
+        sql.update("DELETE FROM record_balances");
+        sql.update("DELETE FROM record_positions");
+        sql.update("UPDATE record_accounts SET is_complete = 0");
         onFeeAccount(UNKNOWN);
     }
 
@@ -279,10 +281,10 @@ final class Holdings
         }
         return sql ->
         {
-            sql.updateEach("INSERT INTO balances (account_id, asset_id, minor) VALUES (?, ?, ?) " +
+            sql.updateEach("INSERT INTO record_balances (account_id, asset_id, minor) VALUES (?, ?, ?) " +
                 "ON CONFLICT (account_id, asset_id) DO UPDATE SET minor = excluded.minor", balanceRows, row -> row);
-            sql.updateEach("INSERT INTO positions (participant_id, account_id, instrument_id, lots, average_ticks) " +
-                "VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, instrument_id) " +
+            sql.updateEach("INSERT INTO record_positions (participant_id, account_id, instrument_id, lots, " +
+                "average_ticks) VALUES (?, ?, ?, ?, ?) ON CONFLICT (participant_id, account_id, instrument_id) " +
                 "DO UPDATE SET lots = excluded.lots, average_ticks = excluded.average_ticks", positionRows, row -> row);
         };
     }

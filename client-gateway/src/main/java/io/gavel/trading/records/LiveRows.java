@@ -2,7 +2,6 @@ package io.gavel.trading.records;
 
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.trading.records.RecordsReader.Extent;
-import io.gavel.trading.records.RecordsReader.Row;
 
 import java.util.ArrayList;
 import java.util.List;

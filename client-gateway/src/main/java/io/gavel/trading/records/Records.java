@@ -184,14 +184,26 @@ public final class Records extends Projection<RecordsReader>
     }
 
     /**
-     * The same for a participant. His questions are answered one after the other, so that he takes only one of the
+     * The same for a question about one participant's rows and positions. It waits for no commit of others' rows.
+     */
+    public <T> CompletableFuture<T> askOwn(
+        final int participantId, final long wantedSeq, final long maxWaitNs, final Function<RecordsReader, T> question)
+    {
+        final long untilNs = System.nanoTime() + maxWaitNs;
+        return neededSeq(participantId, wantedSeq, maxWaitNs)
+            .thenCompose(neededSeq -> askBehind(neededSeq, untilNs - System.nanoTime(), question));
+    }
+
+    /**
+     * The same in turn: a participant's questions are answered one after the other, so that he takes only one of the
      * reading threads, whatever he asks. Where 256 of them wait, the next fails with a RejectedExecutionException.
      */
     public <T> CompletableFuture<T> askBehind(
         final int participantId, final long wantedSeq, final long maxWaitNs, final Function<RecordsReader, T> question)
     {
         final long untilNs = System.nanoTime() + maxWaitNs;
-        return takeTurn(participantId).thenCompose(turn -> askBehind(wantedSeq, untilNs - System.nanoTime(), question)
+        return takeTurn(participantId).thenCompose(turn ->
+            askOwn(participantId, wantedSeq, untilNs - System.nanoTime(), question)
             .whenComplete((answer, failure) -> endTurn(participantId)));
     }
 

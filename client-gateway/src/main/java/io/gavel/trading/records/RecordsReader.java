@@ -4,6 +4,8 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.OrdStatus;
+import io.gavel.trading.records.Blocks.Choice;
+import io.gavel.trading.records.Blocks.Span;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Listing;
 
@@ -14,15 +16,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ObjLongConsumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Looks orders and executions up, all of one question as of the same commit. Each is found for the participant whose it
@@ -30,9 +28,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public final class RecordsReader
 {
-    static final String ROWS = "SELECT id, participant_id, order_id, body FROM updates WHERE ";
-
     private final Statements sql;
+    private final RowStore store;
     private final Catalog catalog;
 
     /**
@@ -54,31 +51,18 @@ public final class RecordsReader
     {
     }
 
-    /** A row that is not decoded yet. */
-    record Row(long eventSeq, int participantId, long orderId, byte[] body)
-    {
-        static Row of(final ResultSet row) throws SQLException
-        {
-            return new Row(Tables.eventSeq(row.getLong(1)), row.getInt(2), row.getLong(3), row.getBytes(4));
-        }
-
-        boolean isKeyChange()
-        {
-            return 0 == body.length;
-        }
-    }
-
     RecordsReader(final Connection connection, final Catalog catalog)
     {
         this.catalog = catalog;
         sql = new Statements(connection);
+        store = new RowStore(sql);
     }
 
     /** An order by the venue's id. */
     public Optional<OrderRecord> order(final int participantId, final long orderId)
     {
-        return 0 == orderId ? Optional.empty() : sql.first(this::execution, Tables.NEWEST_BODY, orderId)
-            .map(Execution::order)
+        return 0 == orderId ? Optional.empty() : store.newest(participantId, orderId)
+            .map(row -> execution(row).order())
             // Of an order that is forgotten there may still be the bust of a trade, which does not tell its status.
             .filter(order -> participantId == order.last().participantId() &&
                 OrdStatus.NULL_VAL != order.last().ordStatus());
@@ -94,37 +78,48 @@ public final class RecordsReader
     public Optional<OrderRecord> order(
         final int participantId, final String clOrdId, final long fromNs, final long toNs)
     {
-        return order(participantId, sql.number("SELECT order_id FROM updates WHERE participant_id = ? AND " +
-            "cl_ord_id = ? AND +time_ns >= ? AND +time_ns < ? ORDER BY CASE WHEN order_id > 0 THEN 0 ELSE 1 END, " +
-            "id DESC LIMIT 1", participantId, clOrdId.getBytes(UTF_8), fromNs, toNs));
+        final long[] orderId = {0};
+        store.index.scan(participantId, Set.of(OrderIndex.ofClient(clOrdId)), store.blocks.during(fromNs, toNs, false),
+            row ->
+            {
+                if ((0 == orderId[0] || row.orderId() > 0) && row.timeNs() >= fromNs && row.timeNs() < toNs &&
+                    clOrdId.equals(row.newClOrdId()))
+                {
+                    orderId[0] = row.orderId();
+                }
+                return orderId[0] <= 0;
+            });
+        return order(participantId, orderId[0]);
     }
 
     /** The exit of a bracket, once the venue has placed it. */
     public Optional<OrderRecord> exitOf(final int participantId, final long parentOrderId)
     {
-        return order(participantId,
-            sql.number("SELECT order_id FROM updates WHERE parent_id > 0 AND parent_id = ?", parentOrderId));
+        return store.newest(participantId, OrderIndex.ofParent(parentOrderId),
+            row -> parentOrderId > 0 && parentOrderId == row.parentId())
+            .flatMap(row -> order(participantId, row.orderId()));
     }
 
     /** Lists orders in the order in which they were placed. */
     public Page<OrderRecord> orders(final RecordsQuery wanted)
     {
         requireKept(wanted.closedFromNs());
-        return page(row -> execution(row).order(), "(" + Tables.NEWEST_BODY.replace("?", "listed.order_id") + ")",
-            null == wanted.isOpen ? Tables.IS_ORDER : wanted.isOpen ? Tables.IS_OPEN : "is_open = 0", wanted);
+        return new RowLists(store, wanted).orders(row -> execution(row).order());
     }
 
     /** Lists all reports but those of trades. Among them are the ones by which orders were placed and replaced. */
     public Page<Execution> changes(final RecordsQuery wanted)
     {
-        return page(this::execution, "body", "order_id <> 0 AND match_id = 0", wanted);
+        return new RowLists(store, wanted).page(Blocks.ANY, row -> 0 != row.orderId() && 0 == row.matchId(),
+            this::execution);
     }
 
     /** Lists trades, and what was said of them later: each TRADE, TRADE_CANCEL and TRADE_CORRECT. */
     public Page<Execution> trades(final RecordsQuery wanted)
     {
         requireKept(wanted.closedFromNs());
-        final Page<Execution> page = page(this::execution, "body", Tables.IS_TRADE, wanted);
+        final Page<Execution> page =
+            new RowLists(store, wanted).page(Blocks.HAS_TRADE, row -> row.matchId() > 0, this::execution);
         completeFrom().ifPresent(time ->
         {
             if (wanted.fromMatchId > 1 && !isKeptFrom(wanted.fromMatchId) ||
@@ -140,17 +135,17 @@ public final class RecordsReader
     // The venue numbers all its trades in one row. Those behind the forgotten events are whole.
     private boolean isKeptFrom(final long matchId)
     {
-        final long firstKept = sql.number("SELECT match_id FROM updates WHERE id > ? AND +match_id > 0 " +
-            "ORDER BY id LIMIT 1", Tables.lastId(extent().forgottenSeq()));
-        return 0 != firstKept && matchId >= firstKept;
+        final List<Row> firstKept = new ArrayList<>();
+        store.blocks.scanAll(Tables.lastId(extent().forgottenSeq()), Blocks.HAS_TRADE,
+            collect(firstKept, row -> row.matchId() > 0, 1));
+        return !firstKept.isEmpty() && matchId >= firstKept.get(0).matchId();
     }
 
     /** Lists deposits, withdrawals and transfers. */
     public Page<Movement> movements(final RecordsQuery wanted)
     {
         requireKept(wanted.closedFromNs());
-        return page(row -> MovementBody.of(row.getBytes(1)).movement(
-            Tables.eventSeq(row.getLong(3)), wanted.participantId, catalog), "body", Tables.IS_MOVEMENT, wanted);
+        return new RowLists(store, wanted).page(Blocks.HAS_MOVEMENT, Row::isMovement, row -> (Movement)update(row));
     }
 
     /**
@@ -161,22 +156,26 @@ public final class RecordsReader
      */
     public List<Execution> executions(final int participantId, final long orderId, final long afterSeq, final int limit)
     {
-        return 0 == orderId ? List.of() : sql.list(this::execution, "SELECT body FROM updates WHERE order_id = ? AND " +
-            "+participant_id = ? AND id > ? ORDER BY id LIMIT ?",
-            orderId, participantId, Tables.lastId(afterSeq), limit);
+        final List<Row> rows = new ArrayList<>();
+        if (0 != orderId && limit > 0)
+        {
+            store.newest(participantId, orderId).ifPresent(newest -> store.index.scan(participantId,
+                Set.of(OrderIndex.ofOrder(orderId)),
+                Span.from(Tables.lastId(afterSeq) + 1).within(newest.firstId(), newest.id()),
+                collect(rows, row -> orderId == row.orderId(), limit)));
+        }
+        return rows.stream().map(this::execution).toList();
     }
 
     /** A trade as it stands: its newest correction, or the trade itself. Empty where it is busted. */
     public Optional<ExecutionReport> standing(final ExecutionReport trade)
     {
-        final boolean isUntouched = order(trade.participantId(), trade.orderId())
-            .map(order -> Reversed.NOTHING.equals(order.reversed())).orElse(true) &&
-            0 == sql.number("SELECT 1 FROM updates WHERE order_id = ? LIMIT 1", Tables.detached(trade.orderId()));
-        return isUntouched ? Optional.of(trade) :
-            sql.first(this::execution, Tables.NEWEST_OF_TRADE, trade.orderId(), trade.matchId())
-            .or(() -> sql.first(
-                this::execution, Tables.NEWEST_OF_TRADE, Tables.detached(trade.orderId()), trade.matchId()))
-            .map(Execution::report).filter(newest -> ExecType.TRADE_CANCEL != newest.execType());
+        final List<Row> reversal = new ArrayList<>();
+        store.blocks.scan(trade.participantId(), Span.NEWEST_FIRST.within(Tables.id(trade.eventSeq()), Long.MAX_VALUE),
+            new Choice(Blocks.HAS_REVERSAL), collect(reversal,
+            row -> row.isReversal() && trade.orderId() == row.ofOrderId() && trade.matchId() == row.matchId(), 1));
+        return Optional.of(reversal.isEmpty() ? trade : execution(reversal.get(0)).report())
+            .filter(newest -> ExecType.TRADE_CANCEL != newest.execType());
     }
 
     /** What {@link #executions} gives, without a limit. A page is read when the stream gets to it. */
@@ -199,7 +198,7 @@ public final class RecordsReader
     /** The open positions of an account, or of each account where it is 0. */
     public List<Position> positions(final int participantId, final long accountId)
     {
-        return sql.list(this::position, "SELECT instrument_id, lots, average_ticks FROM positions WHERE " +
+        return sql.list(this::position, "SELECT instrument_id, lots, average_ticks FROM record_positions WHERE " +
             "participant_id = ? AND ? IN (0, account_id) AND lots > 0 ORDER BY account_id, instrument_id",
             participantId, accountId);
     }
@@ -207,7 +206,7 @@ public final class RecordsReader
     /** The time from which nothing is missing; empty where that is the venue's beginning. Open orders never are. */
     public Optional<Instant> completeFrom()
     {
-        return Optional.of(sql.number("SELECT complete_ns FROM updates_kept")).filter(timeNs -> 0 != timeNs)
+        return Optional.of(sql.number("SELECT complete_ns FROM record_state")).filter(timeNs -> 0 != timeNs)
             .map(Instant.EPOCH::plusNanos);
     }
 
@@ -233,82 +232,49 @@ public final class RecordsReader
     {
         // Without the limit, PostgreSQL expects a billion rows of tables that lack statistics, and compiles the query.
         return sql.first(row -> new Extent(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)),
-            "SELECT rewrites, forgotten_seq, event_seq, epoch FROM updates_state LEFT JOIN (SELECT event_seq, epoch " +
+            "SELECT rewrites, forgotten_seq, event_seq, epoch FROM record_state LEFT JOIN (SELECT event_seq, epoch " +
             "FROM " + Tables.REACHED.tables() + ") AS reached ON 1 = 1 LIMIT 1").orElseThrow();
     }
 
     /** Everybody's rows behind an event, oldest first. */
     List<Row> rows(final long afterSeq, final int limit)
     {
-        return sql.list(Row::of, ROWS + "id > ? ORDER BY id LIMIT ?", Tables.lastId(afterSeq), limit);
+        final List<Row> rows = new ArrayList<>();
+        store.blocks.scanAll(Tables.lastId(afterSeq), Blocks.ANY, collect(rows, row -> true, limit));
+        return rows;
     }
 
     /** A participant's rows behind an event, oldest first. */
     List<Row> rows(final int participantId, final long afterSeq, final int limit)
     {
-        final long id = Tables.lastId(afterSeq);
-        return sql.list(Row::of, ROWS + "participant_id = ? AND +id > ? AND " +
-            "time_ns >= (SELECT time_ns FROM updates WHERE id > ? ORDER BY id LIMIT 1) ORDER BY time_ns, id LIMIT ?",
-            participantId, id, id, limit);
+        final List<Row> rows = new ArrayList<>();
+        store.blocks.scan(
+            participantId, Span.from(Tables.lastId(afterSeq) + 1), Choice.ALL, collect(rows, row -> true, limit));
+        return rows;
     }
 
-    /** The participants whose keys changed behind an event. */
+    /** The participants whose keys changed behind an event, and perhaps just before it. */
     List<Integer> keyChanges(final long afterSeq)
     {
-        return sql.list(row -> row.getInt(1), "SELECT DISTINCT +participant_id FROM updates WHERE " +
-            Tables.IS_KEY_CHANGE + " AND id > ?", Tables.lastId(afterSeq));
+        return sql.list(row -> row.getInt(1), "SELECT DISTINCT participant_id FROM record_blocks WHERE " +
+            Blocks.HAS_KEY_CHANGE + " AND last_id > ?", Tables.lastId(afterSeq));
+    }
+
+    /** A visitor that adds wanted rows to a list until that has so many. */
+    static Predicate<Row> collect(final List<Row> rows, final Predicate<Row> isWanted, final int limit)
+    {
+        return row -> !isWanted.test(row) || rows.add(row) && rows.size() < limit;
     }
 
     Update update(final Row row)
     {
-        return 0 != row.orderId() ? ExecutionBody.of(row.body()).execution(catalog) :
+        return 0 != row.orderId() ? execution(row) :
             MovementBody.of(row.body()).movement(row.eventSeq(), row.participantId(), catalog);
     }
 
-    private <T> Page<T> page(
-        final Statements.Mapper<T> mapper, final String body, final String kind, final RecordsQuery wanted)
+    private Execution execution(final Row row)
     {
-        final StringBuilder query = new StringBuilder("SELECT " + body + ", time_ns, id FROM updates AS listed WHERE " +
-            // An order has few rows: the plus keeps the database from looking at all of the participant.
-            kind + (0 == wanted.orderId ? " AND " : " AND +") + "participant_id = ? AND time_ns >= ? AND time_ns < ?");
-        final List<Object> values = new ArrayList<>(List.of(wanted.participantId, wanted.beginNs(), wanted.endNs()));
-        final ObjLongConsumer<String> whereSet = (condition, value) ->
-        {
-            if (0 != value)
-            {
-                query.append(" AND ").append(condition);
-                values.add(value);
-            }
-        };
-        whereSet.accept("account_id = ?", wanted.accountId);
-        if (0 != wanted.orderId)
-        {
-            query.append(" AND order_id IN (?, ?)");
-            values.addAll(List.of(wanted.orderId, Tables.detached(wanted.orderId)));
-        }
-        if (wanted.instrumentIds.length > 0)
-        {
-            query.append(IntStream.of(wanted.instrumentIds).mapToObj(Integer::toString)
-                .collect(Collectors.joining(", ", " AND instrument_id IN (", ")")));
-        }
-        whereSet.accept("match_id >= ?", wanted.fromMatchId);
-        whereSet.accept(wanted.isOldestFirst ? "+id > ?" : "+id < ?", null == wanted.after ? 0 : wanted.after.id());
-        if (null != wanted.side)
-        {
-            query.append(" AND side = ").append(wanted.side.value());
-        }
-        query.append(wanted.isOldestFirst ? " ORDER BY time_ns, id" : " ORDER BY time_ns DESC, id DESC");
-        values.add(wanted.limit + 1);
-        final List<Map.Entry<T, Cursor>> rows = sql.list(
-            row -> Map.entry(mapper.read(row), new Cursor(row.getLong(2), row.getLong(3))),
-            query + " LIMIT ?", values.toArray());
-        return new Page<>(rows.stream().limit(wanted.limit).map(Map.Entry::getKey).toList(),
-            rows.size() <= wanted.limit ? null : rows.get(wanted.limit - 1).getValue());
-    }
-
-    private Execution execution(final ResultSet row) throws SQLException
-    {
-        return ExecutionBody.of(row.getBytes(1)).execution(catalog);
+        return ExecutionBody.of(row.body()).execution(catalog);
     }
 
     private Position position(final ResultSet row) throws SQLException

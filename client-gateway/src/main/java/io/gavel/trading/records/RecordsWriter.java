@@ -15,6 +15,7 @@ import io.gavel.schema.ApiKeyAddedDecoder;
 import io.gavel.schema.ApiKeyResealedDecoder;
 import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
+import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
@@ -33,20 +34,17 @@ import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
-import io.gavel.trading.records.Changes.Row;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.function.Predicate;
 
 /**
  * Turns events into the rows of {@link Tables}. They go to the {@link LiveRows} at once, and to the database as one
@@ -56,19 +54,20 @@ final class RecordsWriter implements ProjectionWriter
 {
     private static final Retention NEW_RECORDS = new Retention(30, 16L << 30);
     private static final int CACHED_ORDERS_MAX = 50_000;
-    // Of one transaction. With the one that is being committed, twice as many are held.
-    private static final int ROWS_MAX = 20_000;
     private static final Changes NO_CHANGES = new Changes();
 
     private final Database database;
     private final Connection connection;
     private final WriterTables tables;
     private final Catalog catalog;
-    private final Trimmer trimmer;
+    private final Retention limits;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
     // The newest committed update of some open orders.
-    private final Map<Long, ExecutionBody> cachedOrders = new HashMap<>();
+    private final Long2ObjectHashMap<Row> cachedOrders = new Long2ObjectHashMap<>();
+    // The newest event with a row of each participant, and the newest that may have changed anybody's holdings.
+    private final Long2LongHashMap lastSeqs = new Long2LongHashMap(0);
+    private long sharedSeq;
     private final TypedEvents otherEvents = otherEvents();
     private LiveRows live = new LiveRows();
     // Of the present transaction, and of the one before it, which may not be committed yet.
@@ -76,6 +75,8 @@ final class RecordsWriter implements ProjectionWriter
     private Changes written = NO_CHANGES;
     private boolean keepsReportsOnly;
     private long rewrites;
+    private RowStore store;
+    private Trimmer trimmer;
     private Holdings holdings;
     private Holdings.Reversal reversal;
     // The terms of the report that comes next. A batch may end between the two, so a commit keeps them.
@@ -100,8 +101,7 @@ final class RecordsWriter implements ProjectionWriter
         this.connection = connection;
         this.catalog = catalog;
         tables = new WriterTables(database, connection);
-        trimmer = new Trimmer(database, connection,
-            retention.orElse(NEW_RECORDS, 1 == tables.now().number("SELECT is_new FROM updates_kept")));
+        limits = retention.orElse(NEW_RECORDS, 1 == tables.now().number("SELECT is_new FROM record_state"));
         load();
     }
 
@@ -122,16 +122,17 @@ final class RecordsWriter implements ProjectionWriter
     private void load() throws SQLException
     {
         final Statements sql = tables.now();
+        store = new RowStore(sql);
+        trimmer = new Trimmer(store, limits);
         holdings = new Holdings(tables);
         final Checkpoint reached = Tables.REACHED.read(connection);
         eventSeq = reached.eventSeq();
         epoch = reached.epoch();
-        rewrites = sql.number("SELECT rewrites FROM updates_state");
-        newestNs = sql.number("SELECT time_ns FROM updates ORDER BY id DESC LIMIT 1");
+        rewrites = sql.number("SELECT rewrites FROM record_state");
+        newestNs = sql.number("SELECT last_ns FROM record_batches ORDER BY last_id DESC LIMIT 1");
         nextTerms = sql.first(row -> row.getBytes(1),
-            "SELECT next_terms FROM updates_state WHERE LENGTH(next_terms) > 0").orElse(ExecutionBody.EMPTY);
+            "SELECT next_terms FROM record_state WHERE LENGTH(next_terms) > 0").orElse(ExecutionBody.EMPTY);
         committedTerms = nextTerms;
-        trimmer.reset();
         connection.commit();
     }
 
@@ -154,7 +155,7 @@ final class RecordsWriter implements ProjectionWriter
                 final int participantId = decoder.wrapAndApplyHeader(buffer, offset, header).participantId();
                 final byte[] body = ExecutionBody.ofReport(copy(buffer, offset, length)).bytes();
                 // As with a rejected order, an id below 0 has this one row.
-                addRow(Tables.id(eventSeq), participantId, 0, body).orderId = -eventSeq;
+                addRow(Tables.id(eventSeq), participantId, -eventSeq, body);
             }
         }
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
@@ -193,31 +194,24 @@ final class RecordsWriter implements ProjectionWriter
         {
             clear();
         }
-        final long lastId = Tables.lastId(eventSeq);
         final long lastNs = newestNs;
         final Statements sql = tables.now();
         live.close();
         takeChanges().accept(sql);
         forgetOrders();
-        final List<Long> open = sql.list(row -> row.getLong(1), "SELECT order_id FROM updates WHERE " + Tables.IS_OPEN);
-        sql.updateEach("UPDATE updates SET order_id = ?, is_open = NULL, cl_ord_id = NULL, parent_id = 0 " +
-            "WHERE order_id = ? AND +match_id > 0", open, id -> new Object[]{Tables.detached(id), id});
-        sql.updateEach("DELETE FROM updates WHERE order_id = ?", open, id -> new Object[]{id});
         trimmer.reset();
         skipTo(snapshot.place().eventSeq());
+        sharedSeq = eventSeq;
         epoch = snapshot.place().epoch();
         newestNs = 0;
+        final Changes imported = new Changes();
         for (final ExecutionBody body : new SnapshotImport(snapshot, holdings).read())
         {
-            if (body.firstId() <= lastId)
-            {
-                // The import may guess an order's event wrong by one.
-                sql.update("DELETE FROM updates WHERE id = ?", body.firstId());
-            }
             final ExecutionReportDecoder event = ExecutionBody.decode(body.report());
             newestNs = Math.max(newestNs, body.placedNs());
-            addReport(body.firstId(), MessageAdapter.report(event, null), event.instrumentId(), body);
+            imported.add(new Row(body.firstId(), event.participantId(), newestNs, event.orderId(), body.bytes()));
         }
+        store.replaceOpenOrders(imported);
         newestNs = Math.max(newestNs, lastNs);
         completeFrom(Math.max(newestNs, -snapshot.place().timeNs()) + 1);
     }
@@ -250,6 +244,7 @@ final class RecordsWriter implements ProjectionWriter
             .on(new ApiKeyResealedDecoder(), change -> onKeyChange(change.participantId()))
             .on(new ParticipantDisabledDecoder(), change -> onKeyChange(change.participantId()))
             .on(new RoleSetDecoder(), change -> onKeyChange(change.participantId()))
+            .on(new BehaviourActivatedDecoder(), this::onActivated)
             .on(new InstrumentDelistedDecoder(), this::onDelisted)
             .on(new InstrumentAdjustedDecoder(), this::onPricesAdjusted)
             .on(new EntitlementDecoder(), this::onEntitlement)
@@ -258,6 +253,15 @@ final class RecordsWriter implements ProjectionWriter
             .on(new FeeAccountSetDecoder(), set -> settle())
             .on(new TradeReversedDecoder(), reversed -> settle())
             .on(new InstrumentAddedDecoder(), added -> settle());
+    }
+
+    private void onActivated(final BehaviourActivatedDecoder event)
+    {
+        if (event.behaviourVersion() > RowTables.BEHAVIOUR_MAX)
+        {
+            tables.awaitCommit();
+            Sql.run("cannot delete the tables of older releases", () -> RowTables.clear(database, connection));
+        }
     }
 
     private void onDelisted(final InstrumentDelistedDecoder event)
@@ -304,7 +308,8 @@ final class RecordsWriter implements ProjectionWriter
 
     private void settle()
     {
-        tables.now().update("UPDATE updates_settled SET settled_seq = ?", eventSeq);
+        sharedSeq = eventSeq;
+        tables.now().update("UPDATE record_state SET settled_seq = ?", eventSeq);
     }
 
     private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
@@ -320,6 +325,8 @@ final class RecordsWriter implements ProjectionWriter
         if (reachedSeq > eventSeq)
         {
             eventSeq = reachedSeq;
+            // The next event says from when the records are complete.
+            sharedSeq = reachedSeq + 1;
             nextTerms = ExecutionBody.EMPTY;
             holdings.onGap();
             isBehindGap = true;
@@ -349,39 +356,7 @@ final class RecordsWriter implements ProjectionWriter
         final long orderId = ExecutionBody.orderId(report);
         final ExecutionBody body = next(before(orderId, report, event), report, event, traded);
         nextTerms = ExecutionBody.EMPTY;
-        addReport(Tables.id(eventSeq), report, instrumentId, body);
-    }
-
-    private void addReport(
-        final long id, final ExecutionReport report, final int instrumentId, final ExecutionBody body)
-    {
-        final ExecType execType = report.execType();
-        final long orderId = ExecutionBody.orderId(report);
-        changes.orders.put(orderId, body);
-
-        final Row row = addRow(id, report.participantId(), report.accountId(), body.bytes());
-        row.orderId = orderId;
-        row.instrumentId = instrumentId;
-        row.side = report.side().value();
-        row.matchId = report.matchId();
-        if (!isReversal(execType))
-        {
-            row.isFirst = row.id == body.firstId();
-            if (row.isFirst && 0 != body.terms().length)
-            {
-                row.parentId = ExecutionBody.decodeTerms(body.terms()).parentOrderId();
-            }
-            if (!report.clOrdId().isEmpty() &&
-                (row.isFirst || ExecType.REPLACED == execType && !report.clOrdId().equals(report.origClOrdId())))
-            {
-                row.clOrdId = report.clOrdId().getBytes(UTF_8);
-            }
-            if (!OrderRecord.isOpen(report))
-            {
-                changes.endedOrderIds.add(orderId);
-                changes.endedFirstIds.add(body.firstId());
-            }
-        }
+        addRow(Tables.id(eventSeq), report.participantId(), orderId, body.bytes());
     }
 
     private static boolean isReversal(final ExecType execType)
@@ -392,25 +367,30 @@ final class RecordsWriter implements ProjectionWriter
     /** An order's newest update; a blank one where this report is the first that is seen of it. */
     private ExecutionBody before(final long orderId, final ExecutionReport report, final byte[] event)
     {
-        ExecutionBody known = remembered(orderId);
-        if (null == known && ExecType.NEW != report.execType() && ExecType.REJECTED != report.execType())
+        Row known = remembered(orderId);
+        if (null == known && isReversal(report.execType()))
         {
-            known = tables.unchanged().first(row -> ExecutionBody.of(row.getBytes(1)), Tables.NEWEST_BODY, orderId)
-                .orElse(null);
+            tables.awaitCommit();
+            known = store.newest(report.participantId(), orderId).orElse(null);
+        }
+        else if (null == known && ExecType.NEW != report.execType() && ExecType.REJECTED != report.execType())
+        {
+            known = RowStore.newestOfOpen(tables.unchanged(), orderId).orElse(null);
         }
         final long tradedLots = report.cumQtyLots() - (ExecType.TRADE == report.execType() ? report.lastQtyLots() : 0);
-        return null != known ? known : new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
+        return null != known ? ExecutionBody.of(known.body()) :
+            new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
             ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0);
     }
 
     /** An order's newest update; null only where that is committed, or there is none. */
-    private ExecutionBody remembered(final Long orderId)
+    private Row remembered(final long orderId)
     {
         if (NO_CHANGES != written && !tables.isCommitting())
         {
             cacheWritten();
         }
-        ExecutionBody known = changes.orders.get(orderId);
+        Row known = changes.orders.get(orderId);
         known = null != known ? known : written.orders.get(orderId);
         return null != known ? known : cachedOrders.get(orderId);
     }
@@ -437,11 +417,11 @@ final class RecordsWriter implements ProjectionWriter
     {
         final Reversed before = order.reversed();
         final long lots = ExecType.TRADE_CANCEL == report.execType() ? 0 : report.lastQtyLots();
-        return changes.rows.stream().filter(row -> row.orderId == report.orderId() && row.matchId == report.matchId())
-            .map(row -> row.body).reduce((older, newer) -> newer)
-            .or(() -> tables.now()
-                .first(row -> row.getBytes(1), Tables.NEWEST_OF_TRADE, report.orderId(), report.matchId()))
-            .map(body -> ExecutionBody.of(body).execution(catalog).report())
+        final Predicate<Row> isOfTrade = row -> row.orderId() == report.orderId() && row.matchId() == report.matchId();
+        tables.awaitCommit();
+        return changes.rows.stream().filter(isOfTrade).reduce((older, newer) -> newer)
+            .or(() -> store.newest(report.participantId(), OrderIndex.ofOrder(report.orderId()), isOfTrade))
+            .map(row -> ExecutionBody.of(row.body()).execution(catalog).report())
             .map(stood -> new Reversed(before.lots() + stood.lastQtyLots() - lots,
                 before.value() + stood.lastPxTicks() * stood.lastQtyLots() - report.lastPxTicks() * lots,
                 before.lotsWhileOpen() + (order.isOpen() ? stood.lastQtyLots() - lots : 0)))
@@ -465,7 +445,7 @@ final class RecordsWriter implements ProjectionWriter
     private void move(final long id, final MovementBody movement)
     {
         holdings.onBalance(movement.accountId(), movement.assetId(), movement.balanceMinor());
-        addRow(id, holdings.participantId(movement.accountId()), movement.accountId(), movement.bytes());
+        addRow(id, holdings.participantId(movement.accountId()), 0, movement.bytes());
     }
 
     private void onBusted(final TradeBustedDecoder event)
@@ -489,16 +469,16 @@ final class RecordsWriter implements ProjectionWriter
         addRow(Tables.id(eventSeq), participantId, 0, ExecutionBody.EMPTY);
     }
 
-    private Row addRow(final long id, final int participantId, final long accountId, final byte[] body)
+    private void addRow(final long id, final int participantId, final long orderId, final byte[] body)
     {
-        final Row row = new Row();
-        row.id = id;
-        row.participantId = participantId;
-        row.accountId = accountId;
-        row.timeNs = newestNs;
-        row.body = body;
-        changes.rows.add(row);
-        return row;
+        changes.add(new Row(id, participantId, newestNs, orderId, body));
+        lastSeqs.put(participantId, eventSeq);
+    }
+
+    @Override
+    public long lastSeqOf(final int participantId)
+    {
+        return Math.max(sharedSeq, lastSeqs.get(participantId));
     }
 
     @Override
@@ -511,7 +491,7 @@ final class RecordsWriter implements ProjectionWriter
     @Override
     public boolean isBatchFull()
     {
-        return changes.rows.size() >= ROWS_MAX;
+        return changes.rows.size() >= RowStore.ROWS_MAX;
     }
 
     @Override
@@ -542,7 +522,7 @@ final class RecordsWriter implements ProjectionWriter
         {
             Sql.run("cannot commit", () ->
             {
-                trimmer.trim(sql, addedRows, reachedNs);
+                trimmer.trim(addedRows, reachedNs);
                 Tables.REACHED.commit(connection, reached);
             });
             live.onCommitted(reached.eventSeq());
@@ -553,25 +533,33 @@ final class RecordsWriter implements ProjectionWriter
     private Consumer<Statements> takeChanges()
     {
         cacheWritten();
-        written = changes;
+        final Changes taken = changes;
+        written = taken;
         changes = new Changes();
-        final Consumer<Statements> rows = holdings.takeChanges().andThen(written::write);
+        final Consumer<Statements> rows = holdings.takeChanges().andThen(sql -> store.append(taken));
         final byte[] terms = nextTerms;
         final boolean hasNewTerms = terms != committedTerms;
         committedTerms = terms;
         return hasNewTerms ?
-            rows.andThen(sql -> sql.update("UPDATE updates_state SET next_terms = ?", (Object)terms)) : rows;
+            rows.andThen(sql -> sql.update("UPDATE record_state SET next_terms = ?", (Object)terms)) : rows;
     }
 
     /** The database has the last transaction's changes by now. */
     private void cacheWritten()
     {
-        if (cachedOrders.size() + written.orders.size() > CACHED_ORDERS_MAX)
+        for (final Row row : written.orders.values())
         {
-            cachedOrders.clear();
+            if (!row.leavesOpen())
+            {
+                cachedOrders.remove(row.orderId());
+                continue;
+            }
+            if (cachedOrders.size() >= CACHED_ORDERS_MAX)
+            {
+                cachedOrders.clear();
+            }
+            cachedOrders.put(row.orderId(), row);
         }
-        cachedOrders.putAll(written.orders);
-        written.endedOrderIds.forEach(cachedOrders::remove);
         written = NO_CHANGES;
     }
 
@@ -591,7 +579,7 @@ final class RecordsWriter implements ProjectionWriter
     @Override
     public boolean goBack(final Checkpoint kept)
     {
-        if (!Rewind.to(kept.eventSeq(), tables.now(), catalog, holdings))
+        if (!Rewind.to(kept.eventSeq(), store, catalog, holdings))
         {
             return false;
         }

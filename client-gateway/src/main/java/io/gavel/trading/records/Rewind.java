@@ -1,60 +1,97 @@
 package io.gavel.trading.records;
 
 import io.gavel.schema.ExecType;
-import io.gavel.trading.records.RecordsReader.Row;
+import io.gavel.trading.records.Blocks.Batches;
+import io.gavel.trading.records.Blocks.Span;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Takes the rows of lost events out of the records, newest first, and undoes what they did to orders and holdings. */
 final class Rewind
 {
-    private static final int PAGE_ROWS = 1_000;
-
     private Rewind()
     {
     }
 
     /** Commits nothing. Gives false, and changes nothing, where one of the events can't be taken back. */
-    static boolean to(final long keptSeq, final Statements sql, final Catalog catalog, final Holdings holdings)
+    static boolean to(final long keptSeq, final RowStore store, final Catalog catalog, final Holdings holdings)
     {
+        final Statements sql = store.sql;
         if (0 == sql.number(
-            "SELECT COUNT(*) FROM updates_state, updates_settled WHERE settled_seq <= ? AND forgotten_seq <= ?",
-            keptSeq, keptSeq))
+            "SELECT COUNT(*) FROM record_state WHERE settled_seq <= ? AND forgotten_seq <= ?", keptSeq, keptSeq))
         {
             return false;
         }
-        List<Row> rows;
-        while (!(rows = sql.list(Row::of, RecordsReader.ROWS + "id > ? ORDER BY id DESC LIMIT ?",
-            Tables.lastId(keptSeq), PAGE_ROWS)).isEmpty())
+        final long keptId = Tables.lastId(keptSeq);
+        // By participant: the older orders that lost rows, and the id of each one's first row.
+        final Map<Integer, Map<Long, Long>> changed = new HashMap<>();
+        for (long lastId = store.blocks.lastId(); lastId > keptId; lastId = store.blocks.lastId())
         {
-            rows.stream().filter(row -> !row.isKeyChange()).forEach(row -> undo(row, sql, catalog, holdings));
-            sql.update("DELETE FROM updates WHERE id IN (SELECT id FROM updates ORDER BY id DESC LIMIT ?)",
-                rows.size());
+            final long beginId = store.blocks.batchEndBefore(lastId);
+            final Batches batch = store.blocks.batches(Math.max(beginId, keptId), Blocks.ANY);
+            final List<Row> rows = null == batch ? List.of() : batch.rows();
+            for (int i = rows.size() - 1; i >= 0 && rows.get(i).id() > keptId; i--)
+            {
+                final Row row = rows.get(i);
+                undo(row, catalog, holdings);
+                final Map<Long, Long> own = changed.computeIfAbsent(row.participantId(), id -> new HashMap<>());
+                if (0 != row.firstId() && row.firstId() <= keptId)
+                {
+                    own.put(row.orderId(), row.firstId());
+                }
+            }
             holdings.flush();
+            store.blocks.filter(null == batch ? List.of() : batch.blocks(), row -> row.id() <= keptId);
+            sql.update("UPDATE record_batches SET last_id = ? WHERE last_id = ? AND ? > ?",
+                keptId, lastId, keptId, beginId);
+            store.blocks.joinBatches(lastId, lastId);
         }
-        sql.update("UPDATE updates_state SET rewrites = rewrites + 1, next_terms = NULL");
+        sql.update("DELETE FROM record_open WHERE first_id > ?", keptId);
+        changed.forEach((participantId, orders) ->
+        {
+            store.index.cut(participantId, keptId);
+            reopen(store, participantId, orders);
+        });
+        sql.update("UPDATE record_state SET rewrites = rewrites + 1, next_terms = NULL");
         return true;
     }
 
-    private static void undo(final Row row, final Statements sql, final Catalog catalog, final Holdings holdings)
+    private static void undo(final Row row, final Catalog catalog, final Holdings holdings)
     {
-        if (0 == row.orderId())
+        if (row.isMovement())
         {
             final MovementBody moved = MovementBody.of(row.body());
             holdings.onBalance(moved.accountId(), moved.assetId(), moved.balanceMinor() - moved.amountMinor());
-            return;
         }
-        final ExecutionBody body = ExecutionBody.of(row.body());
-        if (0 == body.firstId())
+        else if (0 != row.firstId() && row.is(ExecType.TRADE))
         {
-            return;
+            holdings.undo(ExecutionBody.of(row.body()).execution(catalog).report());
         }
-        final Execution execution = body.execution(catalog);
-        if (ExecType.TRADE == execution.report().execType())
-        {
-            holdings.undo(execution.report());
-        }
-        // Only a bust or a correction is told of an order that has ended.
-        sql.update("UPDATE updates SET is_open = 1 WHERE id = ?", body.firstId());
+    }
+
+    /** Has orders stand as their kept rows say. */
+    private static void reopen(final RowStore store, final int participantId, final Map<Long, Long> firstIds)
+    {
+        final Set<Row> firstRows = new HashSet<>();
+        final Map<Long, Row> newest = new HashMap<>();
+        store.index.scan(participantId, firstIds.keySet().stream().map(OrderIndex::ofOrder).collect(Collectors.toSet()),
+            Span.from(firstIds.values().stream().min(Long::compare).orElse(Long.MAX_VALUE)), row ->
+            {
+                if (firstIds.containsKey(row.orderId()))
+                {
+                    newest.put(row.orderId(), row);
+                    if (row.isFirst())
+                    {
+                        firstRows.add(row);
+                    }
+                }
+                return true;
+            });
+        store.open(firstRows, newest);
     }
 }

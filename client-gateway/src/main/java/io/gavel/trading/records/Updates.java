@@ -3,7 +3,6 @@ package io.gavel.trading.records;
 import io.gavel.client.ExecutionReport;
 import io.gavel.trading.records.LiveRows.Page;
 import io.gavel.trading.records.RecordsReader.Extent;
-import io.gavel.trading.records.RecordsReader.Row;
 import io.gavel.venue.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Int2ObjectHashMap;

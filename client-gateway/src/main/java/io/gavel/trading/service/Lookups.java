@@ -144,6 +144,12 @@ public final class Lookups
     }
 
     /** The same out of turn: for the answer to a command, and for what takes no time. */
+    public <T> CompletableFuture<T> readAtOnce(final int participantId, final Function<RecordsReader, T> question)
+    {
+        return link.newestSeq().thenCompose(eventSeq -> records.askOwn(participantId, eventSeq, patienceNs, question));
+    }
+
+    /** The same for a question about anybody. It waits until all participants' rows are committed. */
     public <T> CompletableFuture<T> read(final Function<RecordsReader, T> question)
     {
         return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));

@@ -81,7 +81,7 @@ record Placing(VenueLink link, Lookups lookups, int participantId, long accountI
 
     private CompletableFuture<Optional<Holder>> holder()
     {
-        return lookups.read(reader -> reader.order(participantId, request.clOrdId)
+        return lookups.readAtOnce(participantId, reader -> reader.order(participantId, request.clOrdId)
             .flatMap(now -> reader.executions(participantId, now.orderId(), 0, 1).stream().findFirst()
                 .map(Execution::order).map(first -> new Holder(first, now))));
     }

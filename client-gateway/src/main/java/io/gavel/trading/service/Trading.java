@@ -139,7 +139,8 @@ public final class Trading
     private CompletableFuture<List<Execution>> reports(
         final int participantId, final ExecutionReport first, final boolean wantsLaterOnes)
     {
-        return lookups.read(reader -> reader.allExecutions(participantId, first.orderId(), first.eventSeq() - 1)
+        return lookups.readAtOnce(participantId, reader -> reader
+            .allExecutions(participantId, first.orderId(), first.eventSeq() - 1)
             .takeWhile(each -> wantsLaterOnes || isOfSameCommand(first, each.report())).toList());
     }
 
@@ -214,7 +215,8 @@ public final class Trading
         return link.send(participantId, deadline, trader -> trader.massCancel(
             MassCancel.all().account(accountId).symbol(symbol == null ? null : listings.instrument(symbol).symbol())))
             .thenApply(VenueLink::accepted)
-            .thenCompose(answer -> lookups.read(reader -> reader.massCancelled(participantId, answer.eventSeq())));
+            .thenCompose(answer ->
+                lookups.readAtOnce(participantId, reader -> reader.massCancelled(participantId, answer.eventSeq())));
     }
 
     /**

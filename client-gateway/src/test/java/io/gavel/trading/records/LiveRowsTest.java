@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import static io.gavel.trading.records.RecordsTest.listen;
@@ -88,6 +89,30 @@ class LiveRowsTest
             assertEquals(4, read.join());
             assertEquals(30, records.askBehind(6, PATIENCE_NS, reader -> reader.order(0, "young")).join()
                 .orElseThrow().value());
+        }
+    }
+
+    @Test
+    void shouldHaveAReadWaitOnlyForTheCommitOfItsOwnParticipantsRows()
+    {
+        try (Records records = launch("a"))
+        {
+            final ReportedOrders.Order quiet = orders.place(1, 10, 1, "quiet", 5);
+            orders.place(0, 0, 1, "first", 5);
+            commit(records);
+            orders.place(0, 0, 1, "busy", 5);
+            holdCommit(records);
+            final Supplier<CompletableFuture<Boolean>> isOpen = () -> records.askBehind(
+                1, orders.eventSeq(), PATIENCE_NS, reader -> reader.order(1, "quiet").orElseThrow().isOpen());
+            assertTrue(isOpen.get().join());
+
+            orders.cancel(quiet);
+            happen();
+            final CompletableFuture<Boolean> later = isOpen.get();
+            records.askOwn(2, orders.eventSeq(), PATIENCE_NS, reader -> 0).join();
+            assertFalse(later.isDone());
+            mayCommit.complete(true);
+            assertFalse(later.join());
         }
     }
 

@@ -131,7 +131,7 @@ class RecordsTest
             Tables.schema(database).migrate(connection);
             Sql.execute(connection, "INSERT INTO updates_reached VALUES (7, 64, 9)",
                 "INSERT INTO updates_state SELECT 1, 0, 0, 0, NULL WHERE NOT EXISTS (SELECT 1 FROM updates_state)");
-            assertEquals(new Checkpoint(7, 64, 9), Tables.REACHED.read(connection));
+            assertEquals(new Checkpoint(7, 64, 9), RowTables.REACHED.read(connection));
         }
     }
 
@@ -146,8 +146,9 @@ class RecordsTest
             if (40 == i)
             {
                 // A newer build has run in between.
-                FrozenStores.migrateFurther(Tables.schema(database), FrozenStores.widening(
-                    "updates", "updates_reached", "updates_state", "accounts", "balances", "positions"));
+                FrozenStores.migrateFurther(Tables.schema(database), FrozenStores.widening("record_blocks",
+                    "record_batches", "record_index", "record_open", "record_reached", "record_state",
+                    "record_accounts", "record_balances", "record_positions"));
             }
             for (int step = random.nextInt(6); step >= 0; step--)
             {
@@ -401,7 +402,7 @@ class RecordsTest
     @Test
     void shouldLevelOffAtItsSizeAndKeepOpenAndNewOrders() throws SQLException
     {
-        final long size = 2 << 20;
+        final long size = 200_000;
         final ReportedOrders.Order open = orders.place(0, 0, 1, "open", 5);
         try (Records records = launch(new Retention(0, size)); Connection connection = database.connect())
         {
@@ -415,8 +416,8 @@ class RecordsTest
                 happen();
                 read(records, reader -> 0);
             }
-            final long rows = Sql.numbers(connection, "SELECT COUNT(*) FROM updates").get(0);
-            assertTrue(rows > size / 1_000 && rows < size / 250, rows + " rows");
+            final long bytes = Sql.numbers(connection, "SELECT SUM(LENGTH(body)) FROM record_blocks").get(0);
+            assertTrue(bytes > size / 4 && bytes < size, bytes + " bytes");
             assertEquals(List.of(true, false, true), read(records, reader -> Stream.of("open", "1-0", "55-0")
                 .map(id -> reader.order(0, id).isPresent()).toList()));
 
@@ -438,9 +439,9 @@ class RecordsTest
             final Schema now = Tables.schema(database);
             try (Connection connection = database.connect())
             {
-                new Schema(database, now.name(), now.mainTable(), now.commitTable(), now.steps().subList(0, 3))
+                new Schema(database, now.name(), "updates", now.commitTable(), now.steps().subList(0, 3))
                     .migrate(connection);
-                Tables.REACHED.commit(connection, Checkpoint.BEGINNING);
+                RowTables.REACHED.commit(connection, Checkpoint.BEGINNING);
             }
         }
         orders.cancel(orders.place(0, 0, 1, "old", 5));
@@ -661,8 +662,9 @@ class RecordsTest
     private static List<String> rows(final Connection connection) throws SQLException
     {
         final Statements sql = new Statements(connection);
-        final List<String> rows = Stream.of("id, is_open, 0 FROM updates", "account_id, asset_id, minor FROM balances",
-            "account_id, lots, ROUND(CAST(average_ticks AS NUMERIC)) FROM positions")
+        final List<String> rows = Stream.of("id, last_id, LENGTH(body) FROM record_blocks",
+            "order_id, first_id, last_id FROM record_open", "account_id, asset_id, minor FROM record_balances",
+            "account_id, lots, ROUND(CAST(average_ticks AS NUMERIC)) FROM record_positions")
             .flatMap(table -> sql.list(row -> row.getLong(1) + " " + row.getString(2) + " " + row.getLong(3),
                 "SELECT " + table).stream()).sorted().toList();
         connection.rollback();

@@ -69,6 +69,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final AgentRunner runner;
     private final Sleeper sleeper = new Sleeper();
     private final Queue<Question<?, R>> questions = new ConcurrentLinkedQueue<>();
+    private final Queue<Need> needs = new ConcurrentLinkedQueue<>();
     private final Queue<Reading<R>> readings = new ConcurrentLinkedQueue<>();
     private final ExecutorService readers;
     private final Set<String> toldFailures = ConcurrentHashMap.newKeySet();
@@ -147,6 +148,11 @@ public abstract class Projection<R> implements AutoCloseable
     /** Something to read once an event is committed, or when the time is up. */
     private record Question<T, R>(
         long eventSeq, long untilNs, Function<R, T> question, CompletableFuture<T> answer)
+    {
+    }
+
+    /** Asks which of the events up to one an owner of rows has to wait for. */
+    private record Need(int ownerId, long eventSeq, long untilNs, CompletableFuture<Long> neededSeq)
     {
     }
 
@@ -294,6 +300,27 @@ public abstract class Projection<R> implements AutoCloseable
             }
         }
         return asked.answer();
+    }
+
+    /**
+     * Any thread: the event that an owner of rows has to {@link #ask} for, to read all his own up to a wanted one. So
+     * he waits for no commit of other owners' rows.
+     *
+     * @return completed on a thread that must not block; with the wanted event where nothing better is known in time.
+     */
+    protected final CompletableFuture<Long> neededSeq(final int ownerId, final long wantedSeq, final long maxWaitNs)
+    {
+        final Need need = new Need(ownerId, wantedSeq, System.nanoTime() + maxWaitNs, new CompletableFuture<>());
+        if (!has(wantedSeq))
+        {
+            needs.add(need);
+            sleeper.alert();
+        }
+        if (has(wantedSeq) || runner.isClosed())
+        {
+            need.neededSeq.complete(wantedSeq);
+        }
+        return need.neededSeq;
     }
 
     private void reject(final Question<?, R> question)
@@ -445,6 +472,7 @@ public abstract class Projection<R> implements AutoCloseable
         @Override
         public int doWork()
         {
+            needs.removeIf(this::resolve);
             answer();
             try
             {
@@ -459,6 +487,7 @@ public abstract class Projection<R> implements AutoCloseable
                     return open();
                 }
                 final int work = null != commit && writer.isBatchFull() ? 0 : poll();
+                needs.removeIf(this::resolve);
                 return null == stream ? 1 : work + commitWhereDue(0 == work);
             }
             catch (final SQLException | RuntimeException e)
@@ -662,6 +691,21 @@ public abstract class Projection<R> implements AutoCloseable
             }
         }
 
+        private boolean resolve(final Need need)
+        {
+            // After a restore, the stream may still be that of the epoch before.
+            final boolean isKnown = null != writer && !isForgotten && epoch >= venueEpoch.get();
+            if (isKnown && deliveredSeq >= need.eventSeq)
+            {
+                need.neededSeq.complete(Math.min(need.eventSeq, writer.lastSeqOf(need.ownerId)));
+            }
+            else if (!isKnown || System.nanoTime() - need.untilNs > 0)
+            {
+                need.neededSeq.complete(need.eventSeq);
+            }
+            return need.neededSeq.isDone();
+        }
+
         private boolean isAwaited(final long reachedSeq)
         {
             for (final Question<?, R> question : questions)
@@ -762,6 +806,7 @@ public abstract class Projection<R> implements AutoCloseable
                 tell(e);
             }
             release();
+            needs.removeIf(this::resolve);
             questions.forEach(Projection.this::reject);
         }
 

@@ -42,6 +42,15 @@ public interface ProjectionWriter
         return CompletableFuture.completedFuture(null);
     }
 
+    /**
+     * The newest event so far that has changed what one owner of rows reads, or any later number. It may also be an
+     * earlier number, if that event is committed.
+     */
+    default long lastSeqOf(final int ownerId)
+    {
+        return Long.MAX_VALUE;
+    }
+
     /** Whether it holds as much as one commit should. It then gets no events until that commit has begun. */
     default boolean isBatchFull()
     {

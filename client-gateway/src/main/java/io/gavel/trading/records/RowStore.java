@@ -1,0 +1,133 @@
+package io.gavel.trading.records;
+
+import io.gavel.trading.records.Blocks.Batches;
+import io.gavel.trading.records.Blocks.Span;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Keeps the {@link Blocks}, their {@link OrderIndex} and the table of open orders in step. For one thread. */
+final class RowStore
+{
+    /** Of one batch. */
+    static final int ROWS_MAX = 20_000;
+
+    final Statements sql;
+    final Blocks blocks;
+    final OrderIndex index;
+
+    RowStore(final Statements sql)
+    {
+        this.sql = sql;
+        blocks = new Blocks(sql);
+        index = new OrderIndex(sql, blocks);
+    }
+
+    /** The newest row of an open order; empty where it is not open. */
+    static Optional<Row> newestOfOpen(final Statements sql, final long orderId)
+    {
+        return sql.first(row -> new Row(row.getLong(1), row.getInt(2), 0, orderId, row.getBytes(3)),
+            "SELECT last_id, participant_id, body FROM record_open WHERE order_id = ?", orderId);
+    }
+
+    /** The newest row of a participant's order. */
+    Optional<Row> newest(final int participantId, final long orderId)
+    {
+        return newestOfOpen(sql, orderId).filter(row -> participantId == row.participantId())
+            .or(() -> newest(participantId, OrderIndex.ofOrder(orderId), row -> orderId == row.orderId()));
+    }
+
+    /** A participant's newest row that has a key, and is wanted. */
+    Optional<Row> newest(final int participantId, final long key, final Predicate<Row> isWanted)
+    {
+        final List<Row> found = new ArrayList<>(1);
+        index.scan(participantId, Set.of(key), Span.NEWEST_FIRST, row -> !(isWanted.test(row) && found.add(row)));
+        return found.stream().findFirst();
+    }
+
+    /** Adds rows behind all others. */
+    void append(final Changes changes)
+    {
+        if (changes.rows.isEmpty())
+        {
+            return;
+        }
+        appendBlocks(changes.rows);
+        // An order that begins and ends in one transaction is never written as open.
+        open(changes.rows.stream().filter(Row::isFirst).toList(), changes.orders);
+        final long beginId = changes.rows.get(0).id();
+        update(changes.orders.values().stream().filter(row -> row.firstId() < beginId).toList());
+    }
+
+    private void appendBlocks(final List<Row> rows)
+    {
+        for (int from = 0; from < rows.size(); from += ROWS_MAX)
+        {
+            final List<Row> batch = rows.subList(from, Math.min(rows.size(), from + ROWS_MAX));
+            final Row last = batch.get(batch.size() - 1);
+            index.onAppended(blocks.write(batch, last.id(), last.timeNs()));
+        }
+    }
+
+    /** Lists those orders as open whose newest rows say so. */
+    void open(final Collection<Row> firstRows, final Map<Long, Row> newest)
+    {
+        sql.updateEach("INSERT INTO record_open (order_id, participant_id, first_id, time_ns, account_id, " +
+            "instrument_id, side, last_id, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (order_id) " +
+            "DO UPDATE SET last_id = excluded.last_id, body = excluded.body",
+            firstRows.stream().filter(row -> newest.get(row.orderId()).leavesOpen()).toList(), row -> new Object[]{
+                row.orderId(), row.participantId(), row.id(), row.timeNs(), row.accountId(), row.instrumentId(),
+                row.side(), newest.get(row.orderId()).id(), newest.get(row.orderId()).body()});
+    }
+
+    private void update(final List<Row> newest)
+    {
+        sql.updateEach("UPDATE record_open SET last_id = ?, body = ? WHERE order_id = ?",
+            newest.stream().filter(Row::leavesOpen).toList(), row -> new Object[]{row.id(), row.body(), row.orderId()});
+        sql.updateEach("DELETE FROM record_open WHERE order_id = ?",
+            newest.stream().filter(row -> !row.leavesOpen()).toList(), row -> new Object[]{row.orderId()});
+    }
+
+    /**
+     * Puts a snapshot's orders in place of the open ones, of which only the trades stay.
+     *
+     * @param imported a row for each order. It replaces a row with its id, as a snapshot may be wrong by one event.
+     */
+    void replaceOpenOrders(final Changes imported)
+    {
+        final Set<Long> open = new HashSet<>(sql.list(row -> row.getLong(1), "SELECT order_id FROM record_open"));
+        final NavigableMap<Long, Row> rest = new TreeMap<>();
+        imported.rows.forEach(row -> rest.put(row.id(), row));
+        final long fromId = Math.min(rest.isEmpty() ? Long.MAX_VALUE : rest.firstKey(),
+            open.isEmpty() ? Long.MAX_VALUE : sql.number("SELECT MIN(first_id) FROM record_open"));
+        long afterId = blocks.batchEndBefore(fromId);
+        for (Batches old; null != (old = blocks.batches(afterId, Blocks.ANY)); afterId = old.lastId())
+        {
+            final Map<Long, Row> rows = new TreeMap<>();
+            old.rows().stream().filter(row -> !open.contains(row.orderId()) || row.matchId() > 0)
+                .forEach(row -> rows.put(row.id(), open.contains(row.orderId()) ? row.detached() : row));
+            rows.putAll(rest.headMap(old.lastId(), true));
+            rest.headMap(old.lastId(), true).clear();
+            if (!old.rows().equals(List.copyOf(rows.values())))
+            {
+                final long lastNs = sql.number("SELECT last_ns FROM record_batches WHERE last_id = ?", old.lastId());
+                blocks.delete(old.blocks());
+                blocks.joinBatches(afterId + 1, old.lastId());
+                blocks.write(List.copyOf(rows.values()), old.lastId(), lastNs);
+            }
+        }
+        index.onChanged(imported.rows, Long.MAX_VALUE);
+        blocks.joinBatches(afterId + 1, Long.MAX_VALUE);
+        appendBlocks(List.copyOf(rest.values()));
+        sql.update("DELETE FROM record_open");
+        open(imported.rows, imported.orders);
+    }
+}

@@ -1,0 +1,122 @@
+package io.gavel.trading.records;
+
+import io.gavel.gateway.projection.Database;
+import io.gavel.gateway.projection.DatabaseException;
+import io.gavel.gateway.projection.Migration;
+import io.gavel.gateway.projection.Progress;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * The tables of releases up to 0.2.0, which had a row of the database for each update. They are copied once, and then
+ * left as they are: a gateway that is taken back to such a release goes on where they end.
+ */
+final class RowTables
+{
+    static final Progress REACHED = new Progress("updates_reached", true);
+
+    /** The newest behaviour with which a build that uses them can run. */
+    static final int BEHAVIOUR_MAX = 8;
+
+    private RowTables()
+    {
+    }
+
+    static List<Migration> steps(final Database database)
+    {
+        return List.of(firstTables(database), REACHED.epochStep(),
+            Migration.additive("CREATE TABLE updates_settled (settled_seq BIGINT NOT NULL)",
+            "INSERT INTO updates_settled SELECT COALESCE(MAX(event_seq), 0) FROM " + REACHED.table()),
+            Migration.additive("CREATE TABLE updates_kept (is_new INTEGER NOT NULL, complete_ns BIGINT NOT NULL)",
+            "INSERT INTO updates_kept SELECT CASE WHEN COUNT(*) = 0 THEN 1 ELSE 0 END, 0 FROM " + REACHED.table()));
+    }
+
+    private static Migration firstTables(final Database database)
+    {
+        final String table = "CREATE TABLE IF NOT EXISTS ";
+        final String index = "CREATE INDEX IF NOT EXISTS ";
+        final String id = " (id " + database.keyType() + " PRIMARY KEY, ";
+        final String byTime = " ON updates (participant_id, time_ns, id";
+        return Migration.additive(REACHED.definition(),
+            // time_ns never falls as id rises. A client's id is bytes, as PostgreSQL's text cannot hold all of them.
+            table + "updates" + id + "participant_id INTEGER NOT NULL, account_id BIGINT NOT NULL, " +
+                "time_ns BIGINT NOT NULL, order_id BIGINT NOT NULL, instrument_id INTEGER NOT NULL, " +
+                "side INTEGER NOT NULL, match_id BIGINT NOT NULL, parent_id BIGINT NOT NULL, is_open INTEGER, " +
+                "cl_ord_id BYTEA, body BYTEA NOT NULL)",
+            index + "updates_by_time" + byTime + ", instrument_id)",
+            index + "updates_open" + byTime + ") WHERE is_open = 1",
+            index + "updates_traded" + byTime + ", instrument_id, match_id) WHERE match_id > 0",
+            index + "updates_moved" + byTime + ") WHERE order_id = 0 AND account_id > 0",
+            index + "updates_by_order ON updates (order_id, id)",
+            index + "updates_by_client ON updates (cl_ord_id, participant_id) WHERE cl_ord_id IS NOT NULL",
+            index + "updates_by_parent ON updates (parent_id) WHERE parent_id > 0",
+            table + "updates_state" + id + "rewrites BIGINT NOT NULL, forgotten_seq BIGINT NOT NULL, " +
+                "fee_account_id BIGINT NOT NULL, next_terms BYTEA)",
+            "INSERT INTO updates_state SELECT 1, 0, 0, 0, NULL WHERE NOT EXISTS (SELECT 1 FROM updates_state)",
+            table + "accounts" + id + "participant_id INTEGER NOT NULL, is_complete INTEGER NOT NULL)",
+            table + "balances (account_id BIGINT, asset_id INTEGER, minor BIGINT NOT NULL, " +
+                "PRIMARY KEY (account_id, asset_id))",
+            table + "positions (participant_id INTEGER, account_id BIGINT, instrument_id INTEGER, " +
+                "lots BIGINT NOT NULL, average_ticks TEXT NOT NULL, " +
+                "PRIMARY KEY (participant_id, account_id, instrument_id))");
+    }
+
+    /** Reads over a connection of its own, which sees one commit while an older gateway goes on writing. */
+    static void copy(final Database database, final Connection connection) throws SQLException
+    {
+        try (Connection reading = database.connect())
+        {
+            final Statements old = new Statements(reading);
+            final Statements sql = new Statements(connection);
+            sql.update("DELETE FROM record_reached_epoch");
+            copy(old, "event_seq, position, time_ns", REACHED.table(), sql, "record_reached");
+            copy(old, "venue_id, epoch", "updates_reached_epoch", sql, "record_reached_epoch");
+            copy(old, "rewrites, forgotten_seq, fee_account_id, next_terms, settled_seq, is_new, complete_ns, 0",
+                "updates_state, updates_settled, updates_kept", sql, "record_state");
+            copy(old, "id, participant_id, is_complete", "accounts", sql, "record_accounts");
+            copy(old, "account_id, asset_id, minor", "balances", sql, "record_balances");
+            copy(old, "participant_id, account_id, instrument_id, lots, average_ticks", "positions", sql,
+                "record_positions");
+            final RowStore store = new RowStore(sql);
+            for (long afterId = 0; ; afterId = store.blocks.lastId())
+            {
+                final Changes page = new Changes();
+                old.list(row -> new Row(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4), row.getBytes(5)),
+                    "SELECT id, participant_id, time_ns, order_id, body FROM updates WHERE id > ? ORDER BY id LIMIT ?",
+                    afterId, RowStore.ROWS_MAX).forEach(page::add);
+                if (page.rows.isEmpty())
+                {
+                    return;
+                }
+                store.append(page);
+            }
+        }
+        catch (final DatabaseException e)
+        {
+            throw new SQLException(e.getMessage(), e);
+        }
+    }
+
+    private static void copy(
+        final Statements old, final String columns, final String from, final Statements sql, final String to)
+    {
+        final int count = columns.split(",").length;
+        sql.updateEach("INSERT INTO " + to + " VALUES (?" + ", ?".repeat(count - 1) + ")", old.list(row ->
+        {
+            final Object[] values = new Object[count];
+            for (int i = 0; i < count; i++)
+            {
+                values[i] = row.getObject(i + 1);
+            }
+            return values;
+        }, "SELECT " + columns + " FROM " + from), values -> values);
+    }
+
+    /** Frees their room. */
+    static void clear(final Database database, final Connection connection) throws SQLException
+    {
+        database.clear(connection, REACHED.table(), "updates", "accounts", "balances", "positions");
+    }
+}
