@@ -54,6 +54,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
         public int recordsDays = Retention.NOT_GIVEN;
         /** What the records may take; 0 for no limit. */
         public long recordsBytes = Retention.NOT_GIVEN;
+        /** Whether records that have more participants than it serves may be used. It deletes their orders then. */
+        public boolean forgetsOthers;
         /** Blank records begin with the newest snapshot where the venue has more events than this, or purged some. */
         public long replayMaxBytes = 64L * 1024 * 1024;
         /** Whether blank records begin with the venue's oldest event, however many there are. */
@@ -92,6 +94,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public static ClientGateway launch(final Settings settings) throws IOException
     {
         final Path directory = settings.directory;
+        WebServer.groupsOf(settings);
+        settings.gatewayTokens = settings.masterKey.gatewayTokens();
         // Before the logon, which writes to the journal and takes the connection over.
         if (settings.recordsUrl == null)
         {

@@ -15,6 +15,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.schema.Role;
 import io.gavel.trading.keys.Keys;
 import io.gavel.trading.link.VenueLink;
+import io.gavel.trading.records.Coverage;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.service.Listings;
 import io.gavel.trading.service.Lookups;
@@ -113,9 +114,10 @@ final class VenueSession implements AutoCloseable
     private void openRecords(final ClientGateway.Settings settings, final EventSource events) throws IOException
     {
         final Retention kept = new Retention(settings.recordsDays, settings.recordsBytes);
+        final Coverage coverage = new Coverage(settings.serves, settings.forgetsOthers);
         records = settings.recordsUrl == null ?
-            Records.launch(settings.directory, kept, listings::instrument, listings::asset, events) :
-            Records.launch(settings.recordsUrl, kept, listings::instrument, listings::asset, events);
+            Records.launch(settings.directory, kept, coverage, listings::instrument, listings::asset, events) :
+            Records.launch(settings.recordsUrl, kept, coverage, listings::instrument, listings::asset, events);
     }
 
     private void logOn(final ClientGateway.Settings settings) throws IOException

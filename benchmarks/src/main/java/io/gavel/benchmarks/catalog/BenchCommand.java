@@ -21,6 +21,7 @@ import io.gavel.benchmarks.recovery.RecoveryCommand;
 import io.gavel.benchmarks.reports.ReportsCommand;
 import io.gavel.benchmarks.rest.RestCommand;
 import io.gavel.benchmarks.restart.GatewayRestartCommand;
+import io.gavel.benchmarks.venue.WholeVenueCommand;
 import io.gavel.benchmarks.warmup.WarmUpCommand;
 import io.gavel.ops.cli.CommandGroup;
 import picocli.CommandLine.Command;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Command;
         DurabilityCommand.class, EngineCommand.class, FeedsCommand.class,
         FailoverCommand.class, FanoutCommand.class, FixCommand.class, GatewayRestartCommand.class, GrowthCommand.class,
         IdleCommand.class, IpcCommand.class, ItchCommand.class, MakerBenchmark.class, ObservedCommand.class,
-        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class})
+        RecoveryCommand.class, ReportsCommand.class, RestCommand.class, WarmUpCommand.class, WholeVenueCommand.class})
 public final class BenchCommand extends CommandGroup
 {
 }

@@ -75,7 +75,7 @@ final class ClusterDay
                 {
                     runTenth(venue, load, tenth, progress);
                 }
-                load.check();
+                load.check(0);
                 return figures;
             }
         }

@@ -12,7 +12,6 @@ import io.gavel.client.NewOrder;
 import io.gavel.client.ReplaceOrder;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.VenueOptions;
-import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.ExecType;
@@ -62,11 +61,13 @@ final class OrderLane implements AutoCloseable
     private long reconstructed;
 
     /**
-     * Connects, over TLS if the venue has a client gateway.
+     * Connects.
      *
+     * @param context  says where the venue is.
      * @param isDriven whether the calling thread drives the connection; else it has a thread of its own.
      */
-    OrderLane(final LocalVenue venue, final LaneMembers members, final boolean isDriven, final AnswerTimes times)
+    OrderLane(
+        final GavelClient.Context context, final LaneMembers members, final boolean isDriven, final AnswerTimes times)
     {
         this.times = times;
         this.members = members;
@@ -74,11 +75,6 @@ final class OrderLane implements AutoCloseable
         for (int i = 0; i < pending.length; i++)
         {
             pending[i] = new PendingAnswer();
-        }
-        final GavelClient.Context context = new GavelClient.Context().members(venue.members().toString());
-        if (venue.hasClientGateway())
-        {
-            context.members(venue.clientGateway().sdkAddress()).trust(venue.clientGateway().certificate());
         }
         client = GavelClient.connect(context
             .participant(members.name()).password(members.password()).queueCapacity(QUEUE).connectTimeout(BOUND)

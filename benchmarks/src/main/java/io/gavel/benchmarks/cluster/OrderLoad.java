@@ -7,18 +7,21 @@ import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.watch.StateHash;
+import io.gavel.venue.Members;
 import org.HdrHistogram.Histogram;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The exchange's client: some connections, which take turns. */
-final class OrderLoad implements Load, AutoCloseable
+public final class OrderLoad implements Load, AutoCloseable
 {
     private static final Duration BOUND = Duration.ofSeconds(60);
 
-    private final LocalVenue venue;
+    private final Members nodes;
+    private final List<String> symbols = new ArrayList<>();
     private final GavelClient operator;
     private final List<OrderLane> lanes = new ArrayList<>();
     // Null while the books are filled.
@@ -26,23 +29,40 @@ final class OrderLoad implements Load, AutoCloseable
     private int next;
 
     /**
-     * Opens the members, connects, and fills the books.
+     * Opens the members, connects, and fills the books. It goes over TLS if the venue has a client gateway.
      *
      * @throws CommandFailure where the venue refuses something.
      */
     OrderLoad(final LocalVenue venue, final LoadShape shape, final AnswerTimes times) throws InterruptedException
     {
-        this.venue = venue;
-        operator = venue.connectOperator();
+        this(venue.members(), venue.connectOperator(), shape.connections(), shape.isDriven(), times, () ->
+            venue.hasClientGateway() ? new GavelClient.Context().members(venue.clientGateway().sdkAddress())
+                .trust(venue.clientGateway().certificate()) :
+                new GavelClient.Context().members(venue.members().toString()));
+    }
+
+    /** The same at any venue's nodes. The calling thread drives the connections, and it closes the operator's. */
+    public OrderLoad(final Members nodes, final GavelClient operator, final int connections) throws InterruptedException
+    {
+        this(nodes, operator, connections, true, new AnswerTimes(0),
+            () -> new GavelClient.Context().members(nodes.toString()));
+    }
+
+    private OrderLoad(final Members nodes, final GavelClient operator, final int connections, final boolean isDriven,
+        final AnswerTimes times, final Supplier<GavelClient.Context> contexts) throws InterruptedException
+    {
+        this.nodes = nodes;
+        this.operator = operator;
         try
         {
             final GavelOperator desk = operator.operator().because("benchmark");
             final List<LaneMembers> members = new ArrayList<>();
-            for (int i = 0; i < shape.connections(); i++)
+            for (int i = 0; i < connections; i++)
             {
                 members.add(LaneMembers.open(desk, i));
             }
-            members.forEach(each -> lanes.add(new OrderLane(venue, each, shape.isDriven(), times)));
+            members.forEach(each -> symbols.add(each.symbol()));
+            members.forEach(each -> lanes.add(new OrderLane(contexts.get(), each, isDriven, times)));
             fill();
             lanes.forEach(OrderLane::onFilled);
         }
@@ -108,6 +128,12 @@ final class OrderLoad implements Load, AutoCloseable
         return count;
     }
 
+    /** What it trades: an instrument for each connection. */
+    public List<String> symbols()
+    {
+        return symbols;
+    }
+
     /** How often a connection was lost: from 0. */
     long disconnects()
     {
@@ -119,18 +145,18 @@ final class OrderLoad implements Load, AutoCloseable
      *
      * @throws CommandFailure where something is not what it has to be.
      */
-    void check() throws InterruptedException
+    public void check(final long openOrdersOfOthers) throws InterruptedException
     {
         for (final OrderLane lane : lanes)
         {
             lane.check();
         }
-        final StateHash hash = StateHash.ask(operator, venue.members(), BOUND);
+        final StateHash hash = StateHash.ask(operator, nodes, BOUND);
         if (!hash.areEqual())
         {
             throw new CommandFailure(hash.line());
         }
-        SideRound.awaitOnAllNodes(venue, "openOrders", 0);
+        SideRound.awaitOnAllNodes(nodes, "openOrders", openOrdersOfOthers);
     }
 
     @Override

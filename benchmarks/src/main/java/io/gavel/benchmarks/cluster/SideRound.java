@@ -80,7 +80,7 @@ final class SideRound
                     final StepStats closed = run(venue, load, open);
                     final long elections = newestTerm(venue) - term;
                     final long disconnects = load.disconnects();
-                    load.check();
+                    load.check(0);
                     return new RoundStats(open, closed, cost, elections, disconnects,
                         null == recordings ? null : times.explain(new Timeline(recordings.stop())));
                 }
@@ -93,7 +93,7 @@ final class SideRound
                 // Where nothing got lost in an election, every node has executed exactly what was sent.
                 if (0 == load.lost())
                 {
-                    awaitOnAllNodes(venue, "commands", load.sent());
+                    awaitOnAllNodes(venue.members(), "commands", load.sent());
                 }
                 return new RoundStats(open, closed, cost, elections, 0, null);
             }
@@ -193,10 +193,10 @@ final class SideRound
     }
 
     /** Waits until a figure of each node's status has a value. */
-    static void awaitOnAllNodes(final LocalVenue venue, final String figure, final long expected)
+    static void awaitOnAllNodes(final Members nodes, final String figure, final long expected)
         throws InterruptedException
     {
-        for (final Members.Node node : venue.members().nodes())
+        for (final Members.Node node : nodes.nodes())
         {
             final Optional<Long> actual = new Patience(BOUND, POLL_MS).poll(
                 () -> NodeStatus.of(node).map(status -> status.document().path(figure).asLong(-1)),

@@ -23,14 +23,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * The sessions of one acceptor. Each sends its next order when it has an answer. Nine of ten orders buy a share and
  * rest. The tenth sells one, which trades.
  */
-final class FixLoad extends ChainedLoad implements AutoCloseable
+public final class FixLoad extends ChainedLoad implements AutoCloseable
 {
-    static final String SYMBOL = "BENCH";
+    public static final String SYMBOL = "BENCH";
 
     private static final BigDecimal PRICE = new BigDecimal("10.00");
 
@@ -38,20 +39,22 @@ final class FixLoad extends ChainedLoad implements AutoCloseable
     private final boolean hasBook;
     // Answers and reports of trades that have yet to come.
     private final AtomicLong due = new AtomicLong();
+    // 0 where all take turns, on the loop's thread.
     private volatile int sessions;
+    private int turn;
 
     private record Sent(int slot, long sentNs)
     {
     }
 
     /** Where the acceptor has a book behind it, each sale has to be reported to both sides. */
-    FixLoad(final boolean hasBook)
+    public FixLoad(final boolean hasBook)
     {
         this.hasBook = hasBook;
     }
 
     /** Adds a session, which begins to log on. */
-    void add(final FixInitiator.Logon logon)
+    public void add(final FixInitiator.Logon logon)
     {
         senders.add(new Sender(logon));
     }
@@ -61,6 +64,24 @@ final class FixLoad extends ChainedLoad implements AutoCloseable
         final int count, final int window, final Duration time, final String step, final ReadingProgress progress)
         throws InterruptedException
     {
+        return run(count, loop -> loop.closed(window, time), step, progress);
+    }
+
+    /** The same at a rate, with the sessions in turns. */
+    public StepStats runAt(final int ordersPerSecond, final int seconds, final String step) throws InterruptedException
+    {
+        return run(0, loop -> loop.open(ordersPerSecond, seconds), step, ReadingProgress.NONE);
+    }
+
+    /** Of the orders so far, where the acceptor has a book. */
+    public long openOrders()
+    {
+        return senders.stream().mapToLong(sender -> sender.orders - 2 * (sender.orders / 10)).sum();
+    }
+
+    private StepStats run(final int count, final Function<LoadLoop, StepStats> manner, final String step,
+        final ReadingProgress progress) throws InterruptedException
+    {
         for (final Sender sender : senders)
         {
             sender.initiator.awaitLogon();
@@ -69,7 +90,7 @@ final class FixLoad extends ChainedLoad implements AutoCloseable
         Collections.rotate(senders, 1);
         sessions = count;
         final long startNs = System.nanoTime();
-        final StepStats stats = new LoadLoop(this, step, progress).closed(window, time);
+        final StepStats stats = manner.apply(new LoadLoop(this, step, progress));
         new Patience(Wires.PATIENCE, 5).await(() -> 0 == poll() && 0 == due.get(),
             () -> new CommandFailure("expected two reports of each trade, actual " + due + " too few"));
         return stats.since(startNs);
@@ -78,7 +99,7 @@ final class FixLoad extends ChainedLoad implements AutoCloseable
     @Override
     protected void sendNext(final int slot)
     {
-        senders.get(slot % sessions).send(slot);
+        senders.get(0 == sessions ? turn++ % senders.size() : slot % sessions).send(slot);
     }
 
     @Override

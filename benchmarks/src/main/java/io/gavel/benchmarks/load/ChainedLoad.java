@@ -49,6 +49,12 @@ public abstract class ChainedLoad implements Load
         return true;
     }
 
+    /** Whether an open loop sends each message. */
+    protected synchronized boolean isPaced()
+    {
+        return !isChained;
+    }
+
     /** Counts an answer that took so long. */
     protected final synchronized void onAnswer(final long elapsedNs)
     {

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 /** Requests on some connections, of which each sends the next when it has the answer to its last. For one step. */
 public final class HttpLoad extends ChainedLoad implements AutoCloseable
 {
+    private static final int PACED_CONNECTIONS_MAX = 500;
+
     private final List<Connection> connections = new ArrayList<>();
     private final Wires wires;
     private final URI server;
@@ -45,6 +47,13 @@ public final class HttpLoad extends ChainedLoad implements AutoCloseable
         }
         return text.append("Content-Type: application/json\r\nContent-Length: ").append(body.length())
             .append("\r\n\r\n").append(body).toString();
+    }
+
+    /** An open loop waits where a gateway would refuse further connections of one address. */
+    @Override
+    public boolean send(final long dueNs)
+    {
+        return (!isPaced() || unanswered() < PACED_CONNECTIONS_MAX) && super.send(dueNs);
     }
 
     @Override

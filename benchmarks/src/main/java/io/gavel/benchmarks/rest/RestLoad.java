@@ -13,6 +13,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
 import static io.gavel.benchmarks.load.Wires.expect;
 
@@ -20,7 +21,7 @@ import static io.gavel.benchmarks.load.Wires.expect;
  * The traders of one server. Each order is of a trader drawn at random. Nine of ten traders buy a share, and the order
  * rests. The tenth sells one, which trades.
  */
-final class RestLoad
+public final class RestLoad
 {
     static final String SYMBOL = "BENCH";
 
@@ -29,6 +30,7 @@ final class RestLoad
 
     private final Wires wires;
     private final URI server;
+    private final String symbol;
     private final List<SignedHttp> traders;
     private final SplittableRandom random = new SplittableRandom(1);
     // The orders that have not been on their trader's stream yet, by their numbers.
@@ -48,7 +50,7 @@ final class RestLoad
 
         private String request()
         {
-            return signed(trader, "POST", "/v1/order", "{\"clOrdId\":\"order-" + number + "\",\"symbol\":\"" + SYMBOL +
+            return signed(trader, "POST", "/v1/order", "{\"clOrdId\":\"order-" + number + "\",\"symbol\":\"" + symbol +
                 "\",\"side\":\"" + (isSeller(trader) ? "SELL" : "BUY") +
                 "\",\"ordType\":\"LIMIT\",\"orderQty\":\"1\",\"price\":\"10.00\"}");
         }
@@ -64,6 +66,13 @@ final class RestLoad
 
     RestLoad(final Wires wires, final URI server, final List<SignedHttp> traders)
     {
+        this(wires, server, traders, SYMBOL);
+    }
+
+    /** Nobody else may trade the symbol. */
+    public RestLoad(final Wires wires, final URI server, final List<SignedHttp> traders, final String symbol)
+    {
+        this.symbol = symbol;
         this.wires = wires;
         this.server = server;
         this.traders = traders;
@@ -81,7 +90,7 @@ final class RestLoad
     }
 
     /** Logs each trader on to his private stream, as soon as the gateway has learnt of the newest key. */
-    void openStreams(final boolean wantsBalances) throws InterruptedException
+    public void openStreams(final boolean wantsBalances) throws InterruptedException
     {
         awaitRead();
         for (int i = 0; i < traders.size(); i++)
@@ -108,10 +117,28 @@ final class RestLoad
     StepStats run(final int connections, final int seconds, final String step, final ReadingProgress progress)
         throws InterruptedException
     {
+        return run(loop -> loop.closed(connections, Duration.ofSeconds(seconds)), step, progress);
+    }
+
+    /** The same at a rate, on as many connections as that takes. */
+    public StepStats runAt(final int ordersPerSecond, final int seconds, final String step) throws InterruptedException
+    {
+        return run(loop -> loop.open(ordersPerSecond, seconds), step, ReadingProgress.NONE);
+    }
+
+    /** Of the orders so far. */
+    public long openOrders()
+    {
+        return Math.abs(orders - 2 * sales);
+    }
+
+    private StepStats run(final Function<LoadLoop, StepStats> manner, final String step, final ReadingProgress progress)
+        throws InterruptedException
+    {
         try (HttpLoad load = new HttpLoad(wires, server, this::order))
         {
             final long startNs = System.nanoTime();
-            final StepStats stats = new LoadLoop(load, step, progress).closed(connections, Duration.ofSeconds(seconds));
+            final StepStats stats = manner.apply(new LoadLoop(load, step, progress));
             if (streams > 0)
             {
                 // All orders are of one share at one price, so the smaller side trades in full.

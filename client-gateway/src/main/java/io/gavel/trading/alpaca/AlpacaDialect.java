@@ -16,6 +16,7 @@ import io.javalin.http.HandlerType;
 
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -50,6 +51,18 @@ public final class AlpacaDialect implements Dialect
     public boolean serves(final String path)
     {
         return path.startsWith("/v2/");
+    }
+
+    @Override
+    public String keyHeader()
+    {
+        return "APCA-API-KEY-ID";
+    }
+
+    @Override
+    public List<String> keyFields()
+    {
+        return List.of("/key", "/data/key_id");
     }
 
     @Override
@@ -145,7 +158,7 @@ public final class AlpacaDialect implements Dialect
 
     private Key admit(final Context context, final KeyRights needed)
     {
-        return admit(context.header("APCA-API-KEY-ID"), context.header("APCA-API-SECRET-KEY"),
+        return admit(context.header(keyHeader()), context.header("APCA-API-SECRET-KEY"),
             context.req().isSecure(), requests.address(context), needed);
     }
 

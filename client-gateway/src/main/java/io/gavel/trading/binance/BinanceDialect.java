@@ -74,6 +74,18 @@ public final class BinanceDialect implements Dialect
     }
 
     @Override
+    public String keyHeader()
+    {
+        return "X-MBX-APIKEY";
+    }
+
+    @Override
+    public List<String> keyFields()
+    {
+        return List.of("/params/apiKey");
+    }
+
+    @Override
     public void addTo(final RoutesConfig routes)
     {
         endpoints.byMethod.values().forEach(endpoint ->
@@ -114,7 +126,7 @@ public final class BinanceDialect implements Dialect
     {
         final Parameters request =
             Parameters.ofForm(context.queryString(), new String(requests.body(context), StandardCharsets.UTF_8));
-        requests.answer(context, endpoints.call(endpoint, request, context.header("X-MBX-APIKEY"),
+        requests.answer(context, endpoints.call(endpoint, request, context.header(keyHeader()),
             requests.address(context), used -> context.header("X-MBX-USED-WEIGHT-1M", Long.toString(used))));
     }
 

@@ -1,12 +1,16 @@
 package io.gavel.trading.dropcopy;
 
 import io.gavel.gateway.projection.Retention;
+import io.gavel.trading.groups.GroupsFile;
+import io.gavel.trading.records.Coverage;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 
-import javax.net.ssl.SSLContext;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** What a drop copy server needs. */
 public final class DropCopyContext
@@ -21,6 +25,8 @@ public final class DropCopyContext
     private Retention retention = Retention.DEFAULT;
     private long replayedEventsMax = 2_000_000;
     private SSLContext tls;
+    private Coverage coverage = Coverage.ALL;
+    private GroupsFile groups;
     private Gatekeeper gatekeeper;
 
     /** Defaults: on loopback, any free port. */
@@ -101,6 +107,32 @@ public final class DropCopyContext
     {
         retention = limits;
         return this;
+    }
+
+    /** Whose executions it records; everybody's by default. */
+    public DropCopyContext coverage(final Coverage recorded)
+    {
+        coverage = recorded;
+        return this;
+    }
+
+    Coverage coverage()
+    {
+        return coverage;
+    }
+
+    /** Where the drop copies of other participants are, to tell their readers. */
+    public DropCopyContext groups(final GroupsFile file)
+    {
+        groups = file;
+        return this;
+    }
+
+    /** The address of a drop copy that has a participant, as far as it is known. */
+    Optional<URI> addressOf(final int participantId)
+    {
+        return Optional.ofNullable(groups).flatMap(file -> file.of(participantId))
+            .map(group -> group.addressesFor(participantId).get(0).resolve(DropCopyServer.PATH));
     }
 
     /** About how many of the newest events temporary records begin with. */

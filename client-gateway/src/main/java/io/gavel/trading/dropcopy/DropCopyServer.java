@@ -121,7 +121,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
             .credentials(context.credentials()).stopOnFailure().stopWhenPurged().onRestore(RestorePolicy.STOP),
             this::firstPlace);
-        records = Records.launchReports(directory, context.retention(), venue.listings::instrument, venue);
+        records = Records.launchReports(
+            directory, context.retention(), context.coverage(), venue.listings::instrument, venue);
         driver.feeds(records.sleeper());
         consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(),
             ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory()), records::position);
@@ -209,8 +210,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
                 .maxFramePayloadLength(MESSAGE_BYTES_MAX)
                 .build()),
             new WebSocketFrameAggregator(MESSAGE_BYTES_MAX),
-            new ReaderHandler(
-                channel, new ReaderSession.Source(venue, records, updates), gatekeeper, logonThreads, badInput));
+            new ReaderHandler(channel, new ReaderSession.Source(venue, records, updates, context::addressOf),
+                gatekeeper, logonThreads, badInput));
     }
 
     /** Where it serves: {@code ws://host:port/path}, or {@code wss://} with TLS. */

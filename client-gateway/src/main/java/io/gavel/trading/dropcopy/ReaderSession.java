@@ -1,5 +1,6 @@
 package io.gavel.trading.dropcopy;
 
+import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.records.Execution;
 import io.gavel.trading.records.NotKeptException;
 import io.gavel.trading.records.Records;
@@ -9,7 +10,10 @@ import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.venue.Epochs;
 import org.agrona.CloseHelper;
 
+import java.net.URI;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** One reader's subscription to the records. It lasts for the epoch in which the reader has logged on. */
 final class ReaderSession implements Updates.Listener
@@ -30,8 +34,8 @@ final class ReaderSession implements Updates.Listener
     // The event that it has to reach to be live; 0 until the venue's end was seen.
     private long liveSeq;
 
-    /** What all readers are served from. */
-    record Source(WatchedVenue venue, Records records, Updates updates)
+    /** What all readers are served from, and where the readers of other participants are. */
+    record Source(WatchedVenue venue, Records records, Updates updates, IntFunction<Optional<URI>> elsewhere)
     {
     }
 
@@ -46,6 +50,14 @@ final class ReaderSession implements Updates.Listener
     /** The connection's thread: subscribes, once the records are known to hold no lost event. */
     void begin(final int participantId, final long fromId)
     {
+        if (!source.records().coverage().participants().has(participantId))
+        {
+            final Optional<String> url = source.elsewhere().apply(participantId).map(URI::toString);
+            connection.fail(Messages.error(NotServedException.CODE,
+                url.map(other -> "the executions of participant " + participantId + " are at " + other)
+                    .orElse(new NotServedException(participantId).getMessage())).put("url", url.orElse(null)));
+            return;
+        }
         epochs = venue.epochs();
         if (null == epochs || venue.counters().node() < 0 || source.records().epoch() < logon.epoch())
         {

@@ -2,6 +2,7 @@ package io.gavel.trading.fix;
 
 import io.gavel.client.GavelException;
 import io.gavel.trading.fix.SessionStore.Mark;
+import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.http.Errors;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.market.Upstream;
@@ -87,6 +88,10 @@ final class BrokerSession extends ApplicationAdapter implements Link.Desk
             if (id.isFIXT() && !ApplVerID.FIX50SP2.equals(message.getString(DefaultApplVerID.FIELD)))
             {
                 throw new RejectLogon("expected DefaultApplVerID=9");
+            }
+            if (!service.lookups().serves(link.definition().participantId))
+            {
+                throw new RejectLogon(new NotServedException(link.definition().participantId).getMessage());
             }
             // Without heartbeats nobody notices a dead broker, whose orders and store would then stay.
             if (message.getInt(HeartBtInt.FIELD) < 1 || message.getInt(HeartBtInt.FIELD) > HEARTBEAT_SECONDS_MAX)

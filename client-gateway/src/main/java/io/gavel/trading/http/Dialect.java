@@ -4,6 +4,7 @@ import io.gavel.gateway.republish.ApiException;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -23,6 +24,18 @@ public interface Dialect extends AutoCloseable
     default Map<String, Function<Post, CompletableFuture<?>>> directPosts()
     {
         return Map.of();
+    }
+
+    /** The header that names a request's API key, by which it gets to the key's gateways; null for none. */
+    default String keyHeader()
+    {
+        return null;
+    }
+
+    /** Where a message on a WebSocket names its API key, as JSON pointers. */
+    default List<String> keyFields()
+    {
+        return List.of();
     }
 
     /** Answers a request that failed; the error's headers are set already. By default it is as RFC 9457 says. */

@@ -102,7 +102,8 @@ final class DirectPosts extends Handler.Wrapper
         Content.Sink.write(response, true, text, callback);
     }
 
-    private Void refuse(
+    /** Has the dialect of the request say why it failed. */
+    Void refuse(
         final Throwable failure, final Request request, final Response response, final Callback callback)
     {
         request.setAttribute(FAILURE, failure);

@@ -15,6 +15,7 @@ import io.gavel.client.VersionMismatchException;
 import io.gavel.gateway.projection.DatabaseException;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.RejectReason;
+import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.records.RecordsBehindException;
 import io.gavel.trading.records.VenueRestoredException;
 import io.gavel.trading.service.Lookups;
@@ -84,6 +85,10 @@ public final class Errors
         if (failure instanceof VersionMismatchException)
         {
             return new ApiException(422, "UNSUPPORTED_VERSION", failure.getMessage());
+        }
+        if (failure instanceof NotServedException)
+        {
+            return new ApiException(421, NotServedException.CODE, failure.getMessage());
         }
         if (failure instanceof VenueRestoredException)
         {

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** The port: it bounds the connections of an address, and closes those that trickle. */
 final class GuardedConnector extends LimitedConnector
@@ -38,7 +39,7 @@ final class GuardedConnector extends LimitedConnector
         this.settings = settings;
         http.addCustomizer((request, headers) -> "https".equals(request.getHeaders().get("X-Forwarded-Proto")) &&
             request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from &&
-            settings.trustedProxies.test(from.getAddress()) ? secure(request) : request);
+            proxies(request, from).test(from.getAddress()) ? secure(request) : request);
         http.addCustomizer((request, headers) -> countForwarded(request));
         setHost(settings.host);
         setPort(settings.port);
@@ -64,6 +65,11 @@ final class GuardedConnector extends LimitedConnector
         });
     }
 
+    private Predicate<InetAddress> proxies(final Request request, final InetSocketAddress from)
+    {
+        return settings.proxies(from.getAddress(), request.getHeaders().get(OtherGroups.FORWARDED));
+    }
+
     private static Request secure(final Request request)
     {
         return new Request.Wrapper(request)
@@ -85,11 +91,11 @@ final class GuardedConnector extends LimitedConnector
             endPoint = wrapper.unwrap();
         }
         if (endPoint.getRemoteSocketAddress() instanceof InetSocketAddress from &&
-            settings.trustedProxies.test(from.getAddress()))
+            proxies(request, from).test(from.getAddress()))
         {
             release(endPoint);
             final InetAddress address = ForwardedFor.client(from.getAddress(),
-                request.getHeaders().getValuesList(ForwardedFor.HEADER), settings.trustedProxies::test);
+                request.getHeaders().getValuesList(ForwardedFor.HEADER), proxies(request, from));
             if (address != null && !settings.trustedProxies.test(address))
             {
                 // One that closed meanwhile would count for ever.

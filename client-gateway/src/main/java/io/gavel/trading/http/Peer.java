@@ -10,7 +10,9 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +44,7 @@ public final class Peer
     private final LongAdder badInput;
     private final Queue<AutoCloseable> resources = new ConcurrentLinkedQueue<>();
     private final Set<Key> keys = ConcurrentHashMap.newKeySet(1);
+    private final Queue<Runnable> pongListeners = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isPinged = new AtomicBoolean();
     private volatile Consumer<String> receiver;
     private volatile Runnable onAlive;
@@ -87,6 +90,39 @@ public final class Peer
     public void sendBinary(final byte[] message)
     {
         send(message.length, sent -> context.session.sendBinary(ByteBuffer.wrap(message), sent));
+    }
+
+    /** Sends what another gateway has said, and runs a task once that is written. */
+    void relay(final byte[] message, final boolean isText, final Runnable onWritten)
+    {
+        send(message.length, sent ->
+        {
+            final Callback then = Callback.from(() ->
+            {
+                sent.succeed();
+                onWritten.run();
+            }, sent::fail);
+            if (isText)
+            {
+                context.session.sendText(new String(message, StandardCharsets.UTF_8), then);
+            }
+            else
+            {
+                context.session.sendBinary(ByteBuffer.wrap(message), then);
+            }
+        });
+    }
+
+    /** Another gateway serves it too from now on. That one watches for its logon, and is told of its pongs. */
+    void onForwarded(final Runnable onPong)
+    {
+        pongListeners.add(onPong);
+    }
+
+    void ping()
+    {
+        isPinged.set(true);
+        send(1, sent -> context.session.sendPing(ByteBuffer.allocate(0), sent));
     }
 
     private void send(final int bytes, final Consumer<Callback> write)
@@ -176,10 +212,11 @@ public final class Peer
     void onPong()
     {
         heardNs = System.nanoTime();
-        if (isPinged.getAndSet(false) && onAlive != null)
+        if (isPinged.getAndSet(false))
         {
             // We asked for it: a flood from the same address must not make the peer look dead.
-            serve(false, onAlive);
+            Optional.ofNullable(onAlive).ifPresent(task -> serve(false, task));
+            pongListeners.forEach(Runnable::run);
         }
     }
 
@@ -209,7 +246,7 @@ public final class Peer
         {
             drop();
         }
-        else if (isLogonExpected && keys.isEmpty() && nowNs - openedNs > LOGON_NS)
+        else if (isLogonExpected && keys.isEmpty() && pongListeners.isEmpty() && nowNs - openedNs > LOGON_NS)
         {
             close(StatusCode.POLICY_VIOLATION, "expected a logon");
         }
@@ -220,8 +257,7 @@ public final class Peer
         else if (nowNs - pingedNs >= pingIntervalNs)
         {
             pingedNs = nowNs;
-            isPinged.set(true);
-            send(1, sent -> context.session.sendPing(ByteBuffer.allocate(0), sent));
+            ping();
         }
     }
 

@@ -3,12 +3,14 @@ package io.gavel.trading.http;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
+import io.gavel.trading.groups.NotServedException;
 import io.gavel.trading.keys.Key;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.websocket.WsContext;
 import io.netty.util.NetUtil;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.websocket.api.UpgradeRequest;
 import org.eclipse.jetty.websocket.api.exceptions.BadPayloadException;
 import org.eclipse.jetty.websocket.api.exceptions.MessageTooLargeException;
 import org.eclipse.jetty.websocket.api.exceptions.ProtocolException;
@@ -30,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,6 +49,8 @@ public final class Requests
     private final Function<String, Key> keys;
     private final ClientLimits limits;
     private final Executor executor;
+    // Stands before the dialect that takes a WebSocket's messages.
+    private final BiFunction<Peer, Consumer<String>, Consumer<String>> forwarding;
     private final Replays replays = new Replays();
     private final Map<WsContext, Peer> peers = new ConcurrentHashMap<>();
     private final AtomicLong unsentBytes = new AtomicLong();
@@ -58,8 +63,9 @@ public final class Requests
     }
 
     Requests(final WebServer.Settings settings, final Function<String, Key> keys, final ClientLimits limits,
-        final Executor executor)
+        final Executor executor, final BiFunction<Peer, Consumer<String>, Consumer<String>> forwarding)
     {
+        this.forwarding = forwarding;
         this.settings = settings;
         this.keys = keys;
         this.limits = limits;
@@ -82,19 +88,20 @@ public final class Requests
     public InetAddress address(final Context context)
     {
         final InetAddress remote = NetUtil.createInetAddressFromIpAddressString(context.req().getRemoteAddr());
-        return settings.trustedProxies.test(remote) ?
-            forwarded(remote, Collections.list(context.req().getHeaders(FORWARDED_FOR))) : remote;
+        final String shown = context.header(OtherGroups.FORWARDED);
+        return settings.proxies(remote, shown).test(remote) ?
+            forwarded(remote, Collections.list(context.req().getHeaders(FORWARDED_FOR)), shown) : remote;
     }
 
     InetAddress address(final Request request)
     {
         return forwarded(NetUtil.createInetAddressFromIpAddressString(Request.getRemoteAddr(request)),
-            request.getHeaders().getValuesList(FORWARDED_FOR));
+            request.getHeaders().getValuesList(FORWARDED_FOR), request.getHeaders().get(OtherGroups.FORWARDED));
     }
 
-    private InetAddress forwarded(final InetAddress remote, final List<String> headers)
+    private InetAddress forwarded(final InetAddress remote, final List<String> headers, final String shown)
     {
-        final InetAddress client = ForwardedFor.client(remote, headers, settings.trustedProxies::test);
+        final InetAddress client = ForwardedFor.client(remote, headers, settings.proxies(remote, shown));
         if (client == null)
         {
             throw new ApiException(400, "MALFORMED_REQUEST", FORWARDED_FOR + ": expected addresses");
@@ -122,12 +129,17 @@ public final class Requests
                     return body;
                 }
             }
-            throw new ApiException(413, "BODY_TOO_LARGE", "a body may have " + BODY_BYTES_MAX + " bytes");
+            throw bodyTooLarge();
         }
         catch (final IOException e)
         {
             throw brokenBody();
         }
+    }
+
+    static ApiException bodyTooLarge()
+    {
+        return new ApiException(413, "BODY_TOO_LARGE", "a body may have " + BODY_BYTES_MAX + " bytes");
     }
 
     static ApiException brokenBody()
@@ -171,6 +183,10 @@ public final class Requests
             throw new ApiException(403, "ADDRESS_NOT_ALLOWED", "the key may not be used from " + from.getHostAddress());
         }
         limits.requestOf(keyId);
+        if (!settings.serves.has(key.participantId()))
+        {
+            throw Errors.of(new NotServedException(key.participantId()));
+        }
         if (needed == KeyRights.TRADE && key.rights() != KeyRights.TRADE)
         {
             throw new ApiException(403, "NOT_PERMITTED", "the key may only read: use one that may trade");
@@ -243,10 +259,11 @@ public final class Requests
             {
                 if (context.session.getRemoteSocketAddress() instanceof InetSocketAddress remote)
                 {
-                    final Peer peer = new Peer(context, limits, unsentBytes, badMessages, forwarded(
-                        remote.getAddress(), context.session.getUpgradeRequest().getHeaders(FORWARDED_FOR)));
+                    final UpgradeRequest handshake = context.session.getUpgradeRequest();
+                    final Peer peer = new Peer(context, limits, unsentBytes, badMessages, forwarded(remote.getAddress(),
+                        handshake.getHeaders(FORWARDED_FOR), handshake.getHeader(OtherGroups.FORWARDED)));
                     peers.put(context, peer);
-                    peer.open(onConnect);
+                    peer.open(opened -> forwarding.apply(opened, onConnect.apply(opened)));
                 }
             });
             socket.onMessage(context -> peer(context).ifPresent(peer -> peer.receive(context.message())));

@@ -1,10 +1,13 @@
 package io.gavel.trading.http;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.http.JavalinServer;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.monitoring.Meters;
+import io.gavel.trading.groups.GroupsFile;
+import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.keys.Key;
 import io.gavel.trading.keys.Networks;
 import io.javalin.config.JavalinConfig;
@@ -21,16 +24,22 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Serves dialects on one port. No thread of it waits for a client that is slow to send or to read. */
@@ -44,13 +53,14 @@ public final class WebServer implements AutoCloseable
     private static final long EXPIRY_INTERVAL_MS = 100;
     // Javalin's status for a request that is under way when its connection, or the gateway, ends.
     private static final int CUT_OFF = 499;
-    private static final int HEADERS_BYTES_MAX = 16 * 1024;
+    static final int HEADERS_BYTES_MAX = 16 * 1024;
 
     private final Settings settings;
     private final JavalinServer server = new JavalinServer("http", THREADS);
     private final ScheduledExecutorService clock =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("http-clock", true));
     private final ClientLimits limits;
+    private final OtherGroups groups;
     private final Requests requests;
     private final List<Dialect> dialects;
     private GuardedConnector connector;
@@ -75,12 +85,37 @@ public final class WebServer implements AutoCloseable
         public Networks trustedProxies = new Networks(List.of());
         /** From where a secret may come without TLS, besides loopback. */
         public Networks plainNetworks = new Networks(List.of());
+        /** The participants that this gateway records and answers. */
+        public ParticipantSet serves = ParticipantSet.ALL;
+        /** A {@link GroupsFile} that says where to forward the others; null to refuse them. */
+        public Path groups;
+        /** Trusts the certificates of the gateways in that file; null for those that the JDK trusts. */
+        public SSLContext groupsTrust;
+        /** Secrets that it shows when it forwards a client. It believes a gateway that shows one of them. */
+        public List<String> gatewayTokens = List.of();
         /** How long a request waits for the venue. */
         public Duration patience = Duration.ofSeconds(10);
         /** How long a client may take to send its next request, or to read an answer. */
         public Duration idleTimeout = Duration.ofSeconds(30);
         /** The time of day, as for signatures and deadlines. Timeouts do not use it. */
         public Clock clock = Clock.systemUTC();
+
+        /**
+         * Whose word counts on who the client of a request is.
+         *
+         * @param shown the header by which a gateway forwards the request; null for none.
+         */
+        Predicate<InetAddress> proxies(final InetAddress remote, final String shown)
+        {
+            return isOfGateway(shown) ? trustedProxies.or(remote::equals) : trustedProxies;
+        }
+
+        boolean isOfGateway(final String shown)
+        {
+            return shown != null && Stream.of(shown.split(",")).map(each -> each.getBytes(StandardCharsets.UTF_8))
+                .anyMatch(each -> gatewayTokens.stream()
+                    .anyMatch(token -> MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), each)));
+        }
     }
 
     /**
@@ -96,7 +131,8 @@ public final class WebServer implements AutoCloseable
         this.settings = settings;
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
-        requests = new Requests(settings, keys, limits, server.threads());
+        groups = new OtherGroups(settings, keys);
+        requests = new Requests(settings, keys, limits, server.threads(), this::withGroups);
         this.dialects = dialects.apply(requests);
         try
         {
@@ -112,6 +148,24 @@ public final class WebServer implements AutoCloseable
         clock.scheduleWithFixedDelay(requests::expireAnswers, 0, EXPIRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
+    /** Reads the file of groups that settings name; null for none. An IllegalArgumentException refuses a wrong one. */
+    public static GroupsFile groupsOf(final Settings settings) throws IOException
+    {
+        return OtherGroups.read(settings);
+    }
+
+    private Consumer<String> withGroups(final Peer peer, final Consumer<String> own)
+    {
+        // What was forwarded goes no further, so files that disagree make no loop.
+        if (!groups.areKnown() || peer.context().session.getUpgradeRequest().getHeader(OtherGroups.FORWARDED) != null)
+        {
+            return own;
+        }
+        return new GroupSockets(groups,
+            dialects.stream().flatMap(dialect -> dialect.keyFields().stream()).map(JsonPointer::compile).toList(),
+            peer, own);
+    }
+
     private void configure(final JavalinConfig config)
     {
         config.jetty.addConnector((jetty, http) ->
@@ -123,7 +177,9 @@ public final class WebServer implements AutoCloseable
         });
         // A request is looked at once its body is there, or more than a body may have.
         config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
-            new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
+            new GroupProxy(groups, dialects, requests, limits,
+                new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
+                settings.patience.toMillis()),
             new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false))));
         config.jetty.modifyWebSocketServletFactory(sockets ->
         {
@@ -183,6 +239,7 @@ public final class WebServer implements AutoCloseable
             () -> connector.getConnectedEndPoints().size());
         meters.gauge("gavel_stream_clients", "Open WebSockets.", requests::webSockets);
         meters.badInput("websocket", requests::badMessages);
+        groups.register(meters);
         server.register(meters);
     }
 

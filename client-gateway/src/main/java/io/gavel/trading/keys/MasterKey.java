@@ -15,7 +15,10 @@ import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -92,6 +95,16 @@ public final class MasterKey
     public String sealingKey()
     {
         return sealingKey;
+    }
+
+    /**
+     * Secrets by which the gateways of a venue know each other: that of this key, then those of older ones. They open
+     * no key's secret.
+     */
+    public List<String> gatewayTokens()
+    {
+        return Stream.iterate(this, Objects::nonNull, key -> key.previous)
+            .map(key -> HexFormat.of().formatHex(hmac(key.privateKey, bytes("gavel gateway token")))).toList();
     }
 
     static Sealed seal(final String sealingKey, final String keyId, final int participantId)

@@ -4,6 +4,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.schema.InstrumentDelistedDecoder;
 import io.gavel.schema.Side;
 import io.gavel.schema.TradeReversedDecoder;
+import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 
@@ -30,6 +31,7 @@ final class Holdings
     private static final int CACHED_MAX = 200_000;
 
     private final WriterTables tables;
+    private final ParticipantSet participants;
     private final Map<Long, Owner> owners = new HashMap<>();
     private final Map<Key, Long> balances = new HashMap<>();
     private final Map<Key, Bought> positions = new HashMap<>();
@@ -79,8 +81,10 @@ final class Holdings
     {
     }
 
-    Holdings(final WriterTables tables)
+    /** It follows the holdings of some participants, and knows the owners of all accounts. */
+    Holdings(final WriterTables tables, final ParticipantSet participants)
     {
+        this.participants = participants;
         this.tables = tables;
         feeAccountId = tables.now().number("SELECT fee_account_id FROM record_state");
     }
@@ -103,6 +107,11 @@ final class Holdings
         return owner(accountId).participantId();
     }
 
+    boolean isFollowed(final long accountId)
+    {
+        return participants.isAll() || participants.has(participantId(accountId));
+    }
+
     private Owner owner(final long accountId)
     {
         return owners.computeIfAbsent(accountId, id -> tables.unchanged().first(
@@ -120,7 +129,7 @@ final class Holdings
     /** An event tells a balance. It cannot be followed from there where the account may get fees unnoticed. */
     void onBalance(final long accountId, final int assetId, final long minor)
     {
-        if (UNKNOWN != feeAccountId || owner(accountId).isComplete())
+        if (isFollowed(accountId) && (UNKNOWN != feeAccountId || owner(accountId).isComplete()))
         {
             final Key key = new Key(accountId, assetId);
             balances.put(key, minor);
@@ -138,7 +147,10 @@ final class Holdings
     /** A snapshot tells what an account holds, and not what that has cost. */
     void onHeldAtUnknownPrice(final long accountId, final int instrumentId, final long lots)
     {
-        put(accountId, instrumentId, new Bought(lots, BigDecimal.ZERO));
+        if (isFollowed(accountId))
+        {
+            put(accountId, instrumentId, new Bought(lots, BigDecimal.ZERO));
+        }
     }
 
     private void put(final long accountId, final int instrumentId, final Bought position)
@@ -196,6 +208,29 @@ final class Holdings
             held -> lots > 0 ? held.plus(lots, lots * report.lastPxTicks()) : held.plus(lots));
     }
 
+    /** Whether the fees of participants who are not followed change a balance that is. */
+    boolean followsFees()
+    {
+        return UNKNOWN != feeAccountId && isFollowed(feeAccountId);
+    }
+
+    /** Such a participant has paid a fee, or got a rebate. */
+    void onFeeOfOther(final Listing instrument, final long feeMinor)
+    {
+        add(feeAccountId, instrument.quote(), feeMinor);
+    }
+
+    /** Their fees have no rows, and can't be taken back. The next transfer tells the fee account's balance again. */
+    void forgetFeesOfOthers()
+    {
+        if (!participants.isAll())
+        {
+            flush();
+            evict();
+            tables.now().update("UPDATE record_balances SET minor = ? WHERE account_id = ?", UNKNOWN, feeAccountId);
+        }
+    }
+
     /** Takes back the newest side of a trade. */
     void undo(final ExecutionReport report)
     {
@@ -230,7 +265,7 @@ final class Holdings
 
     private void add(final long accountId, final Asset asset, final long minor)
     {
-        final long before = balanceMinor(accountId, asset);
+        final long before = isFollowed(accountId) ? balanceMinor(accountId, asset) : UNKNOWN;
         if (UNKNOWN != before && 0 != minor)
         {
             onBalance(accountId, asset.assetId(), before + minor);
@@ -239,6 +274,10 @@ final class Holdings
 
     private void change(final long accountId, final Listing instrument, final UnaryOperator<Bought> change)
     {
+        if (!isFollowed(accountId))
+        {
+            return;
+        }
         final Key key = new Key(accountId, instrument.instrumentId());
         positions.compute(key, (same, held) -> change.apply(null != held ? held : tables.unchanged().first(
             row -> new Bought(row.getLong(1), new BigDecimal(row.getString(2))), "SELECT lots, average_ticks " +

@@ -1,5 +1,6 @@
 package io.gavel.trading.records;
 
+import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.projection.Database;
@@ -9,8 +10,10 @@ import io.gavel.gateway.projection.ProjectionWriter;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.gateway.projection.Schema;
 import io.gavel.gateway.projection.SqliteDatabase;
+import io.gavel.trading.groups.NotServedException;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -44,13 +47,14 @@ public final class Records extends Projection<RecordsReader>
     private final Database database;
     private final Schema schema;
     private final Retention retention;
+    private final Coverage coverage;
     private final Catalog catalog;
     private final boolean keepsReportsOnly;
     private final LiveRows live = new LiveRows();
     // The questions of each participant who has one under way, which is the first. Guarded by itself.
     private final Map<Integer, Queue<CompletableFuture<Void>>> turns = new HashMap<>();
 
-    private Records(final Database database, final Retention retention, final Catalog catalog,
+    private Records(final Database database, final Retention retention, final Coverage coverage, final Catalog catalog,
         final boolean keepsReportsOnly, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
         super("records", database, Tables.REACHED,
@@ -58,6 +62,7 @@ public final class Records extends Projection<RecordsReader>
         this.database = database;
         schema = Tables.schema(database);
         this.retention = retention;
+        this.coverage = coverage;
         this.catalog = catalog;
         this.keepsReportsOnly = keepsReportsOnly;
         start();
@@ -96,8 +101,16 @@ public final class Records extends Projection<RecordsReader>
         final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
         final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
     {
+        return launch(directory, retention, Coverage.ALL, instruments, assets, streams);
+    }
+
+    /** The same for some participants. An {@link UnknownFormatException} refuses a file that has others. */
+    public static Records launch(final Path directory, final Retention retention, final Coverage coverage,
+        final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
+        final BiFunction<Checkpoint, EventListener, Stream> streams) throws IOException
+    {
         final Catalog catalog = new Catalog(instruments, assets);
-        return new Records(open(directory.resolve(FILE_NAME)), retention, catalog, false, streams);
+        return new Records(open(directory.resolve(FILE_NAME), coverage), retention, coverage, catalog, false, streams);
     }
 
     /**
@@ -116,17 +129,26 @@ public final class Records extends Projection<RecordsReader>
         final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
         throws IOException
     {
-        final Catalog catalog = new Catalog(instruments, assetId -> null);
-        return new Records(open(directory.resolve(REPORTS_FILE_NAME)), retention, catalog, true, streams);
+        return launchReports(directory, retention, Coverage.ALL, instruments, streams);
     }
 
-    private static Database open(final Path file) throws IOException
+    /** The same for some participants. */
+    public static Records launchReports(final Path directory, final Retention retention, final Coverage coverage,
+        final IntFunction<Listing> instruments, final BiFunction<Checkpoint, EventListener, Stream> streams)
+        throws IOException
+    {
+        final Database database = open(directory.resolve(REPORTS_FILE_NAME), coverage);
+        return new Records(database, retention, coverage, new Catalog(instruments, assetId -> null), true, streams);
+    }
+
+    private static Database open(final Path file, final Coverage coverage) throws IOException
     {
         final Database database = new SqliteDatabase(file);
         Tables.schema(database).inspect();
         try (Connection connection = database.connect())
         {
             Tables.schema(database).migrate(connection);
+            coverage.check(database, new Statements(connection));
         }
         catch (final SQLException e)
         {
@@ -151,14 +173,34 @@ public final class Records extends Projection<RecordsReader>
     public static Records launch(final String url, final Retention retention, final IntFunction<Listing> instruments,
         final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
-        return launch(new PostgresDatabase(url), retention, instruments, assets, streams);
+        return launch(url, retention, Coverage.ALL, instruments, assets, streams);
+    }
+
+    /** The same for some participants. Where the database has others, it ends with a {@link #refusal()}. */
+    public static Records launch(final String url, final Retention retention, final Coverage coverage,
+        final IntFunction<Listing> instruments, final IntFunction<Asset> assets,
+        final BiFunction<Checkpoint, EventListener, Stream> streams)
+    {
+        return launch(new PostgresDatabase(url), retention, coverage, new Catalog(instruments, assets), streams);
     }
 
     static Records launch(final Database database, final Retention retention, final IntFunction<Listing> instruments,
         final IntFunction<Asset> assets, final BiFunction<Checkpoint, EventListener, Stream> streams)
     {
+        return launch(database, retention, Coverage.ALL, new Catalog(instruments, assets), streams);
+    }
+
+    static Records launch(final Database database, final Retention retention, final Coverage coverage,
+        final Catalog catalog, final BiFunction<Checkpoint, EventListener, Stream> streams)
+    {
         Tables.schema(database).tryMigrate();
-        return new Records(database, retention, new Catalog(instruments, assets), false, streams);
+        return new Records(database, retention, coverage, catalog, false, streams);
+    }
+
+    /** Whose orders they have. */
+    public Coverage coverage()
+    {
+        return coverage;
     }
 
     /**
@@ -189,6 +231,10 @@ public final class Records extends Projection<RecordsReader>
     public <T> CompletableFuture<T> askOwn(
         final int participantId, final long wantedSeq, final long maxWaitNs, final Function<RecordsReader, T> question)
     {
+        if (!coverage.participants().has(participantId))
+        {
+            return CompletableFuture.failedFuture(new NotServedException(participantId));
+        }
         final long untilNs = System.nanoTime() + maxWaitNs;
         return neededSeq(participantId, wantedSeq, maxWaitNs)
             .thenCompose(neededSeq -> askBehind(neededSeq, untilNs - System.nanoTime(), question));
@@ -244,19 +290,23 @@ public final class Records extends Projection<RecordsReader>
     @Override
     protected boolean claim(final Connection connection) throws SQLException
     {
-        return schema.claim(connection);
+        final boolean isWriter = schema.claim(connection);
+        coverage.check(database, new Statements(connection));
+        return isWriter;
     }
 
     @Override
     protected void checkFormat(final Connection connection) throws SQLException
     {
         schema.check(connection);
+        coverage.check(database, new Statements(connection));
     }
 
     @Override
     protected ProjectionWriter writer(final Connection connection) throws SQLException
     {
-        final RecordsWriter writer = new RecordsWriter(database, connection, catalog, retention).publishingTo(live);
+        final RecordsWriter writer =
+            new RecordsWriter(database, connection, catalog, retention, coverage).publishingTo(live);
         return keepsReportsOnly ? writer.reportsOnly() : writer;
     }
 
@@ -264,6 +314,15 @@ public final class Records extends Projection<RecordsReader>
     protected RecordsReader reader(final Connection connection)
     {
         return new RecordsReader(connection, catalog);
+    }
+
+    /** Another gateway of a shared database may have left participants out since the last look. */
+    void checkCoverage(final Statements sql)
+    {
+        if (database.isShared())
+        {
+            coverage.check(database, sql);
+        }
     }
 
     LiveRows live()

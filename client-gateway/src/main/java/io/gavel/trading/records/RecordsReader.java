@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class RecordsReader
 {
-    private final Statements sql;
+    final Statements sql;
     private final RowStore store;
     private final Catalog catalog;
 

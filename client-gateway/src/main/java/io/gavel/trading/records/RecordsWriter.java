@@ -34,6 +34,7 @@ import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
+import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
@@ -61,6 +62,7 @@ final class RecordsWriter implements ProjectionWriter
     private final WriterTables tables;
     private final Catalog catalog;
     private final Retention limits;
+    private final ParticipantSet participants;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
     // The newest committed update of some open orders.
@@ -97,10 +99,20 @@ final class RecordsWriter implements ProjectionWriter
     RecordsWriter(final Database database, final Connection connection, final Catalog catalog,
         final Retention retention) throws SQLException
     {
+        this(database, connection, catalog, retention, Coverage.ALL);
+    }
+
+    /** The same for some participants. */
+    RecordsWriter(final Database database, final Connection connection, final Catalog catalog,
+        final Retention retention, final Coverage coverage) throws SQLException
+    {
         this.database = database;
         this.connection = connection;
         this.catalog = catalog;
         tables = new WriterTables(database, connection);
+        participants = coverage.participants();
+        coverage.check(database, tables.now());
+        coverage.adopt(tables.now());
         limits = retention.orElse(NEW_RECORDS, 1 == tables.now().number("SELECT is_new FROM record_state"));
         load();
     }
@@ -124,7 +136,7 @@ final class RecordsWriter implements ProjectionWriter
         final Statements sql = tables.now();
         store = new RowStore(sql);
         trimmer = new Trimmer(store, limits);
-        holdings = new Holdings(tables);
+        holdings = new Holdings(tables, participants);
         final Checkpoint reached = Tables.REACHED.read(connection);
         eventSeq = reached.eventSeq();
         epoch = reached.epoch();
@@ -148,20 +160,23 @@ final class RecordsWriter implements ProjectionWriter
         {
             completeFrom(newestNs);
         }
-        if (keepsReportsOnly)
+        if (ExecutionReportDecoder.TEMPLATE_ID == templateId &&
+            !participants.has(decoder.wrapAndApplyHeader(buffer, offset, header).participantId()))
+        {
+            skipReport();
+        }
+        else if (keepsReportsOnly)
         {
             if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
             {
-                final int participantId = decoder.wrapAndApplyHeader(buffer, offset, header).participantId();
                 final byte[] body = ExecutionBody.ofReport(copy(buffer, offset, length)).bytes();
                 // As with a rejected order, an id below 0 has this one row.
-                addRow(Tables.id(eventSeq), participantId, -eventSeq, body);
+                addRow(Tables.id(eventSeq), decoder.participantId(), -eventSeq, body);
             }
         }
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {
-            onReport(MessageAdapter.report(decoder.wrapAndApplyHeader(buffer, offset, header), null),
-                decoder.instrumentId(), copy(buffer, offset, length));
+            onReport(MessageAdapter.report(decoder, null), decoder.instrumentId(), copy(buffer, offset, length));
         }
         else if (OrderTermsDecoder.TEMPLATE_ID == templateId)
         {
@@ -170,6 +185,17 @@ final class RecordsWriter implements ProjectionWriter
         else
         {
             otherEvents.onMessage(buffer, offset);
+        }
+    }
+
+    /** Of another group's report it reads only the fee. */
+    private void skipReport()
+    {
+        nextTerms = ExecutionBody.EMPTY;
+        if (!keepsReportsOnly && ExecType.TRADE.value() == decoder.execTypeRaw() && 0 != decoder.feeMinor() &&
+            holdings.followsFees())
+        {
+            holdings.onFeeOfOther(catalog.instrument(decoder.instrumentId()), decoder.feeMinor());
         }
     }
 
@@ -444,8 +470,11 @@ final class RecordsWriter implements ProjectionWriter
 
     private void move(final long id, final MovementBody movement)
     {
-        holdings.onBalance(movement.accountId(), movement.assetId(), movement.balanceMinor());
-        addRow(id, holdings.participantId(movement.accountId()), 0, movement.bytes());
+        if (holdings.isFollowed(movement.accountId()))
+        {
+            holdings.onBalance(movement.accountId(), movement.assetId(), movement.balanceMinor());
+            addRow(id, holdings.participantId(movement.accountId()), 0, movement.bytes());
+        }
     }
 
     private void onBusted(final TradeBustedDecoder event)

@@ -51,6 +51,7 @@ final class Rewind
                 keptId, lastId, keptId, beginId);
             store.blocks.joinBatches(lastId, lastId);
         }
+        holdings.forgetFeesOfOthers();
         sql.update("DELETE FROM record_open WHERE first_id > ?", keptId);
         changed.forEach((participantId, orders) ->
         {

@@ -73,7 +73,8 @@ final class RowTables
             sql.update("DELETE FROM record_reached_epoch");
             copy(old, "event_seq, position, time_ns", REACHED.table(), sql, "record_reached");
             copy(old, "venue_id, epoch", "updates_reached_epoch", sql, "record_reached_epoch");
-            copy(old, "rewrites, forgotten_seq, fee_account_id, next_terms, settled_seq, is_new, complete_ns, 0",
+            copy(old, "rewrites, forgotten_seq, fee_account_id, next_terms, settled_seq, is_new, complete_ns, " +
+                "0, 'all'",
                 "updates_state, updates_settled, updates_kept", sql, "record_state");
             copy(old, "id, participant_id, is_complete", "accounts", sql, "record_accounts");
             copy(old, "account_id, asset_id, minor", "balances", sql, "record_balances");

@@ -119,6 +119,11 @@ final class SnapshotImport
     /** The row tells of an acceptance with today's terms, and the order stands as the snapshot has it. */
     private void onOrder(final int instrumentId, final OrdersDecoder row)
     {
+        if (!holdings.isFollowed(row.accountId()))
+        {
+            row.skipClOrdId();
+            return;
+        }
         final byte[] terms = terms(row);
         // The acceptance comes behind an order's terms. It had none where the next event is another order's.
         final boolean hadTerms = 0 != terms.length && row.entrySeq() < snapshot.place().eventSeq() &&

@@ -80,10 +80,11 @@ final class Tables
                 "side INTEGER NOT NULL, last_id BIGINT NOT NULL, body BYTEA NOT NULL)",
             "CREATE INDEX record_open_own ON record_open (participant_id, first_id)",
             // settled_seq is the newest event that the rows can't take back. Default limits apply where it is_new.
-            // No row is missing from the log time complete_ns on.
+            // No row is missing from the log time complete_ns on. serves is whose rows there are.
             "CREATE TABLE record_state (rewrites BIGINT NOT NULL, forgotten_seq BIGINT NOT NULL, " +
                 "fee_account_id BIGINT NOT NULL, next_terms BYTEA, settled_seq BIGINT NOT NULL, " +
-                "is_new INTEGER NOT NULL, complete_ns BIGINT NOT NULL, stored_bytes BIGINT NOT NULL)",
+                "is_new INTEGER NOT NULL, complete_ns BIGINT NOT NULL, stored_bytes BIGINT NOT NULL, " +
+                "serves TEXT NOT NULL)",
             "CREATE TABLE record_accounts (id" + key + "participant_id INTEGER NOT NULL, is_complete INTEGER NOT NULL)",
             "CREATE TABLE record_balances (account_id BIGINT, asset_id INTEGER, minor BIGINT NOT NULL, " +
                 "PRIMARY KEY (account_id, asset_id))",
@@ -111,6 +112,21 @@ final class Tables
         {
             sql.update("UPDATE record_state SET stored_bytes = stored_bytes + ?", bytes);
         }
+    }
+
+    /** Deletes a participant's rows and holdings. It stays known whose his accounts are. */
+    static void deleteParticipant(final Statements sql, final int participantId)
+    {
+        final String own = " WHERE participant_id = ?";
+        addBytes(sql,
+            -sql.number("SELECT SUM(" + ROW_BYTES + " + LENGTH(body)) FROM record_blocks" + own, participantId) -
+            sql.number("SELECT SUM(" + ROW_BYTES + " + LENGTH(entries)) FROM record_index" + own, participantId));
+        for (final String table : List.of("record_blocks", "record_index", "record_open", "record_positions"))
+        {
+            sql.update("DELETE FROM " + table + own, participantId);
+        }
+        sql.update("DELETE FROM record_balances WHERE account_id IN (SELECT id FROM record_accounts" + own + ")",
+            participantId);
     }
 
     /** Deletes everything, and counts that it did. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,9 @@ public final class Updates implements AutoCloseable
     // That an answer may be ahead of the streams: where they get the live rows, and where they wait for commits.
     private static final long LIVE_BEHIND_EVENTS_MAX = 200;
     private static final long BEHIND_EVENTS_MAX = 1_000;
+    // An answer waits for the one that its participant got between one and two such strides earlier.
+    private static final int LIVE_STRIDE_ANSWERS = 50;
+    private static final int STRIDE_ANSWERS = 250;
     private static final long HOLD_MS_MAX = 100;
 
     private final Records records;
@@ -57,6 +61,7 @@ public final class Updates implements AutoCloseable
     private final Sleeper sleeper = new Sleeper();
     private final Queue<Held> heldNear = new ConcurrentLinkedQueue<>();
     private final Queue<Held> heldForRows = new ConcurrentLinkedQueue<>();
+    private final Map<Integer, Pace> paces = new ConcurrentHashMap<>();
     // Subscriptions that were opened or closed. The fields below it are the thread's own.
     private final Queue<Subscriber> changed = new ConcurrentLinkedQueue<>();
     private final Int2ObjectHashMap<Set<Subscriber>> subscribers = new Int2ObjectHashMap<>();
@@ -71,6 +76,26 @@ public final class Updates implements AutoCloseable
     /** An answer that waits for the tail to reach an event. */
     private record Held(long untilSeq, CompletableFuture<Void> released)
     {
+    }
+
+    /** Marks every so many of a participant's answers. */
+    private static final class Pace
+    {
+        private int answers;
+        private long markedSeq;
+        private long markedBeforeSeq;
+
+        synchronized long awaitedSeq(final long eventSeq, final int stride)
+        {
+            if (++answers >= stride)
+            {
+                answers = 0;
+                markedBeforeSeq = markedSeq;
+                markedSeq = eventSeq;
+            }
+            // A restore may have lost the marked event.
+            return Math.min(eventSeq, markedBeforeSeq);
+        }
     }
 
     /** Is called by the one thread of all subscriptions, and must not block. */
@@ -134,6 +159,7 @@ public final class Updates implements AutoCloseable
     public Subscription subscribe(
         final int participantId, final int epoch, final long afterSeq, final Listener listener)
     {
+        records.coverage().require(participantId);
         final Subscriber subscriber = new Subscriber(participantId, epoch, afterSeq, listener);
         changed.add(subscriber);
         sleeper.wake();
@@ -147,10 +173,26 @@ public final class Updates implements AutoCloseable
     /**
      * Any thread: completes once the streams are near an event, and after 100 ms at the latest. Answers that wait for
      * this slow their senders to the pace of streams and database, which would else fall behind without bound.
+     *
+     * @deprecated it counts everybody's events, so a busy member delays all: use {@link #near(int, long)}.
      */
+    @Deprecated
     public CompletableFuture<Void> near(final long eventSeq)
     {
         return hold(heldNear, eventSeq - (live.isOpen() ? LIVE_BEHIND_EVENTS_MAX : BEHIND_EVENTS_MAX));
+    }
+
+    /**
+     * Any thread: completes once the streams lack at most about a hundred of a participant's answers, and after 100 ms
+     * at the latest. A sender whose answers wait for this keeps to the pace of streams and database, which would else
+     * fall behind without bound. A quiet one does not wait.
+     *
+     * @param eventSeq of his newest answer.
+     */
+    public CompletableFuture<Void> near(final int participantId, final long eventSeq)
+    {
+        final int stride = live.isOpen() ? LIVE_STRIDE_ANSWERS : STRIDE_ANSWERS;
+        return hold(heldNear, paces.computeIfAbsent(participantId, id -> new Pace()).awaitedSeq(eventSeq, stride));
     }
 
     /**
@@ -162,8 +204,7 @@ public final class Updates implements AutoCloseable
     {
         // The records' own catalog may wait for the venue, whose thread this may be.
         final Catalog catalog = new Catalog(id -> answer.instrument(), id -> null);
-        final boolean isComing = live.isOpen() && answer.eventSeq() - tailSeq <= BEHIND_EVENTS_MAX;
-        return hold(heldForRows, isComing ? answer.eventSeq() : 0).thenApply(reached ->
+        return hold(heldForRows, live.isOpen() ? answer.eventSeq() : 0).thenApply(reached ->
             Optional.ofNullable(live.find(answer.eventSeq()))
                 .filter(row -> row.orderId() == answer.orderId() && null != answer.instrument())
                 .map(row -> ExecutionBody.of(row.body()).execution(catalog))
@@ -189,10 +230,7 @@ public final class Updates implements AutoCloseable
 
     private void release(final Queue<Held> held)
     {
-        while (!held.isEmpty() && (held.element().untilSeq <= tailSeq || held.element().released.isDone()))
-        {
-            held.remove().released.complete(null);
-        }
+        held.removeIf(each -> each.untilSeq <= tailSeq && each.released.complete(null) || each.released.isDone());
     }
 
     private static RuntimeException closed()
@@ -232,6 +270,7 @@ public final class Updates implements AutoCloseable
             reader = records.reader(connection);
         }
         final Extent now = reader.extent();
+        records.checkCoverage(reader.sql);
         final boolean isRewritten = null != extent && now.rewrites() != extent.rewrites();
         // A restore may have lost live rows that were never committed.
         final boolean isOtherHistory = isRewritten || null == extent || now.epoch() != extent.epoch();

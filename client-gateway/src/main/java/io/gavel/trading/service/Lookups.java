@@ -155,6 +155,12 @@ public final class Lookups
         return link.newestSeq().thenCompose(eventSeq -> records.askBehind(eventSeq, patienceNs, question));
     }
 
+    /** Whether this gateway records a participant. It can answer nothing about the orders of others. */
+    public boolean serves(final int participantId)
+    {
+        return records.coverage().participants().has(participantId);
+    }
+
     /** The newest event that the records have. */
     public long recordsEventSeq()
     {

@@ -116,7 +116,8 @@ public final class Trading
         final CompletableFuture<ExecutionReport> sent = placing.thenCompose(Placing::send);
         return (placing.isDone() ? sent : link.underWay(sent)).thenCompose(link::delivered)
             .thenCompose(answer -> placing.join().onAnswer(answer))
-            .thenCompose(placed -> updates.near(placed.acceptance().eventSeq()).thenApply(near -> placed));
+            .thenCompose(placed ->
+                updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));
     }
 
     /**

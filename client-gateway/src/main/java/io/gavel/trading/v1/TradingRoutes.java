@@ -198,6 +198,18 @@ public final class TradingRoutes implements Dialect
     }
 
     @Override
+    public String keyHeader()
+    {
+        return "Gavel-Key";
+    }
+
+    @Override
+    public List<String> keyFields()
+    {
+        return List.of("/key");
+    }
+
+    @Override
     public void addTo(final RoutesConfig server)
     {
         routes.forEach(route -> server.addHttpHandler(route.method, route.path, context ->

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gavel.gateway.EventNode;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Role;
+import io.gavel.trading.groups.GroupsFile;
+import io.gavel.trading.groups.ParticipantSet;
+import io.gavel.trading.records.Coverage;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,6 +161,20 @@ class DropCopyTest
             message = client.next(MOMENT);
         }
         assertNull(message);
+    }
+
+    @Test
+    void shouldServeItsOwnParticipantsAndTellOthersWhereTheirsAre() throws Exception
+    {
+        publish(events.instrument(5, "BTC/USDT").end());
+        publish(nextBatch(3));
+        context.coverage(new Coverage(ParticipantSet.parse("1/2"), false)).groups(
+            new GroupsFile(Files.writeString(directory.resolve("groups"), "0/2 wss://even:7"), "ws", any -> {}));
+        serve();
+
+        assertEquals(ofAlice, take(read("alice", 1L), 3));
+        final String said = assertThrows(Exception.class, () -> take(read("bob", 1L), 1)).getMessage();
+        assertTrue(said.contains("wss://even:7/v1/drop-copy"), said);
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import static io.gavel.trading.records.RecordsTest.listen;
@@ -136,7 +137,8 @@ class LiveRowsTest
                 }
             }
             heard.expect(upTo(20_002));
-            updates.near(orders.eventSeq()).join();
+            IntStream.range(0, 500).mapToObj(answer -> updates.near(0, orders.eventSeq())).toList()
+                .forEach(CompletableFuture::join);
             heard.expect(upTo(20_002));
 
             final CompletableFuture<Boolean> failing = mayCommit;

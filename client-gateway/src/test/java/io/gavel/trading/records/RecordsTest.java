@@ -21,6 +21,8 @@ import io.gavel.schema.OrdStatus;
 import io.gavel.schema.OrderTermsEncoder;
 import io.gavel.schema.PostOnly;
 import io.gavel.schema.Side;
+import io.gavel.trading.groups.NotServedException;
+import io.gavel.trading.groups.ParticipantSet;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
@@ -40,6 +43,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +58,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -517,9 +522,18 @@ class RecordsTest
     {
         try (Records records = launch(0); Updates updates = new Updates(records, keyChanges::add))
         {
-            assertTrue(updates.near(1_000).isDone());
+            for (int answer = 1; answer < 100; answer++)
+            {
+                assertTrue(updates.near(0, 1_000 * answer).isDone());
+            }
             final long startNs = System.nanoTime();
-            updates.near(1_000_000).join();
+            CompletableFuture<Void> held = updates.near(0, 100_000);
+            for (int answer = 101; answer <= 500 && held.isDone(); answer++)
+            {
+                held = updates.near(0, 1_000 * answer);
+            }
+            assertTrue(updates.near(1, 1_000_000).isDone(), "a quiet neighbour does not wait");
+            held.join();
             assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(100));
         }
     }
@@ -687,6 +701,89 @@ class RecordsTest
             }
             return reader.positions(participantId, venue.accounts.get(1));
         }).stream().map(each -> each.quantity() + " at " + each.averageEntryPrice()).toList());
+    }
+
+    private Records launch(final String serves, final boolean forgetsOthers)
+    {
+        return Records.launch(database, FOR_EVER, new Coverage(ParticipantSet.parse(serves), forgetsOthers),
+            new Catalog(id -> SHARE, id -> SHARE.quote()),
+            (from, listener) -> new ReplayedBatches(batches, from, listener));
+    }
+
+    private void happenRandomly(final Random random)
+    {
+        for (int step = 0; step < 150; step++)
+        {
+            orders.step(random);
+            if (0 == step % 10)
+            {
+                happen();
+            }
+        }
+        happen();
+    }
+
+    /** Participant 1 gets the fees of both. */
+    @Test
+    void shouldAnswerForItsParticipantsAsWholeRecordsDoAndKeepNothingOfOthers()
+    {
+        LongStream.of(0, 1, 10, 11).forEach(accountId -> orders.addAccount(accountId, (int)accountId / 10));
+        orders.next(new FeeAccountSetEncoder()).accountId(10);
+        final Random random = new Random(3);
+        happenRandomly(random);
+        final Function<RecordsReader, Object> ofOne = reader -> List.of(reader.positions(1, 0),
+            reader.rows(1, 0, 1_000).stream().map(row -> row.id() + Arrays.toString(row.body())).toList());
+        try (Records whole = launch(0))
+        {
+            read(whole, ofOne);
+        }
+        happenRandomly(random);
+
+        final Object ofPart;
+        try (Records part = launch("1/2", true))
+        {
+            ofPart = read(part, ofOne);
+            assertEquals(List.of(), read(part, reader -> reader.rows(0, 0, 1)));
+            assertEquals(List.of(), read(part, reader -> reader.orders(new RecordsQuery(0, 0).open(true)).rows()));
+            assertInstanceOf(NotServedException.class, assertThrows(CompletionException.class,
+                () -> part.askBehind(0, 0, PATIENCE_NS, reader -> 0).join()).getCause());
+            part.forget();
+            assertEquals(ofPart, read(part, ofOne));
+        }
+        Sql.run("cannot clear", () ->
+        {
+            try (Connection connection = database.connect())
+            {
+                Tables.clear(database, connection);
+                connection.commit();
+            }
+        });
+        try (Records whole = launch(0))
+        {
+            assertEquals(read(whole, ofOne), ofPart);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"all, true, lack participant 0", "1/4, false, --forget-others", "0/2, true, --serves 1/2"})
+    void shouldRefuseRecordsOfOtherParticipants(final String serves, final boolean forgetsOthers, final String said)
+    {
+        happenRandomly(new Random(4));
+        try (Records part = launch("1/2", false))
+        {
+            read(part, reader -> 0);
+        }
+
+        try (Records other = launch(serves, forgetsOthers))
+        {
+            final String message =
+                other.refusal().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join().getMessage();
+            assertTrue(message.contains(said), message);
+        }
+        try (Records same = launch("1/4,3/4", false))
+        {
+            assertFalse(read(same, reader -> reader.rows(1, 0, 1)).isEmpty());
+        }
     }
 
     @Test

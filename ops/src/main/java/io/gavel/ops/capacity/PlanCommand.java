@@ -83,9 +83,10 @@ public final class PlanCommand extends GavelCommand
         bytes("gatewayHeapBytes", "  heap of each", gateways.heapBytes(),
             "-Xmx" + NodePlan.setting(gateways.heapBytes()));
         bytes("historyBytes", "  disk of each", gateways.historyBytes(), "trades and candles");
-        count("restGateways", "client gateways", gateways.rest(), "if the whole peak comes by REST; one is spare");
+        count("gatewayGroups", "groups of client gateways", gateways.groups(), "each records some participants");
+        count("restGateways", "client gateways", gateways.rest(), "if the whole peak comes by REST, with spares");
         count("fixGateways", "  or", gateways.fix(), "if it comes by FIX; the SDK needs none");
-        bytes("recordsBytes", "  disk of each", gateways.recordsBytes(), "orders and executions");
+        bytes("recordsBytes", "  disk of each", gateways.recordsBytes(gateways.groups()), "orders and executions");
     }
 
     private void addReporter(final ReporterPlan reporter)

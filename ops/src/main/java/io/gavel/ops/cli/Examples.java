@@ -208,6 +208,8 @@ public final class Examples
         bench reports --orders 1e6 --executions 1e6 --kafka-orders 1e6
         bench rest
         bench rest --traders 100 --warm-up 20
+        bench venue
+        bench venue --rate 10000 --seconds 60 --flat-out 10
         bench warmup
         bench idle --rounds 1
         bench ipc

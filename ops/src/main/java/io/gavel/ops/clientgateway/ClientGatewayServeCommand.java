@@ -1,10 +1,12 @@
 package io.gavel.ops.clientgateway;
 
 import io.gavel.client.ConnectionListener;
+import io.gavel.client.transport.Gateways;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.GroupOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.ServerCommand;
@@ -14,7 +16,9 @@ import io.gavel.ops.report.ReportsPlace;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.trading.ClientGateway;
+import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
+import io.gavel.trading.records.Coverage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,6 +76,13 @@ public final class ClientGatewayServeCommand extends ServerCommand
     @Option(names = "--ipc-dir", paramLabel = "DIR", description = "gavel.aeron.dir of a node on this machine that " +
         "has gavel.ipc=true: orders use its shared memory while it leads.")
     private Path[] ipcDirectories = {};
+
+    @Mixin
+    private GroupOptions groups;
+
+    @Option(names = "--groups-trust", paramLabel = "FILE",
+        description = "The certificates of the gateways in --groups, as PEM (default: those that the JDK trusts).")
+    private Path groupsTrust;
 
     @Mixin
     private ConsumerOption consumer;
@@ -176,6 +187,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
         settings.reports = reports == null ? null : new OwnReports(reports);
         settings.patience = patience;
         server.applyTo(settings, data, output);
+        applyGroups(settings);
         if (sdkPort != null)
         {
             output.checkRange("--sdk-port", sdkPort, 0, 65_535);
@@ -199,6 +211,21 @@ public final class ClientGatewayServeCommand extends ServerCommand
             throw output.wrongArgument("expected " + option + " together with --fix-port");
         }
         return settings;
+    }
+
+    private void applyGroups(final ClientGateway.Settings settings) throws IOException
+    {
+        if (groupsTrust != null && groups.file() == null)
+        {
+            throw output.wrongArgument("expected --groups-trust together with --groups");
+        }
+        final Coverage coverage = groups.coverage(output);
+        settings.serves = coverage.participants();
+        settings.forgetsOthers = coverage.forgetsOthers();
+        settings.groups = groups.file();
+        settings.groupsTrust =
+            groupsTrust == null ? null : output.checked("--groups-trust", () -> Gateways.trusting(groupsTrust));
+        groups.read(output, file -> WebServer.groupsOf(settings));
     }
 
     static MasterKey readMasterKey(final Path file, final String option, final Output output)

@@ -4,12 +4,14 @@ import io.gavel.gateway.projection.Retention;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.GroupOptions;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.trading.dropcopy.DropCopyContext;
 import io.gavel.trading.dropcopy.DropCopyServer;
+import io.gavel.trading.groups.GroupsFile;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +26,9 @@ public final class DropCopyServeCommand extends ServerCommand
 {
     private static final int PORT_MAX = 65_535;
     private static final int READERS_MAX = 4_096;
+
+    @Mixin
+    private GroupOptions groups;
 
     @Mixin
     private ConsumerOption consumer;
@@ -89,7 +94,8 @@ public final class DropCopyServeCommand extends ServerCommand
             return DropCopyServer.launch(
                 new DropCopyContext().members(members).host(host).port(port).readersMax(readers)
                     .directory(data).retention(kept)
-                    .consumer(consumer.name())
+                    .consumer(consumer.name()).coverage(groups.coverage(output))
+                    .groups(groups.read(output, file -> new GroupsFile(file, "ws", any -> {})))
                     .tls(ServerOptions.tls(certificate, key, output)).credentials(venue.followerCredentials(output)));
         }
         catch (final IOException e)

@@ -5,6 +5,9 @@ import io.gavel.cluster.logon.FollowerKeys;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.Run;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.trading.groups.Group;
+import io.gavel.trading.groups.GroupsFile;
+import io.gavel.trading.groups.ParticipantSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +29,37 @@ class InitCommandTest
 {
     @TempDir
     private Path folder;
+
+    @Test
+    @Tag("slow")
+    void shouldGiveEachMachineAGatewayOfEachGroupThatTheDayNeeds() throws IOException
+    {
+        final Path all = folder.resolve("venue");
+        final int groups = Run.of("plan", "--orders-per-day=1e9", "--json").json().path("gatewayGroups").asInt();
+
+        assertEquals(0, Run.of("init", all.toString(), "--hosts=a,b,c", "--orders-per-day=1e9").status());
+
+        final Path own = all.resolve("b");
+        final List<FolderProcess> gateways = FolderProcess.read(own.resolve(VenueFolder.PROCESSES)).stream()
+            .filter(each -> each.is(FolderProcess.CLIENT_GATEWAY)).toList();
+        assertTrue(groups > 1 && groups == gateways.size(), gateways::toString);
+        final GroupsFile file = new GroupsFile(own.resolve(gateways.get(0).option("--groups")), "http", any -> {});
+        final String market = Files.readString(all.resolve("a").resolve(VenueFolder.MARKET));
+        for (int id = 0; id < groups; id++)
+        {
+            final FolderProcess gateway = gateways.get(id);
+            final Group group = file.of(groups + id).orElseThrow();
+            assertEquals(ParticipantSet.parse(gateway.option("--serves")), group.participants());
+            assertEquals(3, group.addressesFor(id).size());
+            assertTrue(group.addressesFor(id).contains(URI.create("https://" + gateway.address("--port"))));
+            assertTrue(market.contains("{name: " + gateway.option("--participant") + ", role: GATEWAY}"));
+            assertTrue(Files.exists(own.resolve(gateway.option("--password-file"))));
+        }
+        for (final String option : List.of("--port", "--fix-port", "--metrics-port", "--data", "--participant"))
+        {
+            assertEquals(groups, gateways.stream().map(each -> each.option(option)).distinct().count(), option);
+        }
+    }
 
     @Test
     @Tag("slow")

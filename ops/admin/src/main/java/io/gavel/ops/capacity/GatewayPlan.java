@@ -34,16 +34,27 @@ public record GatewayPlan(Demand demand)
         return withSpare(demand.users(), STREAMS);
     }
 
-    /** Client gateways if the peak comes by REST alone, one of them spare. */
+    /** Client gateways if the peak comes by REST alone, one in each group spare. */
     public long rest()
     {
-        return Math.max(withSpare(demand.peakOrdersPerSecond(), REST_ORDERS_PER_SECOND), marketData());
+        return Math.max(inGroups(REST_ORDERS_PER_SECOND), marketData());
     }
 
     /** The same by FIX alone. */
     public long fix()
     {
-        return withSpare(demand.peakOrdersPerSecond(), FIX_ORDERS_PER_SECOND);
+        return inGroups(FIX_ORDERS_PER_SECOND);
+    }
+
+    private long inGroups(final int ordersPerSecondEach)
+    {
+        return groups() * withSpare(demand.peakOrdersPerSecond() / groups(), ordersPerSecondEach);
+    }
+
+    /** Groups of client gateways that keep up at the peak, if each records an equal share of the orders. */
+    public int groups()
+    {
+        return (int)Math.max(1, Math.ceil(demand.peakOrdersPerSecond() / RECORDED_ORDERS_PER_SECOND));
     }
 
     private static long withSpare(final double load, final int each)
@@ -78,10 +89,17 @@ public record GatewayPlan(Demand demand)
             16 * MIB, (long)((demand.tradesPerDay() * TRADE_ROW_BYTES + candles) * demand.keepDays()));
     }
 
-    /** The records of a client gateway, in SQLite. */
+    /** The records of a client gateway that serves everybody, in SQLite. */
     public long recordsBytes()
     {
-        return JOURNAL_BYTES + (long)(demand.ordersPerDay() * REPORTS_PER_ORDER * REPORT_ROW_BYTES * demand.keepDays());
+        return recordsBytes(1);
+    }
+
+    /** The same of a gateway in one of some groups. */
+    public long recordsBytes(final int groups)
+    {
+        return JOURNAL_BYTES +
+            (long)(demand.ordersPerDay() * REPORTS_PER_ORDER * REPORT_ROW_BYTES * demand.keepDays() / groups);
     }
 
     /** Where the demand is beyond what was measured, and more gateways do not help. */
@@ -93,12 +111,11 @@ public record GatewayPlan(Demand demand)
             warnings.add(String.format(Locale.ROOT, "The peak is above the %,d orders a second that three nodes " +
                 "took on two shared cores. Run ./gavel bench cluster on your machines.", NODE_ORDERS_PER_SECOND));
         }
-        if (demand.ordersPerSecond() > RECORDED_ORDERS_PER_SECOND)
+        if (groups() > 1)
         {
-            warnings.add(String.format(Locale.ROOT, "Each client gateway records all of the venue's orders, about " +
-                "%,d a second. At this rate its records fall behind, however many there are, so only brokers with " +
-                "the SDK inside the venue's network can trade at it.",
-                RECORDED_ORDERS_PER_SECOND));
+            warnings.add(String.format(Locale.ROOT, "A client gateway records about %,d orders a second, so this " +
+                "peak takes %d groups of them. Give a member that sends much of it a group of its own, or leave it " +
+                "out of all groups if it uses only the SDK.", RECORDED_ORDERS_PER_SECOND, groups()));
         }
         return warnings;
     }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class InitCommand extends GavelCommand
 {
     private static final List<Integer> NODE_COUNTS = List.of(1, 3, 5, 7);
+    private static final int GROUPS_MAX = 32;
 
     @Parameters(index = "0", paramLabel = "DIR", description = "A folder that is empty, or not there yet.")
     private Path directory;
@@ -44,9 +45,14 @@ public final class InitCommand extends GavelCommand
     private Integer nodes;
 
     @Option(names = "--port", paramLabel = "PORT",
-        description = "The first of the ports that it takes: ten, and ten for each node of a machine (default: " +
-        "the usual ones, or on this machine free ones where those are taken).")
+        description = "The first of the ports that it takes: ten, ten for each node of a machine, and three for each " +
+        "further group (default: the usual ones, or on this machine free ones where those are taken).")
     private Integer port;
+
+    @Option(names = "--groups", paramLabel = "N",
+        description = "Groups of client gateways, which divide the participants among them. Each machine runs a " +
+        "gateway of each (default: as many as ./gavel plan says for these flags).")
+    private Integer groups;
 
     @Mixin
     private DemandOptions demandOptions;
@@ -55,7 +61,8 @@ public final class InitCommand extends GavelCommand
     public Integer call() throws IOException
     {
         check();
-        final NewVenue venue = new NewVenue(settings(), ports(), hosts);
+        final NewVenue.Settings settings = settings();
+        final NewVenue venue = new NewVenue(settings, ports(settings.groups), hosts);
         final boolean wasThere = Files.exists(directory);
         Files.createDirectories(directory);
         try
@@ -80,11 +87,13 @@ public final class InitCommand extends GavelCommand
     private NewVenue.Settings settings()
     {
         final NewVenue.Settings settings = new NewVenue.Settings();
+        settings.groups = groups == null ? 1 : groups;
         if (demandOptions.isGiven())
         {
             final Demand demand = demandOptions.demand(output);
             final NodePlan node = new NodePlan(demand);
             final GatewayPlan gateways = new GatewayPlan(demand);
+            settings.groups = groups == null ? Math.min(GROUPS_MAX, gateways.groups()) : groups;
             settings.nodeHeap = NodePlan.setting(node.heapBytes());
             settings.gatewayHeap = NodePlan.setting(gateways.heapBytes());
             node.settings().forEach((setting, value) -> settings.node.put(setting.key(), value));
@@ -93,7 +102,8 @@ public final class InitCommand extends GavelCommand
             settings.gateway.put(GatewayContext.HISTORY_DAYS, days);
             settings.gateway.put(GatewayContext.HISTORY_SIZE, NodePlan.setting(2 * gateways.historyBytes()));
             settings.clientGateway.put("--records-days", days);
-            settings.clientGateway.put("--records-size", NodePlan.setting(2 * gateways.recordsBytes()));
+            settings.clientGateway.put(
+                "--records-size", NodePlan.setting(2 * gateways.recordsBytes(settings.groups)));
             settings.reporter.put("--events-days", days);
             settings.reporter.put("--events-size", NodePlan.setting(2 * new ReporterPlan(demand).eventBytes()));
             gateways.warnings().forEach(output::progress);
@@ -103,6 +113,10 @@ public final class InitCommand extends GavelCommand
 
     private void check() throws IOException
     {
+        if (groups != null)
+        {
+            output.checkRange("--groups", groups, 1, GROUPS_MAX);
+        }
         if (nodes != null && !hosts.isEmpty())
         {
             throw output.wrongArgument("--hosts gives each machine one node: leave out --nodes");
@@ -145,15 +159,17 @@ public final class InitCommand extends GavelCommand
         return !hosts.isEmpty() ? 1 : nodes == null ? 3 : nodes;
     }
 
-    private NewVenue.Ports ports()
+    private NewVenue.Ports ports(final int groupCount)
     {
+        final int count = NewVenue.Ports.count(nodesHere(), groupCount);
         if (port != null)
         {
-            output.checkRange("--port", port, 1_024, 65_536 - (nodesHere() + 1) * Members.PORTS_PER_NODE);
-            return NewVenue.Ports.from(port);
+            output.checkRange("--port", port, 1_024, 65_536 - count);
+            return NewVenue.Ports.from(port, nodesHere());
         }
-        return !hosts.isEmpty() || NewVenue.Ports.USUAL.areFree(nodesHere()) ?
-            NewVenue.Ports.USUAL : NewVenue.Ports.from(FreePorts.blocks(nodesHere() + 1));
+        return !hosts.isEmpty() || NewVenue.Ports.USUAL.areFree(nodesHere(), groupCount) ? NewVenue.Ports.USUAL :
+            NewVenue.Ports.from(
+                FreePorts.blocks((count + Members.PORTS_PER_NODE - 1) / Members.PORTS_PER_NODE), nodesHere());
     }
 
     private void print(final List<Path> folders)

@@ -27,6 +27,9 @@ public final class NewVenue
     private static final String LOOPBACK = "127.0.0.1";
     private static final String TRADER = "alice";
     private static final String REPORTS = "data/reporter";
+    private static final String TLS = "--tls-self-signed --tls-dir secrets";
+    private static final String GROUPS = "gateway-groups.txt";
+    private static final String GATEWAY_ITEM = "  - {name: %s, role: GATEWAY}\n";
 
     private final Settings settings;
     private final Ports ports;
@@ -46,6 +49,8 @@ public final class NewVenue
         public String clientGatewayHeap = "1g";
         public String consoleHeap = "512m";
         public String reporterHeap = "512m";
+        /** Of client gateways. Each machine runs one gateway of each. */
+        public int groups = 1;
         /** Keys of each node's file. */
         public final Map<String, String> node = new TreeMap<>(Map.of(
             NodeSetting.DURABILITY.key(), "sync",
@@ -60,22 +65,49 @@ public final class NewVenue
         public final Map<String, String> reporter = new LinkedHashMap<>();
     }
 
-    /** The first node's base, and the ports of the other processes. Three for metrics begin at {@code metrics}. */
-    record Ports(int node, int gateway, int clientGateway, int sdk, int fix, int console, int metrics, int reporter)
+    /**
+     * The first node's base, and the ports of the other processes. Three for metrics begin at {@code metrics}. The
+     * client gateways of further groups have theirs from {@code groups} on: for HTTP, FIX and metrics.
+     */
+    record Ports(
+        int node, int gateway, int clientGateway, int sdk, int fix, int console, int metrics, int reporter, int groups)
     {
-        /** Those that the manual and the firewall's rules name. */
-        static final Ports USUAL = new Ports(9000, 8080, 8091, 8443, 9878, 8070, 9101, 9106);
+        private static final int PER_GROUP = 3;
 
-        /** Ten ports for the other processes, and the nodes' behind them. */
-        static Ports from(final int first)
+        /** Those that the manual and the firewall's rules name. */
+        static final Ports USUAL = new Ports(9000, 8080, 8091, 8443, 9878, 8070, 9101, 9106, 8101);
+
+        /** Ten ports for the other processes, the nodes' behind them, and then those of further groups. */
+        static Ports from(final int first, final int nodes)
         {
             return new Ports(first + Members.PORTS_PER_NODE, first, first + 1, first + 2, first + 3, first + 4,
-                first + 5, first + 8);
+                first + 5, first + 8, first + count(nodes, 1));
         }
 
-        boolean areFree(final int nodes)
+        static int count(final int nodes, final int groupCount)
+        {
+            return (nodes + 1) * Members.PORTS_PER_NODE + (groupCount - 1) * PER_GROUP;
+        }
+
+        int http(final int group)
+        {
+            return 0 == group ? clientGateway : groups + (group - 1) * PER_GROUP;
+        }
+
+        int fix(final int group)
+        {
+            return 0 == group ? fix : http(group) + 1;
+        }
+
+        int metrics(final int group)
+        {
+            return 0 == group ? metrics + 1 : http(group) + 2;
+        }
+
+        boolean areFree(final int nodes, final int groupCount)
         {
             return FreePorts.isFree(node, nodes * Members.PORTS_PER_NODE) && FreePorts.isFree(metrics, 3) &&
+                FreePorts.isFree(groups, (groupCount - 1) * PER_GROUP) &&
                 IntStream.of(gateway, clientGateway, sdk, fix, console, reporter)
                     .allMatch(port -> FreePorts.isFree(port, 1));
         }
@@ -126,7 +158,14 @@ public final class NewVenue
         final String local = host.startsWith("127.") ? host : LOOPBACK;
         Files.createDirectories(folder.path());
         final Path secrets = Secrets.directory(folder.secrets());
-        Secrets.write(secrets.resolve("gateway.password"), gatewayPassword + "\n");
+        for (int group = 0; group < settings.groups; group++)
+        {
+            Secrets.write(secrets.resolve(ofGroup("gateway", group) + ".password"), gatewayPassword + "\n");
+        }
+        if (settings.groups > 1)
+        {
+            Files.writeString(folder.path().resolve(GROUPS), groups(members));
+        }
         Secrets.write(secrets.resolve("master.key"), masterKey + "\n");
         for (final Members.Node node : nodes)
         {
@@ -148,8 +187,10 @@ public final class NewVenue
     {
         try (InputStream market = NewVenue.class.getResourceAsStream(VenueFolder.MARKET))
         {
-            Files.writeString(
-                folder.path().resolve(VenueFolder.MARKET), new String(market.readAllBytes(), StandardCharsets.UTF_8));
+            final String gateways = IntStream.range(0, settings.groups)
+                .mapToObj(group -> GATEWAY_ITEM.formatted(ofGroup("gateway", group))).collect(Collectors.joining());
+            Files.writeString(folder.path().resolve(VenueFolder.MARKET), new String(
+                market.readAllBytes(), StandardCharsets.UTF_8).replace(GATEWAY_ITEM.formatted("gateway"), gateways));
         }
         for (final String name : List.of(TRADER, "bob"))
         {
@@ -212,26 +253,55 @@ public final class NewVenue
             text.append(process(name, settings.nodeHeap, List.of("node --config " + name + ".properties")));
         }
         final String host = nodes.get(0).host();
-        final String tls = "--tls-self-signed --tls-dir secrets";
-        final List<String> clientGateway = new ArrayList<>(List.of("client-gateway serve --venue " + VenueFile.NAME,
-            "--participant gateway --password-file secrets/gateway.password --connection " + nodes.get(0).nodeId(),
-            "--master-key-file secrets/master.key --data data/client-gateway --fix-dir data/fix",
-            "--reports " + REPORTS,
-            "--host " + host + " --port " + ports.clientGateway + " --fix-port " + ports.fix + " --sdk-port " +
-            ports.sdk, tls, "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics + 1)));
-        settings.clientGateway.forEach((option, value) -> clientGateway.add(option + " " + value));
         final List<String> reporter = new ArrayList<>(
             List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, ports.reporter)));
         settings.reporter.forEach((option, value) -> reporter.add(option + " " + value));
         final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
-            "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + tls),
+            "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + TLS),
             metrics(local, ports.metrics + 2));
+        text.append(process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties")));
+        IntStream.range(0, settings.groups).forEach(group -> text.append(process(
+            ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(nodes.get(0), local, group))));
         return text
-            .append(process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties")))
-            .append(process("client-gateway", settings.clientGatewayHeap, clientGateway))
             .append(process("console", settings.consoleHeap, hosts.isEmpty() ? withNodeCommands(console) : console))
             .append(process("reporter", settings.reporterHeap, reporter))
             .toString();
+    }
+
+    private List<String> clientGateway(final Members.Node node, final String local, final int group)
+    {
+        final String name = ofGroup("gateway", group);
+        final List<String> lines = new ArrayList<>(List.of("client-gateway serve --venue " + VenueFile.NAME,
+            "--participant " + name + " --password-file secrets/" + name + ".password --connection " + node.nodeId(),
+            "--master-key-file secrets/master.key --data data/client-" + name + " --fix-dir data/fix",
+            "--reports " + REPORTS,
+            "--host " + node.host() + " --port " + ports.http(group) + " --fix-port " + ports.fix(group) +
+                (0 == group ? " --sdk-port " + ports.sdk : ""),
+            TLS, "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics(group))));
+        if (settings.groups > 1)
+        {
+            lines.add("--serves " + group + "/" + settings.groups + " --groups " + GROUPS + " --groups-trust " +
+                VenueFolder.CERTIFICATES);
+        }
+        settings.clientGateway.forEach((option, value) -> lines.add(option + " " + value));
+        return lines;
+    }
+
+    private String groups(final Members members)
+    {
+        return IntStream.range(0, settings.groups).mapToObj(group -> group + "/" + settings.groups +
+            members.nodes().stream().map(node -> (hosts.isEmpty() ? " http://" : " https://") + node.host() + ":" +
+                ports.http(group)).distinct().collect(Collectors.joining()) + "\n")
+            .collect(Collectors.joining("", """
+                # A line has the participants of a group of client gateways, and then the addresses of its gateways.
+                # docs/operating/groups.md says how to change them.
+                """, ""));
+    }
+
+    /** The first group has the names that a venue without groups has. */
+    private static String ofGroup(final String name, final int group)
+    {
+        return 0 == group ? name : name + group;
     }
 
     // They ask the VenueKeeper of this machine. As they have spaces, the console's command becomes a list.

@@ -139,12 +139,24 @@ public final class UpCommand extends GavelCommand
         };
         for (final FolderProcess service : venue.services())
         {
-            if (service.is(FolderProcess.CLIENT_GATEWAY))
+            if (service.option("--metrics-port") != null)
+            {
+                document.withObjectProperty("metrics")
+                    .put(service.name(), "http://" + service.address("--metrics-port") + "/metrics");
+            }
+            if (service.is(FolderProcess.CLIENT_GATEWAY) && !document.has("url"))
             {
                 final String sdk = service.address("--sdk-port");
                 addresses.add("url", "page and REST", service.url());
                 addresses.add("fixAddress", "FIX", service.address("--fix-port"));
                 addresses.add("sdkAddress", "SDK", sdk == null ? null : "tls://" + sdk);
+            }
+            if (service.option("--serves") != null && service.option("--fix-port") != null)
+            {
+                // Gateways forward HTTP to each other's groups, and not FIX.
+                final String fix = service.address("--fix-port");
+                document.withObjectProperty("fixAddresses").put(service.option("--serves"), fix);
+                text.append("  %-16s %s%n".formatted("FIX of " + service.option("--serves"), fix));
             }
             addresses.add("consoleUrl", "console", service.is(FolderProcess.CONSOLE) ? service.url() : null);
         }
