@@ -38,6 +38,12 @@ public interface Dialect extends AutoCloseable
         return List.of();
     }
 
+    /** Another group's gateway has done what a request asked. The client gets its answer once this completes. */
+    default CompletableFuture<?> onForwarded(final String method, final String path, final int participantId)
+    {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** Answers a request that failed; the error's headers are set already. By default it is as RFC 9457 says. */
     default void refuse(final Context context, final ApiException error)
     {

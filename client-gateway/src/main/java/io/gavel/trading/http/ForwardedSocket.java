@@ -1,14 +1,5 @@
 package io.gavel.trading.http;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.net.URI;
-import java.time.Duration;
-import java.util.Iterator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.websocket.api.UpgradeRequest;
@@ -18,6 +9,18 @@ import org.eclipse.jetty.websocket.core.Frame;
 import org.eclipse.jetty.websocket.core.FrameHandler;
 import org.eclipse.jetty.websocket.core.OpCode;
 import org.eclipse.jetty.websocket.core.client.CoreClientUpgradeRequest;
+import org.eclipse.jetty.websocket.core.exception.UpgradeException;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * A WebSocket to a gateway of another group, on behalf of a client. It reads a message only when the one before is
@@ -52,7 +55,7 @@ final class ForwardedSocket implements Consumer<String>, FrameHandler
         this.peer = peer;
         handshake = peer.context().session.getUpgradeRequest();
         peer.onForwarded(() -> send(new Frame(OpCode.PONG)));
-        peer.onClose(() -> opened.thenAccept(open -> open.close(CloseStatus.NORMAL, null, Callback.NOOP)));
+        peer.onClose(this::close);
         open(route.addresses().iterator());
     }
 
@@ -66,6 +69,11 @@ final class ForwardedSocket implements Consumer<String>, FrameHandler
                 opened.complete(open);
                 return;
             }
+            if (isRefusal(failure))
+            {
+                peer.close(CloseStatus.TRY_AGAIN_LATER, "the gateway that serves you has refused the connection");
+                return;
+            }
             groups.onFailure(route, address, failure);
             if (untried.hasNext())
             {
@@ -76,6 +84,19 @@ final class ForwardedSocket implements Consumer<String>, FrameHandler
                 peer.close(CloseStatus.TRY_AGAIN_LATER, OtherGroups.away().code());
             }
         });
+    }
+
+    // Such as for a client with too many connections. The gateway is there then.
+    private static boolean isRefusal(final Throwable failure)
+    {
+        return failure instanceof UpgradeException refused && refused.getResponseStatusCode() > 0 ||
+            failure instanceof CompletionException && isRefusal(failure.getCause());
+    }
+
+    /** What the client has sent goes out first. */
+    private synchronized void close()
+    {
+        sent.thenAccept(open -> open.close(CloseStatus.NORMAL, null, Callback.from(open::abort)));
     }
 
     private CompletableFuture<CoreSession> connect(final URI address)

@@ -3,9 +3,9 @@ package io.gavel.trading.http;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.republish.ApiException;
 import org.eclipse.jetty.client.ByteBufferRequestContent;
-import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.proxy.ProxyHandler;
@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -35,6 +36,9 @@ final class GroupProxy extends Handler.Wrapper
     private static final String ATTEMPT = GroupProxy.class.getName();
     // Beyond the patience, in which the other gateway answers by itself that the venue does not.
     private static final long GRACE_MS = 5_000;
+    // A report is worked out from a ledger, and may take longer than the venue does.
+    private static final String REPORTS = "/v1/reports/";
+    private static final long REPORT_MS = 120_000;
 
     private final OtherGroups groups;
     private final List<Dialect> dialects;
@@ -79,6 +83,12 @@ final class GroupProxy extends Handler.Wrapper
     {
         forwarder.setServer(getServer());
         super.doStart();
+        if (groups.areKnown())
+        {
+            // A client adds these at its start. They would answer a 401 or unpack a body in place of the real client.
+            groups.httpClient().getProtocolHandlers().clear();
+            groups.httpClient().getContentDecoderFactories().clear();
+        }
     }
 
     @Override
@@ -113,8 +123,36 @@ final class GroupProxy extends Handler.Wrapper
     private Optional<OtherGroups.Route> routeOf(final Request request)
     {
         final String path = request.getHttpURI().getPath();
-        return dialects.stream().filter(dialect -> path != null && dialect.serves(path)).findFirst()
-            .map(Dialect::keyHeader).map(request.getHeaders()::get).flatMap(groups::routeOf);
+        // A WebSocket names its key in a message.
+        return path == null || request.getHeaders().contains(HttpHeader.SEC_WEBSOCKET_KEY) ? Optional.empty() :
+            dialectOf(request).map(Dialect::keyHeader).map(request.getHeaders()::get).flatMap(groups::routeOf);
+    }
+
+    private Optional<Dialect> dialectOf(final Request request)
+    {
+        return dialects.stream().filter(dialect -> dialect.serves(request.getHttpURI().getPath())).findFirst();
+    }
+
+    /** Holds the other gateway's answer back until this one has learnt what the request has changed. */
+    private Response afterLearning(final Attempt attempt, final Request request, final Response response)
+    {
+        return new Response.Wrapper(request, response)
+        {
+            private CompletableFuture<?> learnt;
+
+            @Override
+            public void write(final boolean isLast, final ByteBuffer content, final Callback written)
+            {
+                if (learnt == null)
+                {
+                    learnt = !HttpStatus.isSuccess(getStatus()) ? CompletableFuture.completedFuture(null) :
+                        requests.patiently(dialectOf(request).orElseThrow().onForwarded(
+                            request.getMethod(), request.getHttpURI().getPath(), attempt.route.participantId()));
+                }
+                // Where that fails, the events tell this gateway a moment later.
+                learnt.whenComplete((done, failure) -> super.write(isLast, content, written));
+            }
+        };
     }
 
     private void begin(
@@ -132,7 +170,7 @@ final class GroupProxy extends Handler.Wrapper
             Promise.Invocable.from(Invocable.InvocationType.NON_BLOCKING, body ->
             {
                 attempt.body = body;
-                tryNext(attempt, request, response, callback);
+                tryNext(attempt, request, afterLearning(attempt, request, response), callback);
             }, failure -> own.refuse(failure instanceof IllegalStateException ?
                 Requests.bodyTooLarge() : Requests.brokenBody(), request, response, callback)));
     }
@@ -167,9 +205,10 @@ final class GroupProxy extends Handler.Wrapper
         @Override
         protected org.eclipse.jetty.client.Request newProxyToServerRequest(final Request request, final HttpURI target)
         {
-            final HttpClient client = getHttpClient();
-            return client.newRequest(attempt(request).address).path(request.getHttpURI().getPathQuery())
-                .method(request.getMethod()).idleTimeout(patienceMs + GRACE_MS, TimeUnit.MILLISECONDS)
+            final long silenceMs =
+                request.getHttpURI().getPath().startsWith(REPORTS) ? REPORT_MS : patienceMs + GRACE_MS;
+            return getHttpClient().newRequest(attempt(request).address).path(request.getHttpURI().getPathQuery())
+                .method(request.getMethod()).idleTimeout(silenceMs, TimeUnit.MILLISECONDS)
                 .onRequestBegin(begun -> attempt(request).isSent = true);
         }
 
@@ -184,12 +223,14 @@ final class GroupProxy extends Handler.Wrapper
             });
         }
 
+        /** The body has been read already, so that it can go to a second gateway. */
         @Override
-        protected org.eclipse.jetty.client.Request.Content newProxyToServerRequestContent(
-            final Request request, final Response response, final org.eclipse.jetty.client.Request forwarded)
+        protected void sendProxyToServerRequest(final Request request,
+            final org.eclipse.jetty.client.Request forwarded, final Response response, final Callback callback)
         {
-            return new ByteBufferRequestContent(
-                request.getHeaders().get(HttpHeader.CONTENT_TYPE), ByteBuffer.wrap(attempt(request).body));
+            forwarded.body(new ByteBufferRequestContent(
+                request.getHeaders().get(HttpHeader.CONTENT_TYPE), ByteBuffer.wrap(attempt(request).body)));
+            super.sendProxyToServerRequest(request, forwarded, response, callback);
         }
 
         @Override
@@ -205,19 +246,20 @@ final class GroupProxy extends Handler.Wrapper
             final Response response, final Callback callback, final Throwable failure)
         {
             final Attempt attempt = attempt(request);
-            groups.onFailure(attempt.route, attempt.address, failure);
-            if (response.isCommitted())
+            if (answer.getStatus() != 0)
             {
+                // It may be the client that has gone, which says nothing about the gateway.
                 LOGGER.log(System.Logger.Level.DEBUG, "a forwarded answer broke off", failure);
                 callback.failed(failure);
+                return;
             }
-            else if (!attempt.isSent && attempt.untried.hasNext())
+            groups.onFailure(attempt.route, attempt.address, failure);
+            if (!attempt.isSent && attempt.untried.hasNext())
             {
                 tryNext(attempt, request, response, callback);
             }
             else
             {
-                response.reset();
                 own.refuse(attempt.isSent ? new TimeoutException() : OtherGroups.away(), request, response, callback);
             }
         }

@@ -37,9 +37,7 @@ final class GuardedConnector extends LimitedConnector
     {
         super(server, http, settings.tls, settings.isPlainToo, limits, settings.trustedProxies::test);
         this.settings = settings;
-        http.addCustomizer((request, headers) -> "https".equals(request.getHeaders().get("X-Forwarded-Proto")) &&
-            request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from &&
-            proxies(request, from).test(from.getAddress()) ? secure(request) : request);
+        http.addCustomizer((request, headers) -> withProtocolOfClient(request));
         http.addCustomizer((request, headers) -> countForwarded(request));
         setHost(settings.host);
         setPort(settings.port);
@@ -70,14 +68,24 @@ final class GuardedConnector extends LimitedConnector
         return settings.proxies(from.getAddress(), request.getHeaders().get(OtherGroups.FORWARDED));
     }
 
-    private static Request secure(final Request request)
+    // TLS between two gateways says nothing of how the client has reached the first.
+    private Request withProtocolOfClient(final Request request)
+    {
+        final boolean isSecure = "https".equals(request.getHeaders().get("X-Forwarded-Proto"));
+        final boolean isBelieved = settings.isOfGateway(request.getHeaders().get(OtherGroups.FORWARDED)) || isSecure &&
+            request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from &&
+            settings.trustedProxies.test(from.getAddress());
+        return isBelieved ? secure(request, isSecure) : request;
+    }
+
+    private static Request secure(final Request request, final boolean isSecure)
     {
         return new Request.Wrapper(request)
         {
             @Override
             public boolean isSecure()
             {
-                return true;
+                return isSecure;
             }
         };
     }

@@ -1,5 +1,6 @@
 package io.gavel.trading.groups;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.NewOrder;
 import io.gavel.client.transport.Gateways;
 import io.gavel.gateway.Certificates;
@@ -33,6 +34,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +141,7 @@ class GatewayGroupsTest
 
     private static String order(final String side, final String price, final String clOrdId)
     {
-        return "{'symbol':'AAPL','side':'%s','quantity':'3','price':'%s','clOrdId':'%s'}"
+        return "{'symbol':'AAPL','side':'%s','ordType':'LIMIT','orderQty':'3','price':'%s','clOrdId':'%s'}"
             .formatted(side, price, clOrdId);
     }
 
@@ -148,20 +151,61 @@ class GatewayGroupsTest
         final DialectClient buyer = client(1);
         final DialectClient seller = client(0);
 
-        ok(buyer.v1("POST", "/v1/orders", order("BUY", "100", "b")));
-        assertEquals("FILLED",
-            ok(seller.v1("POST", "/v1/orders", order("SELL", "100", "s"))).path("ordStatus").asText());
+        ok(buyer.v1("POST", "/v1/order", order("BUY", "100", "b")));
+        ok(seller.v1("POST", "/v1/order", order("SELL", "100", "s")));
 
+        assertEquals("FILLED", ok(seller.v1("GET", "/v1/order?clOrdId=s", "")).path("ordStatus").asText());
         assertEquals("FILLED", ok(buyer.v1("GET", "/v1/order?clOrdId=%62", "")).path("ordStatus").asText());
         assertEquals("FILLED", ok(buyer.binance("GET", "order", "symbol=AAPLUSD&origClientOrderId=b"))
             .path("status").asText());
-        assertEquals("3", ok(buyer.alpaca("GET", "positions/AAPL", "")).path("qty").asText().replace("1000", ""));
+        assertEquals("10003", ok(buyer.alpaca("GET", "positions/AAPL", "")).path("qty").asText());
         ok(buyer.binance("POST", "order", "symbol=AAPLUSD&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=2"));
         ok(buyer.alpaca("POST", "orders",
             "{'symbol':'AAPL','side':'buy','type':'limit','qty':'1','limit_price':'2','time_in_force':'gtc'}"));
         assertEquals(2, ok(buyer.alpaca("GET", "orders", "")).size());
         assertEquals("UNKNOWN_ORDER", buyer.v1("GET", "/v1/order?clOrdId=s", "").text("code"));
-        assertEquals(413, buyer.v1("POST", "/v1/orders", " ".repeat(9_000)).status());
+        assertEquals(413, buyer.v1("POST", "/v1/order", " ".repeat(9_000)).status());
+    }
+
+    @Test
+    void shouldPassOnEachDialectsOwnRefusalAndTakeANewKeyAtOnce() throws Exception
+    {
+        final DialectClient client = client(1);
+        final Trader trader = client.trader();
+        final DialectClient forger = new DialectClient(
+            even.url(), new Trader(trader.participantId(), trader.accountId(), trader.keyId(), "guess", null));
+        DialectClient.assertRefused(401, 40110000, forger.alpaca("GET", "account", ""));
+
+        final JsonNode key = ok(client.v1("POST", "/v1/keys", "{'rights':'READ'}"));
+
+        final DialectClient reader = new DialectClient(even.url(), new Trader(
+            trader.participantId(), trader.accountId(), key.path("keyId").asText(), key.path("secret").asText(), null));
+        ok(reader.v1("GET", "/v1/orders", ""));
+        DialectClient.assertRefused(401, -2015, reader.binance("DELETE", "openOrders", "symbol=AAPLUSD"));
+        final String body = order("BUY", "1", "asked").replace('\'', '"');
+        final long timeUs = SigningClient.nowUs();
+        assertEquals(200, HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(even.url() + "/v1/order"))
+            .version(HttpClient.Version.HTTP_1_1).expectContinue(true).POST(HttpRequest.BodyPublishers.ofString(body))
+            .headers("Gavel-Key", trader.keyId(), "Gavel-Time", Long.toString(timeUs), "Gavel-Signature",
+                new SigningClient("", "", trader.secret()).sign("POST", "/v1/order", timeUs, body)).build(),
+            HttpResponse.BodyHandlers.ofString()).statusCode());
+    }
+
+    @Test
+    void shouldRefuseASecretThatHasReachedTheFirstGatewayWithoutTls() throws Exception
+    {
+        final Trader trader = client(1).trader();
+        final HttpClient first = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+            .sslContext(Gateways.trusting(directory.resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME))).build();
+
+        for (final String protocol : List.of("http", "https"))
+        {
+            final String answer = first.send(HttpRequest.newBuilder(URI.create(odd.url() + "/v2/account")).headers(
+                "Gavel-Forwarded", TradedVenue.MASTER_KEY.gatewayTokens().get(0), "X-Forwarded-For", "192.0.2.7",
+                "X-Forwarded-Proto", protocol, "APCA-API-KEY-ID", trader.keyId(), "APCA-API-SECRET-KEY",
+                trader.secret()).build(), HttpResponse.BodyHandlers.ofString()).body();
+            assertEquals("http".equals(protocol), answer.contains("TLS_REQUIRED"), answer);
+        }
     }
 
     // 127.0.0.2 is an address of Linux's alone.
@@ -231,7 +275,7 @@ class GatewayGroupsTest
     void shouldCancelOnDisconnectOnceTheClientItselfIsSilent() throws Exception
     {
         final DialectClient client = client(1);
-        ok(client.v1("POST", "/v1/orders", order("BUY", "1", "a")));
+        ok(client.v1("POST", "/v1/order", order("BUY", "1", "a")));
         final Follower stream = follow(client, ",'cancelOnDisconnectMs':5000");
         await().during(Duration.ofSeconds(12)).atMost(LONG)
             .until(() -> client.v1("GET", "/v1/order?clOrdId=a", "").text("ordStatus"), "NEW"::equals);
@@ -252,7 +296,7 @@ class GatewayGroupsTest
         final DialectClient client = new DialectClient(even.url(), leftOut);
 
         for (final Answer answer : List.of(client.v1("GET", "/v1/order?clOrdId=x", ""),
-            client.v1("POST", "/v1/orders", order("BUY", "1", "y")), client.binance("GET", "openOrders", ""),
+            client.v1("POST", "/v1/order", order("BUY", "1", "y")), client.binance("GET", "openOrders", ""),
             client.alpaca("GET", "orders", "")))
         {
             assertTrue(421 == answer.status() && answer.body().toString().contains("is not served"), answer::toString);
@@ -279,7 +323,7 @@ class GatewayGroupsTest
             ClientGateway front = launchEven(first.url() + " " + second.url(), any -> {}))
         {
             final DialectClient client = new DialectClient(front.url(), trader);
-            ok(client.v1("POST", "/v1/orders", order("BUY", "1", "kept")));
+            ok(client.v1("POST", "/v1/order", order("BUY", "1", "kept")));
             final Group group =
                 new Group(ParticipantSet.ALL, List.of(URI.create(first.url()), URI.create(second.url())));
             final boolean usesFirst = first.url().equals(group.addressesFor(trader.participantId()).get(0).toString());

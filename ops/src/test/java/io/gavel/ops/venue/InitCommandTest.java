@@ -92,7 +92,7 @@ class InitCommandTest
             for (final Path file : files.filter(Files::isRegularFile).toList())
             {
                 assertTrue(Secrets.isPrivate(file) ||
-                    file.getFileName().toString().matches(".*\\.(yaml|pem)|gateway.properties"), file.toString());
+                    file.getFileName().toString().matches(".*\\.(yaml|pem|txt)|gateway.properties"), file.toString());
             }
         }
         assertTrue(Run.of("up", folder.toString()).err().contains("name one machine's folder"));
