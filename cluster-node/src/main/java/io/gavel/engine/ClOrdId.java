@@ -48,13 +48,10 @@ public final class ClOrdId
         final int length = buffer.getByte(at) & 0xFF;
         if (0 == length)
         {
-            words[0] = 0;
-            hash = 0;
-            isValid = true;
+            clear();
             return this;
         }
         isValid = length <= LENGTH_MAX && read(buffer, at, length, 0);
-        // Most ids have one word: what is done for it is in no loop, here and wherever else ids are.
         for (int i = 1; isValid && i <= length / Long.BYTES; i++)
         {
             isValid = read(buffer, at, length, i);
@@ -65,6 +62,27 @@ public final class ClOrdId
         }
         hash = isEmpty() ? 0 : hash(salt);
         return this;
+    }
+
+    /** The same for an id of up to seven characters, from eight bytes that begin with its length. */
+    public void readShort(final long bytes, final long salt)
+    {
+        final int length = (int)(bytes & LENGTH_MASK);
+        if (0 == length || !take(bytes, length, 0))
+        {
+            clear();
+            isValid = 0 == length;
+            return;
+        }
+        isValid = true;
+        hash = hashOfLast(words[0], length, 0, salt);
+    }
+
+    private void clear()
+    {
+        words[0] = 0;
+        hash = 0;
+        isValid = true;
     }
 
     /** Takes the id of a bracket's exit, "exitOf:" and the entry's orderId, by way of a buffer that holds any id. */
@@ -84,8 +102,13 @@ public final class ClOrdId
     // Takes a word, and gives whether it is text.
     private boolean read(final DirectBuffer buffer, final int at, final int length, final int index)
     {
+        return take(word(buffer, at + index * Long.BYTES), length, index);
+    }
+
+    private boolean take(final long bytes, final int length, final int index)
+    {
         final int bits = Math.min(length + 1 - index * Long.BYTES, Long.BYTES) * Byte.SIZE;
-        words[index] = word(buffer, at + index * Long.BYTES) & -1L >>> Long.SIZE - bits;
+        words[index] = bytes & -1L >>> Long.SIZE - bits;
         final long beside = (Long.SIZE == bits ? 0 : -1L << bits) | (0 == index ? LENGTH_MASK : 0);
         return isText(words[index] & ~beside | beside & EXCLAMATION_MARKS);
     }
@@ -156,8 +179,8 @@ public final class ClOrdId
     // The last character is the highest byte.
     private long lastEightBytes(final int length)
     {
-        final int last = length / Long.BYTES;
-        final int bits = length % Long.BYTES * Byte.SIZE;
+        final int last = length >> 3;
+        final int bits = (length & Long.BYTES - 1) * Byte.SIZE;
         return words[last] << Long.SIZE - Byte.SIZE - bits | (0 == last ? 0 : words[last - 1] >>> Byte.SIZE >>> bits);
     }
 
@@ -186,13 +209,14 @@ public final class ClOrdId
     // The first word has the length, and no character is zero: no two ids have the same rest and number.
     private long hashOfRest(final int end, final int firstLetter, final long salt)
     {
-        final int last = end / Long.BYTES;
+        final int last = end >> 3;
         long mixed = firstLetter;
         for (int i = 0; i < last; i++)
         {
             mixed = SaltedHash.mix(words[i], salt + mixed);
         }
-        return SaltedHash.mix(words[last] & -1L >>> (Long.BYTES - 1 - end % Long.BYTES) * Byte.SIZE, salt + mixed);
+        final int cutBytes = Long.BYTES - 1 - (end & Long.BYTES - 1);
+        return SaltedHash.mix(words[last] & -1L >>> cutBytes * Byte.SIZE, salt + mixed);
     }
 
     // The first is at 1.
@@ -244,8 +268,13 @@ public final class ClOrdId
         {
             mixed = SaltedHash.mix(words[i] ^ mixed, salt);
         }
-        final int shift = (encodedLength() - 1) * Byte.SIZE;
-        final long neighbour = words[last] >>> shift & NEIGHBOURS_MASK;
-        return SaltedHash.mix(words[last] ^ neighbour << shift ^ mixed, salt) ^ neighbour;
+        return hashOfLast(words[last], encodedLength() - 1, mixed, salt);
+    }
+
+    private static long hashOfLast(final long word, final int length, final long mixed, final long salt)
+    {
+        final int shift = length * Byte.SIZE;
+        final long neighbour = word >>> shift & NEIGHBOURS_MASK;
+        return SaltedHash.mix(word ^ neighbour << shift ^ mixed, salt) ^ neighbour;
     }
 }

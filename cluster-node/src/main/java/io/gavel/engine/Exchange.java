@@ -49,9 +49,6 @@ public final class Exchange
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
-    private final NewOrderSingleDecoder newOrderSingle = new NewOrderSingleDecoder();
-    private final OrderCancelRequestDecoder orderCancel = new OrderCancelRequestDecoder();
-    private final OrderCancelReplaceRequestDecoder orderReplace = new OrderCancelReplaceRequestDecoder();
     private final MassCancelRequestDecoder massCancel = new MassCancelRequestDecoder();
     private final SetCancelOnDisconnectDecoder cancelOnDisconnect = new SetCancelOnDisconnectDecoder();
     private final SetDeadMansTimerDecoder deadMansTimer = new SetDeadMansTimerDecoder();
@@ -138,14 +135,29 @@ public final class Exchange
             onTimer(venue.timers().id(Timers.CALENDAR), nowNs);
         }
         frame.wrap(buffer, offset, length, venue.behaviour().schema());
-        venue.advanceTime(nowNs, InboundMessage.Kind.ORDER == frame.kind());
+        final boolean isOrderCommand = InboundMessage.Kind.ORDER == frame.kind();
+        venue.advanceTime(nowNs, isOrderCommand);
+        final Session session = venue.sessions().get(sessionId);
+        if (isOrderCommand && RejectReason.NONE == frame.reason() && null != session &&
+            session.awaits(frame.firstField()))
+        {
+            onNextCommand(session, buffer);
+        }
+        else
+        {
+            onOtherFrame(sessionId, session, buffer, offset, length);
+        }
+    }
+
+    private void onOtherFrame(
+        final long sessionId, final Session session, final DirectBuffer buffer, final int offset, final int length)
+    {
         if (NodeNotice.isNotice(buffer, offset, length) && venue.behaviour().version() >= Behaviour.FIFTH)
         {
             NodeNotice.decode(buffer, offset).applyTo(venue.capacity());
             return;
         }
         final boolean isWhole = RejectReason.NONE == frame.reason();
-        final Session session = venue.sessions().get(sessionId);
         if (null == session && venue.behaviour().version() >= Behaviour.SECOND)
         {
             // It was ended here, and the cluster has yet to close it. A client that may log on again sends this again.
@@ -322,16 +334,24 @@ public final class Exchange
         }
         else
         {
-            execute(buffer, participant, connection);
-            connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
-            output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
-            trading.orderEntry.placeExits();
+            onNextCommand(session, buffer);
         }
+    }
+
+    private void onNextCommand(final Session session, final DirectBuffer buffer)
+    {
+        final Connection connection = session.connection();
+        execute(buffer, venue.participants().get(session.participantId()), connection);
+        connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
+        output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
+        trading.orderEntry.placeExits();
     }
 
     private void execute(final DirectBuffer buffer, final Participant sender, final Connection connection)
     {
-        final Participant participant = venue.participants().get(frame.onBehalfOf(sender.participantId()));
+        final int participantId = frame.onBehalfOf(sender.participantId());
+        final Participant participant =
+            participantId == sender.participantId() ? sender : venue.participants().get(participantId);
         final RejectReason reason = Permissions.checkActingFor(participant, sender);
         if (RejectReason.NONE != reason)
         {
@@ -361,12 +381,12 @@ public final class Exchange
         }
         switch (frame.templateId())
         {
-            case NewOrderSingleDecoder.TEMPLATE_ID -> trading.orderEntry.onNewOrderSingle(
-                frame.decode(newOrderSingle), isLate, participant, connection, answer);
-            case OrderCancelRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onCancel(
-                frame.decode(orderCancel), participant, connection, answer);
-            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onReplace(
-                frame.decode(orderReplace), participant, connection, answer);
+            case NewOrderSingleDecoder.TEMPLATE_ID ->
+                trading.orderEntry.onNewOrderSingle(frame, isLate, participant, connection, answer);
+            case OrderCancelRequestDecoder.TEMPLATE_ID ->
+                trading.orderEntry.onCancel(frame, participant, connection, answer);
+            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
+                trading.orderEntry.onReplace(frame, participant, connection, answer);
             case MassCancelRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onMassCancel(
                 frame.decode(massCancel), participant.participantId(), connection, answer);
             case SetCancelOnDisconnectDecoder.TEMPLATE_ID -> connections.onSetCancelOnDisconnect(

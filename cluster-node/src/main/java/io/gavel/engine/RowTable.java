@@ -63,12 +63,6 @@ public abstract class RowTable
         return row;
     }
 
-    /** Reads the row that {@link #find} looks at first. The result has no meaning. */
-    public final long readAhead(final int owner, final int item)
-    {
-        return readAhead(Math.max(0, buckets[bucket(key(owner, item))]));
-    }
-
     /** Reads both ends of a row, which may lie in two lines of the cache. */
     public final long readAhead(final int row)
     {

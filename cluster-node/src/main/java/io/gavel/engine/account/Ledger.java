@@ -4,11 +4,12 @@ import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.engine.RowTable;
-import java.util.Arrays;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.IntHashSet;
-import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.collections.Long2LongHashMap;
+
+import java.util.Arrays;
 
 /**
  * Balances by account and asset, in minor units of the asset. The rows of an account are linked by ascending asset.
@@ -24,8 +25,10 @@ public final class Ledger extends RowTable
 
     private static final int BALANCE = 1;
     private static final int HELD = 2;
-    /** Next row of the account. */
-    private static final int NEXT = 3;
+    /** Next row of the account, and above it the number of the position that the row counts for. */
+    private static final int LINKS = 3;
+    private static final int ROW_SHIFT = 2;
+    private static final int UNCOUNTED = 0;
 
     private final Accounts accounts;
     // Invariant: 0 <= held <= balance of each row, and the balances of an asset add up to totals[asset].
@@ -34,11 +37,13 @@ public final class Ledger extends RowTable
     private final Int2IntCounterMap rowsByParticipant = new Int2IntCounterMap(0);
     private final Int2IntCounterMap rowsByAsset = new Int2IntCounterMap(0);
     private final IntHashSet counted = new IntHashSet();
-    private final Long2LongCounterMap positions = new Long2LongCounterMap(0);
+    // What participants have of assets, by the number that each such pair is given.
+    private long[] positions = new long[64];
+    private final Long2LongHashMap positionNumbers = new Long2LongHashMap(UNCOUNTED);
 
     Ledger(final Accounts accounts)
     {
-        super(2, ROWS_MAX);
+        super(ROW_SHIFT, ROWS_MAX);
         this.accounts = accounts;
     }
 
@@ -57,7 +62,7 @@ public final class Ledger extends RowTable
     /** What may be spent: the balance without the held part. */
     public long available(final int row)
     {
-        return balance(row) - held(row);
+        return NIL == row ? 0 : cells()[(row << ROW_SHIFT) + BALANCE] - cells()[(row << ROW_SHIFT) + HELD];
     }
 
     /** What belongs to the account, held part included. */
@@ -75,7 +80,11 @@ public final class Ledger extends RowTable
     /** Sets aside more, or less. */
     public void hold(final int row, final long delta)
     {
-        change(row, 0, delta);
+        final long[] cells = cells();
+        final int at = row << ROW_SHIFT;
+        final long heldAfter = cells[at + HELD] + delta;
+        require(heldAfter >= 0 && heldAfter <= cells[at + BALANCE], row, 0, delta);
+        cells[at + HELD] = heldAfter;
     }
 
     /** Takes out an amount and, with it, what was held for it. */
@@ -88,7 +97,7 @@ public final class Ledger extends RowTable
     /** Puts in what was taken out elsewhere. */
     public void credit(final int row, final long amount)
     {
-        require(amount >= 0 && amount <= TOTAL_MAX - balance(row), row, amount, 0);
+        require(amount >= 0 && amount <= TOTAL_MAX - cells()[(row << ROW_SHIFT) + BALANCE], row, amount, 0);
         change(row, amount, 0);
     }
 
@@ -108,17 +117,17 @@ public final class Ledger extends RowTable
 
     private void change(final int row, final long delta, final long heldDelta)
     {
-        final long balanceAfter = balance(row) + delta;
-        final long heldAfter = held(row) + heldDelta;
+        final long[] cells = cells();
+        final int at = row << ROW_SHIFT;
+        final int position = (int)(cells[at + LINKS] >>> Integer.SIZE);
+        final long balanceAfter = cells[at + BALANCE] + delta;
+        final long heldAfter = cells[at + HELD] + heldDelta;
         require(heldAfter >= 0 && heldAfter <= balanceAfter, row, delta, heldDelta);
-        set(row, HELD, heldAfter);
-        if (0 != delta)
+        cells[at + BALANCE] = balanceAfter;
+        cells[at + HELD] = heldAfter;
+        if (UNCOUNTED != position)
         {
-            set(row, BALANCE, balanceAfter);
-            if (!counted.isEmpty() && counted.contains(accounts.participantId(accountId(row))))
-            {
-                positions.addAndGet(key(accounts.participantId(accountId(row)), asset(row)), delta);
-            }
+            positions[position] += delta;
         }
     }
 
@@ -131,7 +140,7 @@ public final class Ledger extends RowTable
             {
                 for (int row = first(accountIds.getInt(i)); NIL != row; row = next(row))
                 {
-                    positions.addAndGet(key(participantId, asset(row)), balance(row));
+                    count(row, participantId);
                 }
             }
         }
@@ -140,7 +149,31 @@ public final class Ledger extends RowTable
     /** What a participant has of an asset in all of its accounts; 0 where it is not counted. */
     public long position(final int participantId, final int asset)
     {
-        return positions.get(key(participantId, asset));
+        return positions[(int)positionNumbers.get(key(participantId, asset))];
+    }
+
+    /** The same, found faster by a row of one of its accounts in that asset, which may be {@link #NIL}. */
+    public long position(final int row, final int participantId, final int asset)
+    {
+        return NIL == row ? position(participantId, asset) : positions[(int)(get(row, LINKS) >>> Integer.SIZE)];
+    }
+
+    private void count(final int row, final int participantId)
+    {
+        final long key = key(participantId, asset(row));
+        if (!positionNumbers.containsKey(key))
+        {
+            positionNumbers.put(key, positionNumbers.size() + 1);
+        }
+        final int number = (int)positionNumbers.get(key);
+        positions = number < positions.length ? positions : Arrays.copyOf(positions, 2 * number);
+        positions[number] += balance(row);
+        set(row, LINKS, key(number, next(row)));
+    }
+
+    private void next(final int row, final int next)
+    {
+        set(row, LINKS, key((int)(get(row, LINKS) >>> Integer.SIZE), next));
     }
 
     /** How many balances a participant has in all of its accounts. */
@@ -180,7 +213,7 @@ public final class Ledger extends RowTable
     /** The account's row of the next higher asset, or {@link #NIL}. */
     public int next(final int row)
     {
-        return (int)get(row, NEXT);
+        return (int)get(row, LINKS);
     }
 
     /** Puts a row back as a snapshot has it. */
@@ -217,14 +250,18 @@ public final class Ledger extends RowTable
             before = after;
             after = next(after);
         }
-        set(row, NEXT, after);
+        next(row, after);
+        if (counted.contains(accounts.participantId(accountId)))
+        {
+            count(row, accounts.participantId(accountId));
+        }
         if (NIL == before)
         {
             firstOfAccount[accountId] = row;
         }
         else
         {
-            set(before, NEXT, row);
+            next(before, row);
         }
     }
 

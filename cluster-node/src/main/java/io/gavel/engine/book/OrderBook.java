@@ -245,11 +245,23 @@ public final class OrderBook
         return next >= 0 ? Nodes.order(next) : firstOf(pool.after(next));
     }
 
+    public boolean isEmpty()
+    {
+        return Nodes.NIL == sides[PriceTree.BEST] && Nodes.NIL == sides[(1 << PriceTree.SIDE_SHIFT) + PriceTree.BEST];
+    }
+
     /** The best price of a side: ticks, 0 where it is empty. */
     public long bestPriceTicks(final Side side)
     {
         final long key = sides[PriceTree.at(side) + PriceTree.BEST_KEY];
         return PriceTree.NO_KEY == key ? 0 : PriceTree.price(key);
+    }
+
+    /** Whether anything rests within an aggressor's limit. */
+    public boolean wouldMatch(final Side aggressorSide, final long limitTicks)
+    {
+        return sides[PriceTree.atOpposite(aggressorSide) + PriceTree.BEST_KEY] >=
+            PriceTree.oppositeKey(aggressorSide, limitTicks);
     }
 
     /** What an aggressor could trade within its limit: all lots, or at least enough of them. */

@@ -126,6 +126,12 @@ public final class OrderPool extends PriceTree
         hasRoomForNewLevel = hasRoomForAnyLevel && (after <= levelBytesMax || after == levelPeakBytes());
     }
 
+    /** Whether each book has room for an order at any price. */
+    public boolean hasRoomForNewLevel()
+    {
+        return hasRoomForNewLevel;
+    }
+
     public int pagesPeak()
     {
         return pagesPeak;

@@ -10,13 +10,13 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.schema.*;
 import io.gavel.schema.CollarSetEncoder;
 import io.gavel.venue.EventStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import org.agrona.collections.LongArrayList;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
  * Encodes events into the batch of the log's entry that causes them, and numbers them. A batch goes out when the entry
@@ -40,11 +40,11 @@ public final class EventEncoder
     private final byte[] array = new byte[EventStream.BATCH_BYTES_MAX + SLACK_BYTES];
     private final UnsafeBuffer batch = new UnsafeBuffer(array);
     private final AuctionExecutedEncoder auctionExecuted = new AuctionExecutedEncoder();
-    private long firstEventSeq;
     private int length;
     private int lastOffset;
-    // The reports in the batch that have a session, in order: of each the session's id, its offset and its length.
-    private final LongArrayList reports = new LongArrayList();
+    // The reports in the batch that have a session, in order: the session's id, then length above offset.
+    private long[] reports = new long[64];
+    private int reportCells;
 
     /** An encoder with an empty batch. */
     public EventEncoder(final Venue venue, final EngineOutput output)
@@ -71,33 +71,42 @@ public final class EventEncoder
             return;
         }
         array[length] = EventStream.BATCH_END;
+        final long firstEventSeq = (long)LONGS.get(array, HEADER + OrderAddedEncoder.eventSeqEncodingOffset());
         output.onEventBatch(firstEventSeq, venue.eventSeq(), batch, 0, length + 1);
-        for (int i = 0; i < reports.size(); i += 3)
+        // Most batches have one report, and the compiler makes a loop expensive to enter.
+        if (reportCells > 0)
         {
-            output.onSessionMessage(
-                reports.getLong(i), batch, (int)reports.getLong(i + 1), (int)reports.getLong(i + 2));
+            send(0);
+        }
+        for (int at = 2; at < reportCells; at += 2)
+        {
+            send(at);
         }
         length = 0;
-        reports.clear();
+        reportCells = 0;
+    }
+
+    private void send(final int at)
+    {
+        output.onSessionMessage(reports[at], batch, (int)reports[at + 1], (int)(reports[at + 1] >> 32));
     }
 
     /** Begins an event of fixed length: the caller sets what is behind its sequence and time. */
     public <E extends MessageEncoderFlyweight> E begin(final E event)
     {
-        event.wrap(batch, begin(event.sbeTemplateId(), event.sbeBlockLength()));
+        event.wrap(batch, begin(layouts.get(event.sbeTemplateId(), event.sbeBlockLength())));
         return event;
     }
 
-    /** How an event looks in the version that is in force. */
-    Layout layout(final int templateId, final int newestBlockLength)
+    /** How events look in the version that is in force. */
+    EventLayouts layouts()
     {
-        return layouts.get(templateId, newestBlockLength);
+        return layouts.current();
     }
 
     // Begins an event of fixed length, in which fields that came after its first version are zero.
-    private int begin(final int templateId, final int newestBlockLength)
+    private int begin(final Layout layout)
     {
-        final Layout layout = layout(templateId, newestBlockLength);
         final int body = begin(layout, 0);
         if (layout.firstBlockLength() < layout.blockLength())
         {
@@ -120,10 +129,6 @@ public final class EventEncoder
             flush();
         }
         final long eventSeq = venue.nextEventSeq();
-        if (0 == length)
-        {
-            firstEventSeq = eventSeq;
-        }
         lastOffset = length;
         length += eventLength;
         final int body = lastOffset + HEADER;
@@ -161,14 +166,24 @@ public final class EventEncoder
 
     private void tell(final long sessionId)
     {
-        reports.addLong(sessionId);
-        reports.addLong(lastOffset);
-        reports.addLong(length - lastOffset);
+        if (reportCells == reports.length)
+        {
+            reports = Arrays.copyOf(reports, 2 * reportCells);
+        }
+        reports[reportCells + 1] = (long)(length - lastOffset) << 32 | lastOffset;
+        reports[reportCells] = sessionId;
+        reportCells += 2;
     }
 
     void putLong(final int at, final long value)
     {
         LONGS.set(array, at, value);
+    }
+
+    // The last fields of an event about a book, as one word: zeros follow them.
+    private void putLast(final int at, final int instrumentId, final long side)
+    {
+        putLong(at, instrumentId | side << Integer.SIZE);
     }
 
     void putInt(final int at, final int value)
@@ -190,12 +205,11 @@ public final class EventEncoder
     public void orderAdded(
         final long orderId, final long priceTicks, final int quantityLots, final int instrumentId, final Side side)
     {
-        final int at = begin(OrderAddedEncoder.TEMPLATE_ID, OrderAddedEncoder.BLOCK_LENGTH);
+        final int at = begin(layouts().added);
         putLong(at + OrderAddedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderAddedEncoder.priceTicksEncodingOffset(), priceTicks);
         putLong(at + OrderAddedEncoder.quantityLotsEncodingOffset(), quantityLots);
-        putInt(at + OrderAddedEncoder.instrumentIdEncodingOffset(), instrumentId);
-        putByte(at + OrderAddedEncoder.sideEncodingOffset(), side.value());
+        putLast(at + OrderAddedEncoder.instrumentIdEncodingOffset(), instrumentId, side.value());
     }
 
     /** A resting order traded. */
@@ -203,34 +217,33 @@ public final class EventEncoder
         final long orderId, final long matchId, final long priceTicks, final int lastQtyLots, final int leavesQtyLots,
         final int instrumentId, final Side aggressorSide)
     {
-        final int at = begin(OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH);
+        final int at = begin(layouts().executed);
         putLong(at + OrderExecutedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderExecutedEncoder.matchIdEncodingOffset(), matchId);
         putLong(at + OrderExecutedEncoder.priceTicksEncodingOffset(), priceTicks);
         putLong(at + OrderExecutedEncoder.lastQtyLotsEncodingOffset(), lastQtyLots);
         putLong(at + OrderExecutedEncoder.leavesQtyLotsEncodingOffset(), leavesQtyLots);
-        putInt(at + OrderExecutedEncoder.instrumentIdEncodingOffset(), instrumentId);
-        putByte(at + OrderExecutedEncoder.aggressorSideEncodingOffset(), aggressorSide.value());
+        putLast(at + OrderExecutedEncoder.instrumentIdEncodingOffset(), instrumentId, aggressorSide.value());
     }
 
     /** Open quantity of a resting order fell; it keeps its place. */
     public void orderReduced(
         final long orderId, final int canceledLots, final int leavesQtyLots, final int instrumentId)
     {
-        final int at = begin(OrderReducedEncoder.TEMPLATE_ID, OrderReducedEncoder.BLOCK_LENGTH);
+        final int at = begin(layouts().reduced);
         putLong(at + OrderReducedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderReducedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLong(at + OrderReducedEncoder.leavesQtyLotsEncodingOffset(), leavesQtyLots);
-        putInt(at + OrderReducedEncoder.instrumentIdEncodingOffset(), instrumentId);
+        putLast(at + OrderReducedEncoder.instrumentIdEncodingOffset(), instrumentId, 0);
     }
 
     /** An order left the book otherwise than by trading. */
     public void orderDeleted(final long orderId, final int canceledLots, final int instrumentId)
     {
-        final int at = begin(OrderDeletedEncoder.TEMPLATE_ID, OrderDeletedEncoder.BLOCK_LENGTH);
+        final int at = begin(layouts().deleted);
         putLong(at + OrderDeletedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderDeletedEncoder.canceledLotsEncodingOffset(), canceledLots);
-        putInt(at + OrderDeletedEncoder.instrumentIdEncodingOffset(), instrumentId);
+        putLast(at + OrderDeletedEncoder.instrumentIdEncodingOffset(), instrumentId, 0);
     }
 
     public void instrumentAdded(final Instrument instrument)

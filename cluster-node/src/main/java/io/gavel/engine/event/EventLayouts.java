@@ -1,7 +1,11 @@
 package io.gavel.engine.event;
 
 import io.gavel.engine.Behaviour;
+import io.gavel.schema.ExecutionReportEncoder;
 import io.gavel.schema.OrderAddedEncoder;
+import io.gavel.schema.OrderDeletedEncoder;
+import io.gavel.schema.OrderExecutedEncoder;
+import io.gavel.schema.OrderReducedEncoder;
 import io.gavel.venue.SchemaVersion;
 
 /** How events look in the version that is in force. Each is looked up once after an activation. */
@@ -9,6 +13,13 @@ final class EventLayouts
 {
     private static final int SCHEMA_ID = OrderAddedEncoder.SCHEMA_ID;
     private static final int TEMPLATES = 256;
+
+    // The most frequent ones, as of the last call of current().
+    Layout report;
+    Layout added;
+    Layout executed;
+    Layout reduced;
+    Layout deleted;
 
     private final Behaviour behaviour;
     private final Layout[] layouts = new Layout[TEMPLATES];
@@ -27,6 +38,26 @@ final class EventLayouts
     EventLayouts(final Behaviour behaviour)
     {
         this.behaviour = behaviour;
+        lookUpFrequent();
+    }
+
+    /** Brings the most frequent ones up to date. */
+    EventLayouts current()
+    {
+        if (behaviour.schema() != report.schema)
+        {
+            lookUpFrequent();
+        }
+        return this;
+    }
+
+    private void lookUpFrequent()
+    {
+        report = get(ExecutionReportEncoder.TEMPLATE_ID, ExecutionReportEncoder.BLOCK_LENGTH);
+        added = get(OrderAddedEncoder.TEMPLATE_ID, OrderAddedEncoder.BLOCK_LENGTH);
+        executed = get(OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH);
+        reduced = get(OrderReducedEncoder.TEMPLATE_ID, OrderReducedEncoder.BLOCK_LENGTH);
+        deleted = get(OrderDeletedEncoder.TEMPLATE_ID, OrderDeletedEncoder.BLOCK_LENGTH);
     }
 
     Layout get(final int templateId, final int newestBlockLength)

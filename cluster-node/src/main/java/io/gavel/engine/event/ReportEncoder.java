@@ -3,6 +3,7 @@ package io.gavel.engine.event;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.event.EventLayouts.Layout;
+import io.gavel.engine.order.Order;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.trade.Trade;
@@ -21,6 +22,7 @@ import static io.gavel.schema.ExecutionReportEncoder.*;
 public final class ReportEncoder
 {
     private static final int WRITTEN_LENGTH = epochEncodingOffset() + Integer.BYTES;
+    private static final long NO_LIQUIDITY = Liquidity.NULL_VAL.value();
 
     private final Venue venue;
     private final EventEncoder events;
@@ -42,30 +44,40 @@ public final class ReportEncoder
 
     /** Begins a report on an order, with price, quantities and status as it stands; clientSeq 0 answers nothing. */
     public ReportEncoder order(
-        final Connection connection, final long clientSeq, final int slot, final ExecType execType,
+        final Connection connection, final long clientSeq, final Order order, final ExecType execType,
         final OrdStatus ordStatus, final int leavesLots)
     {
-        final Orders orders = venue.orders();
-        begin(connection, orders.participantId(slot), clientSeq);
-        final int at = body;
-        events.putLong(at + accountIdEncodingOffset(), venue.accountId(slot));
-        events.putLong(at + orderIdEncodingOffset(), venue.pool().orderId(slot));
+        final long priceTicks = order.reportedPriceTicks();
+        final long stopTicks = order.reportedStopTicks();
+        final int kind = order.reportedKind();
+        final int at = begin(connection, order.participantId(), clientSeq);
+        // Whole words only, as their bounds are checked together. A word may reach into the field written after it.
+        events.putLong(at + accountIdEncodingOffset(), order.accountId());
+        events.putLong(at + orderIdEncodingOffset(), order.orderId());
         events.putLong(at + matchIdEncodingOffset(), 0);
-        events.putLong(at + priceTicksEncodingOffset(), orders.isMarket(slot) ? 0 : orders.priceTicks(slot));
-        events.putLong(at + orderQtyLotsEncodingOffset(), orders.orderQty(slot));
+        events.putLong(at + priceTicksEncodingOffset(), priceTicks);
+        events.putLong(at + orderQtyLotsEncodingOffset(), order.orderQty());
         events.putLong(at + lastPxTicksEncodingOffset(), 0);
         events.putLong(at + lastQtyLotsEncodingOffset(), 0);
-        events.putLong(at + cumQtyLotsEncodingOffset(), orders.cumQty(slot));
+        events.putLong(at + cumQtyLotsEncodingOffset(), order.cumQty());
         events.putLong(at + leavesQtyLotsEncodingOffset(), leavesLots);
-        events.putInt(at + instrumentIdEncodingOffset(), orders.instrumentId(slot));
-        // Two bytes of the reject reason, the type and the status; then side, type, time in force and cancel reason.
-        events.putInt(at + rejectReasonEncodingOffset(), execType.value() << 16 | ordStatus.value() << 24);
-        events.putInt(at + sideEncodingOffset(),
-            orders.side(slot).value() | orders.ordType(slot).value() << 8 | orders.timeInForce(slot).value() << 16);
+        // The instrument, two bytes of the reject reason, the type and the status.
+        events.putLong(at + instrumentIdEncodingOffset(),
+            order.instrumentId() | (long)execType.value() << 48 | (long)ordStatus.value() << 56);
+        // Side, type, time in force and cancel reason.
+        events.putLong(at + sideEncodingOffset(), kind);
         events.putLong(at + feeMinorEncodingOffset(), 0);
-        events.putLong(at + stopPriceTicksEncodingOffset(), orders.isStop(slot) ? orders.stopTicks(slot) : 0);
-        events.putByte(at + liquidityEncodingOffset(), Liquidity.NULL_VAL.value());
-        return clOrdId(orders.clOrdId(slot, clOrdId));
+        events.putLong(at + stopPriceTicksEncodingOffset(), stopTicks);
+        final long word = order.clOrdIdWord();
+        if (1 != ClOrdId.wordCount(word))
+        {
+            return clOrdId(order.clOrdId(clOrdId));
+        }
+        // The second id is empty, and its length comes behind the first one's characters.
+        events.putLong(fieldsEnd + 1, 0);
+        events.putLong(fieldsEnd, word);
+        end = fieldsEnd + 2 + ((int)word & 0xFF);
+        return this;
     }
 
     /** Emits OrderTerms, for readers of the event stream: the connection that sent the terms is not told them. */
@@ -98,31 +110,33 @@ public final class ReportEncoder
     {
         begin(connection, participantId, clientSeq);
         end = fieldsEnd + 2;
-        events.clear(body + accountIdEncodingOffset(), body + senderIdEncodingOffset());
+        events.clear(body + accountIdEncodingOffset(), body + liquidityEncodingOffset());
         events.clear(fieldsEnd, end);
         return putByte(execTypeEncodingOffset(), execType.value()).putByte(ordStatusEncodingOffset(), ordStatus.value())
-            .side(Side.NULL_VAL).ordType(OrdType.NULL_VAL).timeInForce(TimeInForce.NULL_VAL)
-            .liquidity(Liquidity.NULL_VAL);
+            .side(Side.NULL_VAL).ordType(OrdType.NULL_VAL).timeInForce(TimeInForce.NULL_VAL);
     }
 
-    // Writes whose report it is. The caller writes each byte from the account to the liquidity, and the ids.
-    private void begin(final Connection connection, final int participantId, final long clientSeq)
+    // Writes whose report it is, and gives its body's offset. The caller writes each byte from the account to the stop
+    // price, and the ids.
+    private int begin(final Connection connection, final int participantId, final long clientSeq)
     {
-        final Layout layout = events.layout(TEMPLATE_ID, BLOCK_LENGTH);
+        final Layout layout = events.layouts().report;
         final int at = events.begin(layout, 2 * ClOrdId.ENCODED_LENGTH_MAX);
         body = at;
         fieldsEnd = at + layout.blockLength();
+        events.putLong(at + liquidityEncodingOffset(), NO_LIQUIDITY);
+        events.putLong(at + senderIdEncodingOffset(), connection.participantId() | (long)venue.lineage().epoch() << 32);
         events.putLong(at + reportSeqEncodingOffset(), connection.reports().last() + 1);
         events.putLong(at + clientSeqEncodingOffset(), clientSeq);
-        events.putInt(at + participantIdEncodingOffset(), participantId);
-        events.putInt(at + connectionIdEncodingOffset(), connection.connectionId());
-        events.putInt(at + senderIdEncodingOffset(), connection.participantId());
-        events.putInt(at + epochEncodingOffset(), venue.lineage().epoch());
+        events.putLong(at + participantIdEncodingOffset(),
+            participantId & 0xFFFF_FFFFL | (long)connection.connectionId() << 32);
         // A field that a later schema appends would otherwise keep old bytes, which differ from node to node.
-        if (layout.blockLength() > WRITTEN_LENGTH)
+        // The first comparison is of constants, so the compiler drops all this until there is such a field.
+        if (BLOCK_LENGTH > WRITTEN_LENGTH && layout.blockLength() > WRITTEN_LENGTH)
         {
             events.clear(at + WRITTEN_LENGTH, fieldsEnd);
         }
+        return at;
     }
 
     /** The report that was begun is whole. */
@@ -147,17 +161,6 @@ public final class ReportEncoder
         end(connection);
     }
 
-    /** What was left of an order is CANCELED or EXPIRED: at the request of clientSeq, or of nobody's where it is 0. */
-    public void canceled(
-        final Connection connection, final long clientSeq, final int slot, final ExecType execType,
-        final CancelReason cancelReason)
-    {
-        final OrdStatus status = ExecType.EXPIRED == execType ? OrdStatus.EXPIRED : OrdStatus.CANCELED;
-        order(connection, clientSeq, slot, execType, status, 0)
-            .lastQtyLots(venue.orders().leavesQty(slot)).cancelReason(cancelReason);
-        end(connection);
-    }
-
     /**
      * Where another connection of the participant changed an order, tells the one that entered it how the order stands:
      * FIX's execution report of type order status, which is no execution and moves no quantity.
@@ -165,13 +168,12 @@ public final class ReportEncoder
      * @param changedBy the connection that was answered; nothing is emitted where it entered the order itself.
      */
     public void statusToOwner(
-        final Connection changedBy, final int slot, final OrdStatus ordStatus, final int leavesLots)
+        final Connection changedBy, final Order order, final OrdStatus ordStatus, final int leavesLots)
     {
-        final int handle = venue.orders().connection(slot);
-        if (handle != changedBy.handle())
+        if (order.connection() != changedBy.handle())
         {
-            final Connection owner = venue.participants().connection(handle);
-            order(owner, 0, slot, ExecType.ORDER_STATUS, ordStatus, leavesLots);
+            final Connection owner = venue.participants().connection(order.connection());
+            order(owner, 0, order, ExecType.ORDER_STATUS, ordStatus, leavesLots);
             end(owner);
         }
     }
@@ -211,6 +213,17 @@ public final class ReportEncoder
             .participantId(participantId).connectionId(connection.connectionId()).senderId(connection.participantId())
             .resultId(resultId).commandTemplateId(templateId).rejectReason(reason);
         events.endReport(connection);
+    }
+
+    /** Sets what an order's trade was. */
+    public void fill(
+        final long matchId, final long priceTicks, final int lots, final long feeMinor, final Liquidity liquidity)
+    {
+        events.putLong(body + feeMinorEncodingOffset(), feeMinor);
+        events.putLong(body + matchIdEncodingOffset(), matchId);
+        events.putLong(body + lastPxTicksEncodingOffset(), priceTicks);
+        events.putLong(body + lastQtyLotsEncodingOffset(), lots);
+        events.putByte(body + liquidityEncodingOffset(), liquidity.value());
     }
 
     public ReportEncoder accountId(final long value)
@@ -313,11 +326,6 @@ public final class ReportEncoder
     public ReportEncoder stopPriceTicks(final long value)
     {
         return putLong(stopPriceTicksEncodingOffset(), value);
-    }
-
-    public ReportEncoder liquidity(final Liquidity value)
-    {
-        return putByte(liquidityEncodingOffset(), value.value());
     }
 
     private ReportEncoder putLong(final int field, final long value)

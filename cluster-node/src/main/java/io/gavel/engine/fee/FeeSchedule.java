@@ -32,6 +32,8 @@ public final class FeeSchedule
     private static final int PRODUCT_FITS_BITS = 46;
 
     private final int[] common = new int[CLASSES * KINDS];
+    // Of each class, among the common rates.
+    private final int[] highest = new int[CLASSES];
     private int[][] own = new int[16][];
     private int accountId = NO_ACCOUNT;
 
@@ -81,6 +83,7 @@ public final class FeeSchedule
         rates[feeClass * KINDS + MAKER] = maker;
         rates[feeClass * KINDS + TAKER] = taker;
         rates[feeClass * KINDS + AUCTION] = auction;
+        highest[feeClass] = highestOf(-1, feeClass);
     }
 
     /** The rate that applies now to MAKER, TAKER or AUCTION: millionths of the notional. */
@@ -92,6 +95,12 @@ public final class FeeSchedule
 
     /** The highest rate that an order may meet, as things are now: millionths of the notional. */
     public int highestRate(final int participantId, final int feeClass)
+    {
+        return participantId >= 0 && participantId < own.length && null != own[participantId] ?
+            highestOf(participantId, feeClass) : highest[feeClass];
+    }
+
+    private int highestOf(final int participantId, final int feeClass)
     {
         return Math.max(rate(participantId, feeClass, MAKER),
             Math.max(rate(participantId, feeClass, TAKER), rate(participantId, feeClass, AUCTION)));

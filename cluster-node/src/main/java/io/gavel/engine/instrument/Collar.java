@@ -16,6 +16,9 @@ public record Collar(long referenceTicks, int staticBandBps, int dynamicBandBps,
     /** A band is narrower than its reference. */
     public static final int BAND_BPS_MAX = 9_999;
 
+    /** No bands. */
+    public static final Collar NONE = new Collar(0, 0, 0, 0);
+
     private static final long BASIS = 10_000;
 
     /** Whether everything is in its range. */

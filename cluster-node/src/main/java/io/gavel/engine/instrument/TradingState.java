@@ -19,7 +19,7 @@ public final class TradingState
     public Indicative indicative = Indicative.NONE;
     /** Whether orders came or went since the auction's price was looked at. */
     public boolean isIndicativeDue;
-    public Collar collar = new Collar(0, 0, 0, 0);
+    public Collar collar = Collar.NONE;
     /** The price of the last trade: ticks, 0 before the first. */
     public long lastTicks;
     /** The group whose calendar it follows: 0..255. */
@@ -110,8 +110,8 @@ public final class TradingState
     /** Whether the price is told at which an auction would trade. */
     public boolean isInAuction()
     {
-        return TradingPhase.OPENING_AUCTION == phase || TradingPhase.CLOSING_AUCTION == phase ||
-            TradingPhase.VOLATILITY_AUCTION == phase;
+        return !isContinuous() && (TradingPhase.OPENING_AUCTION == phase || TradingPhase.CLOSING_AUCTION == phase ||
+            TradingPhase.VOLATILITY_AUCTION == phase);
     }
 
     public boolean isContinuous()

@@ -27,7 +27,7 @@ final class FillCheck
     private int[] hidden = new int[64];
     private int count;
     private Instrument instrument;
-    private int aggressor;
+    private Order aggressor;
     private boolean isOver;
     private long cashMinor;
     private long lastTicks;
@@ -43,14 +43,16 @@ final class FillCheck
     }
 
     /** Whether an order, committed and in no book, would trade so many lots at once. */
-    boolean wouldTrade(final int slot, final Instrument ofOrder, final int lots)
+    boolean wouldTrade(final Order order, final int lots)
     {
+        final int slot = order.slot;
+        final Instrument ofOrder = order.instrument;
         final Orders orders = venue.orders();
         final OrderBook book = ofOrder.book();
         final boolean isBuy = Side.BUY == orders.side(slot);
-        final long limitTicks = openOrders.limitTicks(slot);
+        final long limitTicks = order.worstTicks();
         instrument = ofOrder;
-        aggressor = slot;
+        aggressor = order;
         isOver = false;
         visited = 0;
         traded = 0;
@@ -58,7 +60,7 @@ final class FillCheck
         lastTicks = ofOrder.trading().lastTicks;
         cashMinor = isBuy && 0 == orders.priceTicks(slot) ?
             venue.accounts().balances().available(orders.quoteRow(slot)) : -1;
-        openOrders.begin(allowance, slot, ofOrder);
+        OpenOrders.begin(allowance, order);
         if (SelfTradePrevention.NONE == orders.prevention(slot) && cashMinor < 0 && !allowance.isLimited() &&
             0 == ofOrder.trading().collar.dynamicBandBps() &&
             book.lotsAvailable(orders.side(slot), limitTicks, lots) >= lots)
@@ -102,7 +104,7 @@ final class FillCheck
     private void walk(final long priceTicks, final int lots)
     {
         final Orders orders = venue.orders();
-        final SelfTradePrevention prevention = orders.prevention(aggressor);
+        final SelfTradePrevention prevention = orders.prevention(aggressor.slot);
         for (int i = 0; i < count && !isOver && traded < lots && left > 0; i++)
         {
             if (++visited > 2 * Limits.DRY_RUN_MAX ||
@@ -113,7 +115,7 @@ final class FillCheck
             }
             final int wanted = Math.min(shown[i], left);
             final int taken;
-            if (SelfTradePrevention.NONE != prevention && orders.isOwn(aggressor, slots[i]))
+            if (SelfTradePrevention.NONE != prevention && orders.isOwn(aggressor.slot, slots[i]))
             {
                 taken = SelfTradePrevention.DECREMENT_AND_CANCEL == prevention ? wanted : 0;
                 isOver = 0 == taken && SelfTradePrevention.CANCEL_RESTING != prevention;
@@ -138,7 +140,7 @@ final class FillCheck
         int affordable = lots;
         if (cashMinor >= 0)
         {
-            final long costMinor = openOrders.lotCostMinor(aggressor, instrument, priceTicks);
+            final long costMinor = openOrders.lotCostMinor(aggressor, priceTicks);
             affordable = (int)Math.min(lots, cashMinor / costMinor);
             cashMinor -= affordable * costMinor;
         }

@@ -24,12 +24,13 @@ final class Matcher implements MatchListener
     private final FillCheck fillCheck;
     private final DayAllowance allowance;
     private final ReadAhead ahead;
+    private final Order resting;
+    private final Order triggered;
     // Set once, by who takes instruments from phase to phase.
     Trading.Pauses pauses;
     // The order that trades.
+    private Order aggressor;
     private Instrument instrument;
-    private int aggressor;
-    private SelfTradePrevention prevention;
     private boolean isDecrement;
     // Stop orders whose price was reached, in the order of the trades and, for one trade, in that of their entry.
     private int[] queue = new int[64];
@@ -46,38 +47,64 @@ final class Matcher implements MatchListener
         this.fillCheck = fillCheck;
         allowance = new DayAllowance(venue);
         ahead = new ReadAhead(venue);
+        resting = new Order(venue);
+        triggered = new Order(venue);
     }
 
-    /** Puts an order, committed and in no book, where it belongs in its instrument's phase. Emits what comes of it. */
-    void enter(final int slot, final Instrument entered)
+    /**
+     * Puts an order, committed and in no book, where it belongs in its instrument's phase. Emits what comes of it.
+     *
+     * @param isWithinDayLimits whether it is known to fit the day's notional limits if it rests without trading.
+     */
+    void enter(final Order order, final boolean isWithinDayLimits)
+    {
+        final boolean isUsual = order.isPlain && order.instrument.trading().isContinuous();
+        final OrderBook book = order.instrument.book();
+        if (isUsual && isWithinDayLimits && !book.wouldMatch(order.side(), order.priceTicks) &&
+            OrderFlags.mayRest(order.flags) && book.canRest(order.side(), order.priceTicks))
+        {
+            // Nothing below would have anything to do.
+            openOrders.rest(order);
+            return;
+        }
+        instrument = order.instrument;
+        if (isUsual || !putAside(order))
+        {
+            trade(order);
+            runTriggered();
+        }
+    }
+
+    // Has an order wait that may not trade now, and triggers a stop order that may. False where it trades.
+    private boolean putAside(final Order order)
     {
         final Orders orders = venue.orders();
-        final TradingState trading = entered.trading();
+        final TradingState trading = instrument.trading();
+        final int slot = order.slot;
         final boolean isUntriggered = orders.isStop(slot) && !orders.isTriggered(slot);
         final boolean isReached = isUntriggered && trading.isContinuous() &&
-            OpenOrders.isReached(orders.awaitsRise(slot), orders.stopTicks(slot), entered);
-        instrument = entered;
+            OpenOrders.isReached(orders.awaitsRise(slot), orders.stopTicks(slot), instrument);
         if (TimeInForce.AT_THE_CLOSE == orders.timeInForce(slot) && TradingPhase.CLOSING_AUCTION != trading.phase())
         {
-            openOrders.put(slot, entered, Orders.PLACE_AT_CLOSE, orders.leavesQty(slot));
+            openOrders.put(order, Orders.PLACE_AT_CLOSE, order.leavesQty());
         }
         else if (isUntriggered && !isReached && !orders.isOneCancelsOther(slot))
         {
-            openOrders.put(slot, entered, Orders.PLACE_STOPS, orders.leavesQty(slot));
+            openOrders.put(order, Orders.PLACE_STOPS, order.leavesQty());
         }
         else if (!trading.isContinuous())
         {
-            openOrders.rest(slot, entered);
+            openOrders.rest(order);
         }
         else
         {
             if (isReached)
             {
-                openOrders.trigger(slot, entered);
+                openOrders.trigger(order);
             }
-            trade(slot);
-            runTriggered();
+            return false;
         }
+        return true;
     }
 
     /** Continuous trading begins: stop orders whose price was reached meanwhile are triggered. */
@@ -101,8 +128,8 @@ final class Matcher implements MatchListener
         int slot = Orders.NIL;
         while (CancelReason.VOLATILITY_PAUSE != stop && Orders.NIL != (slot = poll()))
         {
-            openOrders.trigger(slot, instrument);
-            trade(slot);
+            openOrders.trigger(triggered.take(slot));
+            trade(triggered);
         }
         if (CancelReason.VOLATILITY_PAUSE == stop)
         {
@@ -124,7 +151,7 @@ final class Matcher implements MatchListener
         else if (orders.isWatched(slot) ||
             OpenOrders.canAwaitStop(orders.awaitsRise(slot), orders.stopTicks(slot), instrument))
         {
-            openOrders.put(slot, instrument, Orders.PLACE_STOPS, orders.leavesQty(slot));
+            openOrders.put(triggered.take(slot), Orders.PLACE_STOPS, orders.leavesQty(slot));
         }
         else
         {
@@ -132,78 +159,76 @@ final class Matcher implements MatchListener
         }
     }
 
-    private void trade(final int slot)
+    private void trade(final Order order)
     {
-        aggressor = slot;
-        prevention = venue.orders().prevention(slot);
-        stop = unfillable();
+        aggressor = order;
+        stop = unfillable(order);
         if (CancelReason.NONE == stop)
         {
-            match();
+            match(order);
         }
-        final boolean isFilled = 0 == venue.orders().leavesQty(slot);
-        final CancelReason reason = isFilled ? CancelReason.NONE : reasonToCancelRest();
-        if (isFilled)
+        if (0 == order.leavesQty())
         {
-            openOrders.free(slot, instrument);
+            openOrders.free(order);
+            return;
         }
-        else if (CancelReason.NONE == reason)
+        final CancelReason reason = reasonToCancelRest(order);
+        if (CancelReason.NONE == reason)
         {
-            openOrders.rest(slot, instrument);
+            openOrders.rest(order);
         }
         else
         {
-            openOrders.end(slot, ExecType.CANCELED, reason);
+            openOrders.end(order, ExecType.CANCELED, reason);
         }
     }
 
-    private CancelReason unfillable()
+    private CancelReason unfillable(final Order order)
     {
-        final Orders orders = venue.orders();
-        final boolean isFillOrKill = TimeInForce.FOK == orders.timeInForce(aggressor);
+        final boolean isFillOrKill = OrderFlags.isFillOrKill(order.flags);
         // Of an order that has traded the condition is fulfilled.
-        final int minQty = isFillOrKill ? orders.leavesQty(aggressor) :
-            0 == orders.cumQty(aggressor) ? orders.minQty(aggressor) : 0;
-        return 0 == minQty || fillCheck.wouldTrade(aggressor, instrument, minQty) ? CancelReason.NONE :
+        final int minQty = isFillOrKill ? order.leavesQty() :
+            order.is(OrderFlags.HAS_RARE_TERMS) && 0 == order.cumQty ? venue.orders().minQty(order.slot) : 0;
+        return 0 == minQty || fillCheck.wouldTrade(order, minQty) ? CancelReason.NONE :
             isFillOrKill ? CancelReason.FOK_UNFILLABLE : CancelReason.MIN_QTY_UNFILLABLE;
     }
 
-    private void match()
+    private void match(final Order order)
     {
-        final Orders orders = venue.orders();
-        openOrders.begin(allowance, aggressor, instrument);
-        final int left = instrument.book().match(
-            orders.side(aggressor), openOrders.limitTicks(aggressor), orders.leavesQty(aggressor), this);
-        if (left != orders.leavesQty(aggressor))
+        OpenOrders.begin(allowance, order);
+        final int left = order.instrument.book().match(order.side(), order.worstTicks(), order.leavesQty(), this);
+        if (left != order.leavesQty())
         {
-            throw new InvariantViolation("order " + venue.pool().orderId(aggressor) + ": the match left " + left +
-                " lots, the order has " + orders.leavesQty(aggressor));
+            throw new InvariantViolation("order " + order.orderId + ": the match left " + left +
+                " lots, the order has " + order.leavesQty());
         }
         // What rests could trade at its limit: it must fit beside what has traded.
-        if (CancelReason.NONE == stop && !allowance.hasRoomFor(openOrders.openMinor(aggressor, instrument)))
+        if (CancelReason.NONE == stop && !allowance.hasRoomFor(order.boundMinor))
         {
             stop = CancelReason.DAY_LIMIT;
         }
     }
 
-    private CancelReason reasonToCancelRest()
+    private CancelReason reasonToCancelRest(final Order order)
     {
-        final Orders orders = venue.orders();
-        final boolean mayRest = orders.mayRest(aggressor);
+        final boolean mayRest = OrderFlags.mayRest(order.flags);
         if (CancelReason.NONE != stop && !(mayRest && CancelReason.VOLATILITY_PAUSE == stop))
         {
             return stop;
         }
         return !mayRest ?
-            orders.isMarket(aggressor) ? CancelReason.MARKET_REMAINDER : CancelReason.IOC_REMAINDER :
-            instrument.book().canRest(orders.side(aggressor), orders.priceTicks(aggressor)) ?
-            CancelReason.NONE : CancelReason.NO_ROOM;
+            OrderFlags.isMarket(order.flags) ? CancelReason.MARKET_REMAINDER : CancelReason.IOC_REMAINDER :
+            order.instrument.book().canRest(order.side(), order.priceTicks) ? CancelReason.NONE : CancelReason.NO_ROOM;
     }
 
     @Override
     public int decide(final int restingOrder, final long priceTicks, final int lots)
     {
-        ahead.tradedOrder(restingOrder);
+        resting.take(restingOrder);
+        if (ahead.isWorthwhile())
+        {
+            ahead.tradedOrder(resting);
+        }
         isDecrement = false;
         if (CancelReason.SELF_TRADE == stop)
         {
@@ -214,30 +239,30 @@ final class Matcher implements MatchListener
             stop = CancelReason.VOLATILITY_PAUSE;
             return 0;
         }
-        return SelfTradePrevention.NONE != prevention && venue.orders().isOwn(aggressor, restingOrder) ?
-            preventSelfTrade(restingOrder, lots) : affordableLots(priceTicks, lots);
+        return OrderFlags.preventsSelfTrade(aggressor.flags) && venue.orders().isOwn(aggressor.slot, restingOrder) ?
+            preventSelfTrade(lots) : affordableLots(priceTicks, lots);
     }
 
-    private int preventSelfTrade(final int restingOrder, final int lots)
+    private int preventSelfTrade(final int lots)
     {
+        final SelfTradePrevention prevention = OrderFlags.prevention(aggressor.flags);
         isDecrement = SelfTradePrevention.DECREMENT_AND_CANCEL == prevention;
         stop = isDecrement || SelfTradePrevention.CANCEL_RESTING == prevention ? stop : CancelReason.SELF_TRADE;
         if (isDecrement || SelfTradePrevention.CANCEL_AGGRESSOR == prevention)
         {
             return isDecrement ? lots : 0;
         }
-        openOrders.end(restingOrder, ExecType.CANCELED, CancelReason.SELF_TRADE);
+        openOrders.end(resting, ExecType.CANCELED, CancelReason.SELF_TRADE);
         return MatchListener.TAKEN_OUT;
     }
 
     private int affordableLots(final long priceTicks, final int lots)
     {
-        final Orders orders = venue.orders();
         int affordable = lots;
-        if (0 == orders.priceTicks(aggressor) && Side.BUY == orders.side(aggressor))
+        if (0 == aggressor.priceTicks && aggressor.isBuy())
         {
-            affordable = (int)Math.min(lots, venue.accounts().balances().available(orders.quoteRow(aggressor)) /
-                openOrders.lotCostMinor(aggressor, instrument, priceTicks));
+            affordable = (int)Math.min(lots, venue.accounts().balances().available(aggressor.quoteRow) /
+                openOrders.lotCostMinor(aggressor, priceTicks));
             stop = affordable < lots ? CancelReason.BALANCE_EXHAUSTED : stop;
         }
         if (allowance.isLimited())
@@ -254,26 +279,26 @@ final class Matcher implements MatchListener
     {
         if (isDecrement)
         {
-            openOrders.decrement(restingOrder, instrument, lots);
-            openOrders.decrement(aggressor, instrument, lots);
+            openOrders.decrement(resting, lots);
+            openOrders.decrement(aggressor, lots);
         }
         else
         {
             allowance.spend(priceTicks * instrument.tickLotMinor() * lots);
-            trades.onContinuous(aggressor, restingOrder, instrument, priceTicks, lots);
+            trades.onContinuous(aggressor, resting, priceTicks, lots);
         }
-        if (0 == venue.orders().leavesQty(restingOrder))
+        if (0 == resting.leavesQty())
         {
-            openOrders.delist(restingOrder, instrument, CancelReason.NONE);
+            openOrders.delist(resting, CancelReason.NONE);
         }
         if (!isDecrement)
         {
             onTrade(priceTicks);
         }
-        if (0 == venue.pool().leavesLots(restingOrder) && venue.orders().leavesQty(restingOrder) > 0)
+        if (resting.leavesQty() > 0 && 0 == venue.pool().leavesLots(restingOrder))
         {
             // The next peak of an iceberg.
-            openOrders.rest(restingOrder, instrument);
+            openOrders.rest(resting);
         }
     }
 
@@ -281,7 +306,10 @@ final class Matcher implements MatchListener
     private void onTrade(final long priceTicks)
     {
         final int from = tail;
-        enqueueReached(priceTicks);
+        if (!instrument.trading().stops().isEmpty())
+        {
+            enqueueReached(priceTicks);
+        }
         if (instrument.trading().watched().isNews(priceTicks))
         {
             follow(instrument.trading().watched(), priceTicks);

@@ -2,18 +2,26 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
-import io.gavel.engine.Limits;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
 import io.gavel.engine.book.OrderBook;
+import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.event.EventEncoder;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.DayAllowance;
 import io.gavel.schema.*;
+
+import static io.gavel.engine.order.OrderFlags.ICEBERG;
+import static io.gavel.engine.order.OrderFlags.IS_SELL;
+import static io.gavel.engine.order.OrderFlags.LISTED;
+import static io.gavel.engine.order.OrderFlags.OF_BRACKET;
+import static io.gavel.engine.order.OrderFlags.PEAK_GONE;
+import static io.gavel.engine.order.OrderFlags.WATCHED;
 
 /**
  * How orders come to rest in a book, or to wait outside of it, and leave it otherwise than by trading; and what they
@@ -23,6 +31,8 @@ import io.gavel.schema.*;
 public final class OpenOrders
 {
     private static final int EXPIRIES_PER_SLICE = 1_000;
+    // Any fee fits beside a notional of so many bits.
+    private static final int SAFE_BITS = 62;
 
     final DueExits dueExits;
     private final Venue venue;
@@ -31,6 +41,10 @@ public final class OpenOrders
     private final ReportEncoder reports;
     private final Indicatives indicatives;
     private final ExpiryQueue expiry;
+    private final Orders orders;
+    private final OrderPool pool;
+    // For callers that have only a slot.
+    private final Order taken;
 
     OpenOrders(
         final Venue venue, final EngineOutput output, final EventEncoder events, final ReportEncoder reports,
@@ -42,87 +56,78 @@ public final class OpenOrders
         this.reports = reports;
         this.indicatives = indicatives;
         dueExits = new DueExits(venue);
-        expiry = new ExpiryQueue(venue.orders());
+        orders = venue.orders();
+        pool = venue.pool();
+        expiry = new ExpiryQueue(orders);
+        taken = new Order(venue);
     }
 
-    /** The slot of a participant's open order, by the venue's id, or the client's where that is 0; or NIL. */
-    int find(final int participantId, final long orderId, final ClOrdId clOrdId)
+    /** Takes a participant's open order, by the venue's id, or the client's where that is 0. False without one. */
+    boolean find(final Participant participant, final long orderId, final ClOrdId clOrdId, final Order into)
     {
-        final Orders orders = venue.orders();
-        final int slot = 0 == orderId ? orders.find(participantId, clOrdId) : venue.pool().find(orderId);
-        return Orders.NIL != slot && orders.participantId(slot) == participantId ? slot : Orders.NIL;
-    }
-
-    /** The worst price at which an order may trade. */
-    long limitTicks(final int slot)
-    {
-        final long priceTicks = venue.orders().priceTicks(slot);
-        return 0 != priceTicks ? priceTicks : Side.BUY == venue.orders().side(slot) ? Limits.PRICE_TICKS_MAX : 1;
-    }
-
-    /** What is open of an order, at the price at which it is held: minor units. */
-    long openMinor(final int slot, final Instrument instrument)
-    {
-        return venue.orders().heldTicks(slot) * instrument.tickLotMinor() * venue.orders().leavesQty(slot);
+        final int slot = 0 == orderId ? orders.find(participant.participantId(), clOrdId) : pool.find(orderId);
+        return Orders.NIL != slot && into.take(slot).owner == participant;
     }
 
     /** Looks up what an order may still trade within the limits of the day. */
-    void begin(final DayAllowance allowance, final int slot, final Instrument instrument)
+    static void begin(final DayAllowance allowance, final Order order)
     {
-        allowance.begin(slot, venue.accountId(slot), instrument.instrumentId(), openMinor(slot, instrument));
+        allowance.begin(order.accountId, order.accountExposure, order.participantId(), order.participantExposure,
+            order.instrumentId(), order.boundMinor);
     }
 
     /** What the book shows of an order: 0 where it waits outside of it. */
-    int shownLots(final int slot)
+    int shownLots(final Order order)
     {
-        return Orders.PLACE_BOOK == venue.orders().place(slot) && !venue.orders().isPeakGone(slot) ?
-            venue.pool().leavesLots(slot) : 0;
+        return Orders.PLACE_BOOK == order.place() && !order.is(PEAK_GONE) ? pool.leavesLots(order.slot) : 0;
     }
 
     /** Rests what is open of an order at the tail of its level, the peak of an iceberg shown. Emits OrderAdded. */
-    void rest(final int slot, final Instrument instrument)
+    void rest(final Order order)
     {
-        final Orders orders = venue.orders();
-        final int shown = orders.peakQty(slot);
-        put(slot, instrument, Orders.PLACE_BOOK, shown);
-        events.orderAdded(venue.pool().orderId(slot), orders.priceTicks(slot), shown, instrument.instrumentId(),
-            orders.side(slot));
-        indicatives.touch(instrument);
+        final int shown =
+            order.is(ICEBERG) ? Math.min(order.leavesQty(), orders.displayQty(order.slot)) : order.leavesQty();
+        put(order, Orders.PLACE_BOOK, shown);
+        events.orderAdded(order.orderId, order.priceTicks, shown, order.instrumentId(), order.side());
+        indicatives.touch(order.instrument);
     }
 
     /** Puts an order that is nowhere into a place, and among the open ones where it is not yet. Tells nobody. */
-    void put(final int slot, final Instrument instrument, final int place, final int lots)
+    void put(final Order order, final int place, final int lots)
     {
-        final Orders orders = venue.orders();
-        final Side side = orders.side(slot);
+        final Instrument instrument = order.instrument;
+        final int slot = order.slot;
         if (Orders.PLACE_BOOK == place)
         {
-            instrument.book().rest(slot, side, orders.priceTicks(slot), lots);
+            instrument.book().rest(slot, order.side(), order.priceTicks, lots);
         }
         else if (Orders.PLACE_AT_CLOSE == place)
         {
-            instrument.trading().atClose().rest(slot, side, 1, lots);
+            instrument.trading().atClose().rest(slot, order.side(), 1, lots);
         }
-        else if (!orders.isWatched(slot))
+        else if (!order.is(WATCHED))
         {
             instrument.trading().stops().rest(slot, stopSide(orders.awaitsRise(slot)), orders.stopTicks(slot), lots);
         }
-        if (orders.isWatched(slot))
+        if (order.is(WATCHED))
         {
             watch(slot, instrument);
         }
-        orders.place(slot, place);
-        if (!orders.isListed(slot))
+        order.place(place);
+        if (!order.is(LISTED))
         {
-            orders.open(slot);
-            venue.participants().get(orders.participantId(slot)).addOpenOrders(1);
-            venue.accounts().addOpenOrders(venue.accountId(slot), 1);
-            if (TimeInForce.GTD == orders.timeInForce(slot))
+            order.listed(true);
+            if (expires(order))
             {
                 expiry.add(slot);
                 venue.timers().want(Timers.EXPIRY, expiry.firstExpireTimeNs(), output);
             }
         }
+    }
+
+    private boolean expires(final Order order)
+    {
+        return !order.isPlain && TimeInForce.GTD == orders.timeInForce(order.slot);
     }
 
     /** Whether there is a level for a stop order that would wait. */
@@ -150,82 +155,81 @@ public final class OpenOrders
     }
 
     /** Puts an order back as a snapshot has it, after everything else of it: what it holds is in the ledger already. */
-    public void restore(final int slot, final Instrument instrument, final int hiddenLots)
+    public void restore(final int slot, final int hiddenLots)
     {
-        final int lots = venue.orders().leavesQty(slot);
-        open(slot, instrument);
-        put(slot, instrument, venue.orders().place(slot), lots - hiddenLots);
+        final Order order = taken.take(slot);
+        // Its held part stays as it is, so only the exposures change.
+        order.boundLots = 0;
+        order.boundMinor = 0;
+        hold(order);
+        put(order, order.place(), order.leavesQty() - hiddenLots);
     }
 
     /** Has the stop price of an order compared with each trade, wherever the order is. */
     void watch(final int slot, final Instrument instrument)
     {
-        final Orders orders = venue.orders();
         instrument.trading().watched().add(slot, orders.participantId(slot), orders.entrySeq(slot),
             Side.BUY == orders.side(slot), orders.stopTicks(slot), orders.trail(slot));
     }
 
     /** Takes an order out of where it is; it stays among the open ones, and what it binds stays bound. */
-    void unlink(final int slot, final Instrument instrument)
+    void unlink(final Order order)
     {
-        final Orders orders = venue.orders();
-        final int place = orders.place(slot);
-        if (Orders.PLACE_NONE == place)
+        if (Orders.PLACE_NONE == order.place())
         {
             return;
         }
-        if (venue.pool().isInBook(slot))
+        if (pool.isInBook(order.slot))
         {
-            book(place, instrument).unlink(slot);
+            book(order).unlink(order.slot);
         }
-        if (orders.isWatched(slot))
+        if (order.is(WATCHED))
         {
-            instrument.trading().watched().remove(slot);
+            order.instrument.trading().watched().remove(order.slot);
         }
-        orders.place(slot, Orders.PLACE_NONE);
-        indicatives.touch(instrument);
+        order.place(Orders.PLACE_NONE);
+        indicatives.touch(order.instrument);
     }
 
-    private static OrderBook book(final int place, final Instrument instrument)
+    private static OrderBook book(final Order order)
     {
-        return Orders.PLACE_BOOK == place ? instrument.book() :
-            Orders.PLACE_STOPS == place ? instrument.trading().stops() : instrument.trading().atClose();
+        final Instrument instrument = order.instrument;
+        return Orders.PLACE_BOOK == order.place() ? instrument.book() :
+            Orders.PLACE_STOPS == order.place() ? instrument.trading().stops() : instrument.trading().atClose();
     }
 
     /** An order is open for fewer lots, and keeps its place: what it hides goes first. Emits OrderReduced. */
-    void reduce(final int slot, final Instrument instrument)
+    void reduce(final Order order)
     {
-        final int place = venue.orders().place(slot);
-        final int less = venue.pool().leavesLots(slot) - venue.orders().leavesQty(slot);
+        final int less = pool.leavesLots(order.slot) - order.leavesQty();
         if (less > 0)
         {
-            book(place, instrument).reduce(slot, less);
-            tellLess(slot, instrument, Orders.PLACE_BOOK == place ? less : 0, venue.pool().leavesLots(slot));
+            book(order).reduce(order.slot, less);
+            tellLess(order, Orders.PLACE_BOOK == order.place() ? less : 0, order.leavesQty());
         }
-        indicatives.touch(instrument);
+        indicatives.touch(order.instrument);
     }
 
     /** The book shows fewer lots of an order. Emits OrderReduced, or OrderDeleted where it shows none any more. */
-    void tellLess(final int slot, final Instrument instrument, final int less, final int shown)
+    void tellLess(final Order order, final int less, final int shown)
     {
-        final long orderId = venue.pool().orderId(slot);
         if (less > 0 && shown > 0)
         {
-            events.orderReduced(orderId, less, shown, instrument.instrumentId());
+            events.orderReduced(order.orderId, less, shown, order.instrumentId());
         }
         else if (less > 0)
         {
-            events.orderDeleted(orderId, less, instrument.instrumentId());
+            events.orderDeleted(order.orderId, less, order.instrumentId());
         }
     }
 
     /** Gives an order another end: log time, 0 for none. */
     void expireAt(final int slot, final long timeNs)
     {
-        if (timeNs != venue.orders().expireTimeNs(slot))
+        if (timeNs != orders.expireTimeNs(slot))
         {
             expiry.remove(slot);
-            venue.orders().expireTimeNs(slot, timeNs);
+            orders.expireTimeNs(slot, timeNs);
             expiry.add(slot);
             venue.timers().want(Timers.EXPIRY, expiry.firstExpireTimeNs(), output);
         }
@@ -246,23 +250,22 @@ public final class OpenOrders
     }
 
     /** The stop price of an order is reached. Emits TRIGGERED, and OrderDeleted where it has rested. */
-    void trigger(final int slot, final Instrument instrument)
+    void trigger(final Order order)
     {
-        final Orders orders = venue.orders();
-        final int shown = shownLots(slot);
-        if (orders.isOneCancelsOther(slot))
+        final int shown = shownLots(order);
+        if (OrderFlags.isOneCancelsOther(order.flags))
         {
-            // What is held for it is enough: it was for the higher one of its limits.
-            unlink(slot, instrument);
-            release(slot, instrument);
-            orders.becomeStop(slot);
-            hold(slot, instrument);
+            unlink(order);
+            orders.becomeStop(order.slot);
         }
-        orders.trigger(slot);
-        final Connection owner = owner(slot);
-        reports.order(owner, 0, slot, ExecType.TRIGGERED, orders.status(slot), orders.leavesQty(slot));
+        orders.trigger(order.slot);
+        order.readAgain();
+        // What is held for it is enough: one that had two limits was held at the higher.
+        hold(order);
+        final Connection owner = owner(order);
+        reports.order(owner, 0, order, ExecType.TRIGGERED, order.status(), order.leavesQty());
         reports.end(owner);
-        tellLess(slot, instrument, shown, 0);
+        tellLess(order, shown, 0);
     }
 
     /**
@@ -270,89 +273,90 @@ public final class OpenOrders
      * order where another one is told, and OrderDeleted where it was in the book.
      */
     void end(
-        final int slot, final Connection told, final long clientSeq, final ExecType type, final CancelReason reason)
+        final Order order, final Connection told, final long clientSeq, final ExecType type, final CancelReason reason)
     {
-        final Instrument instrument = venue.instruments().get(venue.orders().instrumentId(slot));
-        reports.canceled(told, clientSeq, slot, type, reason);
-        reports.statusToOwner(told, slot, ExecType.EXPIRED == type ? OrdStatus.EXPIRED : OrdStatus.CANCELED, 0);
-        final int shown = shownLots(slot);
-        unlink(slot, instrument);
-        tellLess(slot, instrument, shown, 0);
-        release(slot, instrument);
-        delist(slot, instrument, reason);
-        venue.pool().free(slot);
+        final OrdStatus status = ExecType.EXPIRED == type ? OrdStatus.EXPIRED : OrdStatus.CANCELED;
+        reports.order(told, clientSeq, order, type, status, 0).lastQtyLots(order.leavesQty()).cancelReason(reason);
+        reports.end(told);
+        reports.statusToOwner(told, order, status, 0);
+        final int shown = shownLots(order);
+        unlink(order);
+        tellLess(order, shown, 0);
+        bind(order, 0);
+        delist(order, reason);
+        pool.free(order.slot);
     }
 
     /** Ends an order that is open, of the venue's own accord: its owner alone is told. */
+    void end(final Order order, final ExecType type, final CancelReason reason)
+    {
+        end(order, owner(order), 0, type, reason);
+    }
+
+    /** The same for an order that nobody works on. */
     void end(final int slot, final ExecType type, final CancelReason reason)
     {
-        end(slot, owner(slot), 0, type, reason);
+        end(taken.take(slot), type, reason);
     }
 
     /** Frees the slot of an order that is in no book, and holds nothing any more. */
-    void free(final int slot, final Instrument instrument)
+    void free(final Order order)
     {
-        delist(slot, instrument, CancelReason.NONE);
-        venue.pool().free(slot);
+        delist(order, CancelReason.NONE);
+        pool.free(order.slot);
     }
 
     /** Takes an order that is done out of the open ones, where it is among them. Each order ends here, once. */
-    void delist(final int slot, final Instrument instrument, final CancelReason reason)
+    void delist(final Order order, final CancelReason reason)
     {
-        final Orders orders = venue.orders();
-        if (orders.isOfBracket(slot))
+        if (order.is(OF_BRACKET))
         {
-            dueExits.onEnded(slot, reason);
+            dueExits.onEnded(order.slot, reason);
         }
-        if (!orders.isListed(slot))
+        if (!order.is(LISTED))
         {
             return;
         }
-        if (orders.isWatched(slot))
+        if (order.is(WATCHED))
         {
-            instrument.trading().watched().remove(slot);
+            order.instrument.trading().watched().remove(order.slot);
         }
-        orders.close(slot);
-        venue.participants().get(orders.participantId(slot)).addOpenOrders(-1);
-        venue.accounts().addOpenOrders(venue.accountId(slot), -1);
-        if (TimeInForce.GTD == orders.timeInForce(slot))
+        order.listed(false);
+        if (expires(order))
         {
-            expiry.remove(slot);
+            expiry.remove(order.slot);
         }
-        indicatives.touch(instrument);
+        indicatives.touch(order.instrument);
     }
 
-    Connection owner(final int slot)
+    Connection owner(final Order order)
     {
-        return venue.participants().connection(venue.orders().connection(slot));
+        return venue.participants().connection(order.connection);
     }
 
     /**
      * An order loses lots by self-trade prevention; the book, where it is there, has lowered them already. Emits
      * RESTATED, or CANCELED where nothing is left, and OrderReduced or OrderDeleted for one of the book.
      */
-    void decrement(final int slot, final Instrument instrument, final int lots)
+    void decrement(final Order order, final int lots)
     {
-        final Orders orders = venue.orders();
-        final int leaves = orders.leavesQty(slot) - lots;
-        final Connection owner = owner(slot);
+        final int leaves = order.leavesQty() - lots;
+        final Connection owner = owner(order);
+        // The report of one that ends has the quantity that it had.
         if (0 == leaves)
         {
-            reports.canceled(owner, 0, slot, ExecType.CANCELED, CancelReason.SELF_TRADE);
+            reports.order(owner, 0, order, ExecType.CANCELED, OrdStatus.CANCELED, 0);
         }
-        release(slot, instrument);
-        orders.terms(slot, orders.priceTicks(slot), orders.orderQty(slot) - lots);
-        hold(slot, instrument);
+        order.terms(order.priceTicks, order.orderQty - lots, order.feeRate);
+        hold(order);
         if (leaves > 0)
         {
-            reports.order(owner, 0, slot, ExecType.RESTATED, orders.status(slot), leaves)
-                .lastQtyLots(lots)
-                .cancelReason(CancelReason.SELF_TRADE);
-            reports.end(owner);
+            reports.order(owner, 0, order, ExecType.RESTATED, order.status(), leaves);
         }
-        if (Orders.PLACE_BOOK == orders.place(slot))
+        reports.lastQtyLots(lots).cancelReason(CancelReason.SELF_TRADE).end(owner);
+        if (Orders.PLACE_BOOK == order.place())
         {
-            tellLess(slot, instrument, lots, venue.pool().leavesLots(slot));
+            tellLess(order, lots, pool.leavesLots(order.slot));
         }
     }
 
@@ -367,71 +371,61 @@ public final class OpenOrders
     /** What an order is worth without its fee: minor units, or -1 where it does not fit with the highest fee. */
     static long notionalMinor(final Instrument instrument, final long priceTicks, final long lots)
     {
+        if (Long.numberOfLeadingZeros(priceTicks) + Long.numberOfLeadingZeros(lots) +
+            Long.numberOfLeadingZeros(instrument.tickLotMinor()) >= 3 * Long.SIZE - SAFE_BITS)
+        {
+            return priceTicks * instrument.tickLotMinor() * lots;
+        }
         final long notionalMinor = instrument.notionalMinor(priceTicks, lots);
         return notionalMinor > Long.MAX_VALUE - FeeSchedule.feeMinor(Math.max(0, notionalMinor), FeeSchedule.RATE_MAX) ?
             -1 : notionalMinor;
     }
 
-    /** Binds what an order needs. */
-    void hold(final int slot, final Instrument instrument)
+    /** Has an order bind what is open of it, with its terms as they are now. */
+    void hold(final Order order)
     {
-        venue.accounts().balances().hold(venue.orders().heldRow(slot), heldMinor(venue.orders(), slot, instrument));
-        open(slot, instrument);
+        bind(order, order.leavesQty());
     }
 
-    /** Frees what an order still binds. */
-    void release(final int slot, final Instrument instrument)
+    private void bind(final Order order, final int lots)
     {
-        venue.accounts().balances().hold(venue.orders().heldRow(slot), -heldMinor(venue.orders(), slot, instrument));
-        close(slot, instrument, venue.orders().leavesQty(slot));
+        final long heldBefore = order.heldMinor;
+        final long minorBefore = order.boundMinor;
+        final int moreLots = lots - order.boundLots;
+        order.noteBound(lots);
+        final long moreMinor = order.boundMinor - minorBefore;
+        final int isSell = order.flags & IS_SELL;
+        venue.accounts().balances().hold(order.heldRow(), order.heldMinor - heldBefore);
+        venue.accountExposures().changeOpen(order.accountExposure, isSell, moreLots, moreMinor);
+        venue.participantExposures().changeOpen(order.participantExposure, isSell, moreLots, moreMinor);
     }
 
     /** What an order binds: of the base asset for a sell, else of the quote asset, fees included. */
     public static long heldMinor(final Orders orders, final int slot, final Instrument instrument)
     {
-        return Side.SELL == orders.side(slot) ? orders.leavesQty(slot) * instrument.lotSize() :
-            neededMinor(instrument, orders.heldTicks(slot), orders.leavesQty(slot), orders.feeRate(slot));
+        return heldMinor(Side.BUY == orders.side(slot), instrument, orders.heldTicks(slot), orders.leavesQty(slot),
+            orders.feeRate(slot));
     }
 
-    private void open(final int slot, final Instrument instrument)
+    static long heldMinor(
+        final boolean isBuy, final Instrument instrument, final long heldTicks, final int lots, final int feeRate)
     {
-        final Orders orders = venue.orders();
-        final int lots = orders.leavesQty(slot);
-        final long minor = openMinor(slot, instrument);
-        venue.accountExposures().addOpen(orders.accountExposure(slot), orders.side(slot), lots, minor);
-        venue.participantExposures().addOpen(orders.participantExposure(slot), orders.side(slot), lots, minor);
+        return isBuy ? neededMinor(instrument, heldTicks, lots, feeRate) : lots * instrument.lotSize();
     }
 
-    private void close(final int slot, final Instrument instrument, final int lots)
+    /** Lots of an order trade: frees what it held for them, and counts them as traded today instead of open. */
+    void onTrade(final Order order, final int lots, final long notionalMinor)
     {
-        final Orders orders = venue.orders();
-        final long minor = orders.heldTicks(slot) * instrument.tickLotMinor() * lots;
-        venue.accountExposures().removeOpen(orders.accountExposure(slot), orders.side(slot), lots, minor);
-        venue.participantExposures().removeOpen(orders.participantExposure(slot), orders.side(slot), lots, minor);
-    }
-
-    /** Moves room within the limits from what is open to what has traded today. */
-    void onTrade(final int slot, final Instrument instrument, final int lots, final long notionalMinor)
-    {
-        close(slot, instrument, lots);
-        venue.accountExposures().onTrade(venue.orders().accountExposure(slot), lots, notionalMinor);
-        venue.participantExposures().onTrade(venue.orders().participantExposure(slot), lots, notionalMinor);
-    }
-
-    /** What a buy holds for lots that are about to trade. */
-    long releasedMinor(final int slot, final Instrument instrument, final int lots)
-    {
-        final Orders orders = venue.orders();
-        final long ticks = orders.heldTicks(slot);
-        final int leaves = orders.leavesQty(slot);
-        return neededMinor(instrument, ticks, leaves, orders.feeRate(slot)) -
-            neededMinor(instrument, ticks, leaves - lots, orders.feeRate(slot));
+        order.fill(lots);
+        hold(order);
+        venue.accountExposures().onTrade(order.accountExposure, lots, notionalMinor);
+        venue.participantExposures().onTrade(order.participantExposure, lots, notionalMinor);
     }
 
     /** What a lot costs an aggressor, its fee rounded up, so that what is paid for is never too much: minor units. */
-    long lotCostMinor(final int slot, final Instrument instrument, final long priceTicks)
+    long lotCostMinor(final Order order, final long priceTicks)
     {
-        return lotCostMinor(priceTicks * instrument.tickLotMinor(), feeRate(slot, instrument, FeeSchedule.TAKER));
+        return lotCostMinor(priceTicks * order.instrument.tickLotMinor(), feeRate(order, FeeSchedule.TAKER));
     }
 
     static long lotCostMinor(final long lotMinor, final int rate)
@@ -440,9 +434,9 @@ public final class OpenOrders
     }
 
     /** What an order is charged: millionths, never above what was the highest rate when it was entered. */
-    int feeRate(final int slot, final Instrument instrument, final int kind)
+    int feeRate(final Order order, final int kind)
     {
-        return Math.min(venue.orders().feeRate(slot), venue.fees().rate(
-            venue.orders().participantId(slot), instrument.trading().feeClass, kind));
+        return Math.min(
+            order.feeRate, venue.fees().rate(order.participantId(), order.instrument.trading().feeClass, kind));
     }
 }

@@ -16,6 +16,7 @@ import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.risk.PreTradeRisk;
 import io.gavel.engine.session.Answer;
+import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +37,10 @@ public final class OrderEntry
     private final Admission admission;
     private final ClOrdIdUse idUse;
     private final ReadAhead ahead;
+    private final Orders orders;
+    // The one that a command is about, once it is accepted or found.
+    private final Order order;
+    private final OrderCancelRequestDecoder cancel = new OrderCancelRequestDecoder();
     private final OrderForm commandForm = new OrderForm();
     private final UnsafeBuffer exitId = new UnsafeBuffer(new byte[ClOrdId.WORDS_MAX * Long.BYTES]);
     private final ClOrdId clOrdId = new ClOrdId();
@@ -63,41 +68,52 @@ public final class OrderEntry
         admission = new Admission(venue);
         idUse = new ClOrdIdUse(venue, admission);
         ahead = new ReadAhead(venue);
+        orders = venue.orders();
+        order = new Order(venue);
     }
 
     /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
     public void onNewOrderSingle(
-        final NewOrderSingleDecoder command, final boolean isLate, final Participant participant,
-        final Connection connection, final Answer answer)
+        final InboundMessage command, final boolean isLate, final Participant participant, final Connection connection,
+        final Answer answer)
     {
+        final int instrumentId = (int)command.field(NewOrderSingleDecoder.instrumentIdEncodingOffset());
+        final long accountId = command.field(NewOrderSingleDecoder.accountIdEncodingOffset());
         form.decode(command);
-        clOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
-        instrument = venue.instruments().get(command.instrumentId());
+        command.readClOrdId(command.blockLength(), participant.hashSalt(), clOrdId);
+        instrument = venue.instruments().get(instrumentId);
         isReduction = false;
-        if (null != instrument && venue.accounts().exists(command.accountId()))
+        if (null != instrument && venue.accounts().exists(accountId))
         {
-            findRows((int)command.accountId(), participant.participantId());
+            findRows((int)accountId, participant.participantId());
         }
-        final RejectReason reason = check(command.accountId(), participant, connection.participantId(), isLate);
+        final RejectReason reason = check(accountId, participant, connection.participantId(), isLate);
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
-            reject(participant, connection, command.clientSeq(), command.accountId(), command.instrumentId(), reason);
+            reject(participant, connection, command.firstField(), accountId, instrumentId, reason);
             return;
         }
         // After this point the order must be accepted.
         idUse.use(participant);
-        final int slot = accept(participant, connection, command.clientSeq());
-        answer.set(venue.pool().orderId(slot), venue.eventSeq(), NONE);
-        matcher.enter(slot, instrument);
+        accept(participant, connection, command.firstField());
+        answer.set(order.orderId, venue.eventSeq(), NONE);
+        matcher.enter(order, risk.isWithinDayNotional());
     }
 
     // Before any check, so that all that the order needs from memory is waited for at once.
     private void findRows(final int accountId, final int participantId)
     {
-        ahead.newOrder(participantId, instrument, form.side, form.priceTicks, clOrdId);
+        final boolean readsAhead = ahead.isWorthwhile();
+        if (readsAhead)
+        {
+            ahead.newOrder(instrument, form.side, form.priceTicks, clOrdId);
+        }
         rows.find(accountId, participantId, instrument);
-        ahead.rows(rows);
+        if (readsAhead)
+        {
+            ahead.rows(rows);
+        }
     }
 
     /** Enters the exits of brackets that are due. Emits each one's acceptance or rejection, then what comes of it. */
@@ -123,11 +139,12 @@ public final class OrderEntry
         findRows(exit.accountId, owner.participantId());
         RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
-            risk.checkStanding(exit.accountId, owner.participantId(), connection.participantId());
+            risk.checkStanding(exit.accountId, owner, connection.participantId());
         reason = NONE != reason ? reason : checkMeansAndRoom(owner);
         if (NONE == reason)
         {
-            matcher.enter(accept(owner, connection, 0), instrument);
+            accept(owner, connection, 0);
+            matcher.enter(order, risk.isWithinDayNotional());
         }
         else
         {
@@ -146,19 +163,32 @@ public final class OrderEntry
         reports.end(connection);
     }
 
-    // Gives the slot of the order, which is in no book yet.
-    private int accept(final Participant participant, final Connection connection, final long clientSeq)
+    // Makes the order, which is in no book yet.
+    private void accept(final Participant participant, final Connection connection, final long clientSeq)
     {
-        final Orders orders = venue.orders();
         final int slot = venue.pool().allocate();
+        rows.obtain();
         orders.begin(slot, clOrdId, participant.participantId(), connection.handle(), instrument.instrumentId(),
             Orders.flags(form), venue.eventSeq() + 1);
+        orders.settleWith(slot, rows, feeRate);
+        orders.terms(slot, priceTicks, (int)form.lots, feeRate);
+        if (form.isPlain)
+        {
+            orders.entryTimeNs(slot, venue.timeNs());
+        }
+        else
+        {
+            acceptRareTerms(slot);
+        }
+        openOrders.hold(order.takeUnbound(slot, instrument, participant, rows.accountId));
+        reports.order(connection, clientSeq, order, ExecType.NEW, OrdStatus.NEW, order.orderQty);
+        reports.end(connection);
+    }
+
+    private void acceptRareTerms(final int slot)
+    {
         orders.instruct(slot, venue.timeNs(), form.stopTicks, form.trail(), form.stopLimitTicks, form.expireTimeNs,
             form.isIceberg() ? (int)form.displayLots : 0, (int)form.minLots);
-        orders.terms(slot, priceTicks, (int)form.lots);
-        rows.obtain();
-        orders.settleWith(slot, rows, feeRate);
-        openOrders.hold(slot, instrument);
         if (form.isOfBracket())
         {
             orders.bracket(slot, form.parentOrderId, form.takeProfitTicks, form.stopLossTicks, form.stopLossLimitTicks);
@@ -167,9 +197,6 @@ public final class OrderEntry
         {
             reports.terms(slot, form.amountMinor);
         }
-        reports.order(connection, clientSeq, slot, ExecType.NEW, OrdStatus.NEW, (int)form.lots);
-        reports.end(connection);
-        return slot;
     }
 
     private RejectReason check(
@@ -189,14 +216,28 @@ public final class OrderEntry
         reason = NONE != reason ? reason : isLate ? RejectReason.DEADLINE_PASSED :
             null == instrument || instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             !isThere ? RejectReason.UNKNOWN_ACCOUNT : !isOwned ? RejectReason.ACCOUNT_NOT_OWNED :
-            hasMissedAction() ? RejectReason.CORPORATE_ACTION_MISSED : form.check(venue.timeNs());
-        reason = NONE != reason ? reason : risk.checkStanding((int)account, participantId, senderId);
-        reason = NONE != reason ? reason : checkPhase();
-        reason = NONE != reason ? reason : askMarket((int)account, participantId);
-        reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(form.awaitsRise());
-        reason = NONE != reason || !form.areFundsRequired ? reason : checkFunds((int)account, participantId);
+            hasMissedAction() ? RejectReason.CORPORATE_ACTION_MISSED :
+            form.isPlain ? NONE : form.check(venue.timeNs());
+        reason = NONE != reason ? reason : risk.checkStanding((int)account, participant, senderId);
+        priceTicks = form.priceTicks;
+        reason = NONE != reason ? reason : form.isPlain && instrument.trading().isContinuous() ?
+            checkCollar(priceTicks) : checkAgainstMarket((int)account, participantId);
         reason = NONE != reason ? reason : checkMeansAndRoom(participant);
         return NONE != reason ? reason : checkCapacity(participant);
+    }
+
+    // A plain order in continuous trading skips this: only the collar applies to it.
+    private RejectReason checkAgainstMarket(final int accountId, final int participantId)
+    {
+        RejectReason reason = checkPhase();
+        reason = NONE != reason ? reason : askMarket(accountId, participantId);
+        reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(form.awaitsRise());
+        return NONE != reason || !form.areFundsRequired ? reason : checkFunds(accountId, participantId);
+    }
+
+    private RejectReason checkCollar(final long ticks)
+    {
+        return isOutsideCollar(ticks) ? RejectReason.PRICE_OUTSIDE_COLLAR : NONE;
     }
 
     private boolean hasMissedAction()
@@ -229,7 +270,7 @@ public final class OrderEntry
 
     private RejectReason checkMeansAndRoom(final Participant participant)
     {
-        final RejectReason reason = checkMeans(Orders.NIL, form.side, Math.max(priceTicks, form.stopLimitTicks));
+        final RejectReason reason = checkMeans(true, form.side, Math.max(priceTicks, form.stopLimitTicks));
         return NONE != reason ? reason : checkRoom(participant);
     }
 
@@ -246,7 +287,6 @@ public final class OrderEntry
         {
             return RejectReason.INVALID_FOR_PHASE;
         }
-        priceTicks = form.priceTicks;
         final RejectReason closed = checkOpen();
         if (NONE == closed && (isOutsideCollar(form.takeProfitTicks) || isOutsideCollar(form.stopLossLimitTicks)))
         {
@@ -344,50 +384,49 @@ public final class OrderEntry
         return NONE;
     }
 
-    // Whether an order, or what a replace adds to it, keeps within limits and is paid for. A new one has the slot NIL.
-    private RejectReason checkMeans(final int slot, final Side side, final long heldTicks)
+    // Whether a new order, or what a replace adds to the order, keeps within limits and is paid for.
+    private RejectReason checkMeans(final boolean isNew, final Side side, final long heldTicks)
     {
-        final Orders orders = venue.orders();
-        final boolean isNew = Orders.NIL == slot;
-        final int leavesBefore = isNew ? 0 : orders.leavesQty(slot);
-        final int leaves = (int)form.lots - (isNew ? 0 : orders.cumQty(slot));
-        final long ticksBefore = isNew ? 0 : orders.heldTicks(slot);
+        final int leaves = (int)form.lots - (isNew ? 0 : order.cumQty);
+        final int addedLots = leaves - (isNew ? 0 : order.boundLots);
         final long wholeMinor = OpenOrders.notionalMinor(instrument, heldTicks, form.lots);
-        final long addedMinor = (heldTicks * leaves - ticksBefore * leavesBefore) * instrument.tickLotMinor();
-        if (wholeMinor < 0 || addedMinor > 0 && !rows.hasRoomFor(addedMinor))
+        final long addedMinor = heldTicks * instrument.tickLotMinor() * leaves - (isNew ? 0 : order.boundMinor);
+        if (wholeMinor < 0 || !rows.hasRoomFor(addedMinor))
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final RejectReason limits =
-            risk.checkLimits(rows, side, form.lots, wholeMinor, leaves - leavesBefore, addedMinor);
+        final RejectReason limits = risk.checkLimits(rows, side, form.lots, wholeMinor, addedLots, addedMinor);
         if (NONE != limits && !isReduction)
         {
             return limits;
         }
-        feeRate = isReduction ? orders.feeRate(slot) :
-            venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
+        feeRate =
+            isReduction ? order.feeRate : venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
         final Ledger ledger = venue.accounts().balances();
         final boolean isPaidFor = Side.SELL == side ?
-            PreTradeRisk.product(Math.max(0, leaves - leavesBefore), instrument.lotSize()) <=
-                ledger.available(rows.base) :
-            OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : OpenOrders.neededMinor(
-                instrument, ticksBefore, leavesBefore, orders.feeRate(slot))) <= ledger.available(rows.quote);
+            PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize()) <= ledger.available(rows.base) :
+            OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor) <=
+                ledger.available(rows.quote);
         return isPaidFor ? NONE : RejectReason.INSUFFICIENT_BALANCE;
     }
 
     private RejectReason checkRoom(final Participant participant)
     {
-        final TradingState trading = instrument.trading();
-        final boolean mayStay = mayStay();
-        final int place = form.isStop() ? Orders.PLACE_STOPS : TimeInForce.AT_THE_CLOSE == form.timeInForce &&
-            TradingPhase.CLOSING_AUCTION != trading.phase() ? Orders.PLACE_AT_CLOSE : Orders.PLACE_BOOK;
+        final boolean isWatched = !form.isPlain && form.isWatched();
         return venue.pool().isFull() ? RejectReason.ORDERS_FULL :
-            form.isWatched() && !trading.watched().hasRoomFor(participant.participantId()) ?
+            isWatched && !instrument.trading().watched().hasRoomFor(participant.participantId()) ?
             RejectReason.WATCHED_ORDERS_FULL :
-            mayStay && !hasLevel(place, form.isWatched(), form.side, form.awaitsRise()) ?
-            RejectReason.PRICE_LEVELS_FULL :
-            mayStay && participant.openOrders() >= Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX ?
+            !venue.pool().hasRoomForNewLevel() && mayStay() &&
+            !hasLevel(place(), isWatched, form.side, form.awaitsRise()) ? RejectReason.PRICE_LEVELS_FULL :
+            participant.openOrders() >= Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX && mayStay() ?
             RejectReason.TOO_MANY_OPEN_ORDERS : rows.canObtain() ? NONE : RejectReason.TOO_MANY;
+    }
+
+    // Where a new order would stay.
+    private int place()
+    {
+        return form.isStop() ? Orders.PLACE_STOPS : TimeInForce.AT_THE_CLOSE == form.timeInForce &&
+            TradingPhase.CLOSING_AUCTION != instrument.trading().phase() ? Orders.PLACE_AT_CLOSE : Orders.PLACE_BOOK;
     }
 
     private boolean hasLevel(final int place, final boolean isWatched, final Side side, final boolean awaitsRise)
@@ -406,90 +445,101 @@ public final class OrderEntry
      * keeps its place in the book, otherwise OrderDeleted where it was there, and what comes of it.
      */
     public void onReplace(
-        final OrderCancelReplaceRequestDecoder command, final Participant participant, final Connection connection,
-        final Answer answer)
+        final InboundMessage command, final Participant participant, final Connection connection, final Answer answer)
     {
-        final Orders orders = venue.orders();
-        origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
-        // The limit stays behind the fixed fields: the form tells a plain replace by it.
-        clOrdId.read(command.buffer(), command.limit() + 1 + command.origClOrdIdLength(), participant.hashSalt());
-        final int slot = find(participant, command.orderId());
-        if (Orders.NIL != slot)
+        final long clientSeq = command.firstField();
+        final int newIdAt = command.readClOrdId(command.blockLength(), participant.hashSalt(), origClOrdId);
+        command.readClOrdId(newIdAt, participant.hashSalt(), clOrdId);
+        final long orderId = command.field(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset());
+        final long askedTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
+        final boolean isFound = find(participant, orderId);
+        if (isFound && ahead.isWorthwhile())
         {
-            ahead.movedOrder(slot, command.priceTicks());
+            ahead.movedOrder(order, askedTicks);
         }
-        final RejectReason reason = check(command, participant, connection, slot);
-        if (NONE != reason)
+        final RejectReason reason = check(command, participant, connection, isFound);
+        if (NONE == reason)
         {
-            answer.set(0, venue.eventSeq() + 1, reason);
-            if (Orders.NIL == slot)
-            {
-                reports.rejected(
-                    connection, participant.participantId(), command.clientSeq(), ExecType.REPLACE_REJECTED, reason)
-                    .orderId(command.orderId()).clOrdId(clOrdId).origClOrdId(origClOrdId)
-                    .priceTicks(command.priceTicks()).orderQtyLots(command.orderQtyLots());
-            }
-            else
-            {
-                reports.order(connection, command.clientSeq(), slot, ExecType.REPLACE_REJECTED, orders.status(slot),
-                    orders.leavesQty(slot)).rejectReason(reason);
-            }
-            reports.end(connection);
+            // After this point the order must be replaced.
+            replace(participant, connection, clientSeq, answer);
             return;
         }
-        // After this point the order must be replaced.
-        final int shownBefore = openOrders.shownLots(slot);
-        orders.clOrdId(slot, origClOrdId);
-        openOrders.release(slot, instrument);
+        answer.set(0, venue.eventSeq() + 1, reason);
+        if (isFound)
+        {
+            reports.order(connection, clientSeq, order, ExecType.REPLACE_REJECTED, order.status(), order.leavesQty())
+                .rejectReason(reason);
+        }
+        else
+        {
+            reports.rejected(connection, participant.participantId(), clientSeq, ExecType.REPLACE_REJECTED, reason)
+                .orderId(orderId).clOrdId(clOrdId).origClOrdId(origClOrdId).priceTicks(askedTicks)
+                .orderQtyLots(command.field(OrderCancelReplaceRequestDecoder.orderQtyLotsEncodingOffset()));
+        }
+        reports.end(connection);
+    }
+
+    private void replace(
+        final Participant participant, final Connection connection, final long clientSeq, final Answer answer)
+    {
+        final int shownBefore = openOrders.shownLots(order);
+        order.clOrdId(origClOrdId);
         if (!isReduction)
         {
-            openOrders.unlink(slot, instrument);
+            openOrders.unlink(order);
         }
         if (!clOrdId.isEmpty())
         {
             idUse.use(participant);
-            orders.rename(slot, clOrdId);
+            orders.rename(order.slot, clOrdId);
+            order.clOrdIdWord = clOrdId.word(0);
         }
-        orders.terms(slot, priceTicks, (int)form.lots);
-        orders.feeRate(slot, feeRate);
-        openOrders.hold(slot, instrument);
+        order.terms(priceTicks, (int)form.lots, feeRate);
+        openOrders.hold(order);
+        if (!form.isPlain)
+        {
+            replaceRareTerms(order.slot);
+        }
+        answer.set(order.orderId, venue.eventSeq() + 1, NONE);
+        reports.order(connection, clientSeq, order, ExecType.REPLACED, order.status(), order.leavesQty())
+            .origClOrdId(origClOrdId);
+        reports.end(connection);
+        reports.statusToOwner(connection, order, order.status(), order.leavesQty());
+        if (isReduction)
+        {
+            openOrders.reduce(order);
+            return;
+        }
+        openOrders.tellLess(order, shownBefore, 0);
+        if (0 == order.leavesQty())
+        {
+            openOrders.free(order);
+        }
+        else
+        {
+            matcher.enter(order, risk.isWithinDayNotional());
+        }
+    }
+
+    private void replaceRareTerms(final int slot)
+    {
         orders.stopTicks(slot, form.stopTicks);
         orders.displayQty(slot, (int)form.displayLots);
         orders.instructions(slot, form);
         openOrders.expireAt(slot, form.expireTimeNs);
+        order.readAgain();
         if (orders.hasMoreTerms(slot))
         {
             reports.terms(slot, 0);
         }
-        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
-        reports.order(connection, command.clientSeq(), slot, ExecType.REPLACED, orders.status(slot),
-            orders.leavesQty(slot)).origClOrdId(origClOrdId);
-        reports.end(connection);
-        reports.statusToOwner(connection, slot, orders.status(slot), orders.leavesQty(slot));
-        if (isReduction)
-        {
-            openOrders.reduce(slot, instrument);
-            return;
-        }
-        openOrders.tellLess(slot, instrument, shownBefore, 0);
-        if (0 == orders.leavesQty(slot))
-        {
-            openOrders.free(slot, instrument);
-        }
-        else
-        {
-            matcher.enter(slot, instrument);
-        }
     }
 
     private RejectReason check(
-        final OrderCancelReplaceRequestDecoder command, final Participant participant, final Connection connection,
-        final int slot)
+        final InboundMessage command, final Participant participant, final Connection connection, final boolean isFound)
     {
-        final Orders orders = venue.orders();
         // A request counts against the rate whatever becomes of it.
         if (!venue.participantLimits().acquire(participant.participantId(), venue.timeNs()) ||
-            Orders.NIL != slot && !venue.accountLimits().acquire(venue.accountId(slot), venue.timeNs()))
+            isFound && !venue.accountLimits().acquire(order.accountId, venue.timeNs()))
         {
             return RejectReason.RATE_EXCEEDED;
         }
@@ -497,103 +547,99 @@ public final class OrderEntry
             clOrdId.isEmpty() ? NONE : idUse.check(participant, clOrdId, 0);
         final boolean mayOnlyReduce =
             RejectReason.CL_ORD_IDS_FULL == reason && admission.hasRoomForIdOfReduction(participant);
-        reason = NONE != reason && !mayOnlyReduce ? reason : Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
-            checkUnits(command, connection, slot);
-        reason = NONE != reason ? reason : form.amend(command, orders, slot, venue.timeNs());
+        reason = NONE != reason && !mayOnlyReduce ? reason : !isFound ? RejectReason.UNKNOWN_ORDER :
+            checkUnits(command, connection);
+        reason = NONE != reason ? reason : form.amend(command, orders, order, venue.timeNs());
         if (NONE != reason)
         {
             return reason;
         }
         priceTicks = form.priceTicks;
-        if (form.lots == orders.cumQty(slot))
+        if (form.lots == order.cumQty)
         {
             // It ends the order, which is allowed whenever a cancel is.
             isReduction = false;
-            feeRate = orders.feeRate(slot);
+            feeRate = order.feeRate;
             return NONE;
         }
-        isReduction = form.isReductionOf(orders, slot);
-        reason = risk.checkStanding(venue.accountId(slot), participant.participantId(), connection.participantId());
-        reason = NONE != reason ? reason : checkPhase(slot);
-        reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(orders.awaitsRise(slot));
+        isReduction = form.isReductionOf(orders, order);
+        reason = risk.checkStanding(order.accountId, participant, connection.participantId());
+        reason = NONE != reason ? reason : checkPhaseOfReplace();
+        reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(OrderFlags.awaitsRise(order.flags));
         if (NONE == reason)
         {
-            rows.take(slot, instrument);
-            reason = checkMeans(slot, orders.side(slot), orders.heldTicks(slot, priceTicks));
+            order.rows(rows);
+            reason = checkMeans(false, order.side(), order.heldTicks(priceTicks));
         }
         if (NONE == reason && !isReduction)
         {
             reason = mayOnlyReduce ? RejectReason.CL_ORD_IDS_FULL :
                 venue.capacity().isDiskFull() ? RejectReason.DISK_FULL :
-                admission.isRoomy() || !needsLevel(Orders.PLACE_STOPS == orders.place(slot), orders.side(slot)) ||
+                admission.isRoomy() || !needsLevel(Orders.PLACE_STOPS == order.place(), order.side()) ||
                 admission.hasRoomForLevel(participant) ? NONE : RejectReason.PRICE_LEVELS_FULL;
         }
-        return NONE != reason ||
-            hasLevel(orders.place(slot), orders.isWatched(slot), orders.side(slot), orders.awaitsRise(slot)) ?
+        return NONE != reason || venue.pool().hasRoomForNewLevel() ||
+            hasLevel(order.place(), order.is(OrderFlags.WATCHED), order.side(), OrderFlags.awaitsRise(order.flags)) ?
             reason : RejectReason.PRICE_LEVELS_FULL;
     }
 
     // A client that missed a change of tick or lot counts in the old ones. The order's own connection has seen it.
-    private RejectReason checkUnits(
-        final OrderCancelReplaceRequestDecoder command, final Connection connection, final int slot)
+    private RejectReason checkUnits(final InboundMessage command, final Connection connection)
     {
-        instrument = venue.instruments().get(venue.orders().instrumentId(slot));
-        final int namedId = OrderForm.isPlain(command) || command.actingVersion() < SchemaVersion.UNATTENDED ? 0 :
-            command.instrumentId();
+        instrument = order.instrument;
+        final int at = OrderCancelReplaceRequestDecoder.instrumentIdEncodingOffset();
+        final int namedId = command.blockLength() > at ? (int)command.field(at) : 0;
         final boolean isSure = 0 != namedId ? namedId == instrument.instrumentId() :
-            0 == instrument.trading().predecessorId || connection.handle() == venue.orders().connection(slot);
+            0 == instrument.trading().predecessorId || connection.handle() == order.connection;
         return isSure ? venue.instruments().checkListed(instrument) : RejectReason.INSTRUMENT_CHANGED;
     }
 
-    private RejectReason checkPhase(final int slot)
+    private RejectReason checkPhaseOfReplace()
     {
-        final Orders orders = venue.orders();
         final RejectReason closed = checkOpen();
-        return NONE != closed || orders.isMarket(slot) ? closed :
-            priceTicks != orders.priceTicks(slot) && isOutsideCollar(priceTicks) ? RejectReason.PRICE_OUTSIDE_COLLAR :
-            isReduction ? NONE : checkPostOnly(orders.side(slot), form.postOnly);
+        return NONE != closed || OrderFlags.isMarket(order.flags) ? closed :
+            isOutsideCollar(priceTicks) && priceTicks != order.priceTicks ? RejectReason.PRICE_OUTSIDE_COLLAR :
+            form.isPlain || isReduction ? NONE : checkPostOnly(order.side(), form.postOnly);
     }
 
     /** Takes an order out. Emits the report CANCELED and OrderDeleted, or CANCEL_REJECTED. */
     public void onCancel(
-        final OrderCancelRequestDecoder command, final Participant participant, final Connection connection,
-        final Answer answer)
+        final InboundMessage command, final Participant participant, final Connection connection, final Answer answer)
     {
-        origClOrdId.read(command.buffer(), command.limit(), participant.hashSalt());
-        final int slot = find(participant, command.orderId());
-        final RejectReason reason = Orders.NIL == slot ? RejectReason.UNKNOWN_ORDER :
-            command.actingVersion() < SchemaVersion.CONDITIONS || fits(command, slot) ? NONE :
+        final long orderId = command.field(OrderCancelRequestDecoder.orderIdEncodingOffset());
+        command.readClOrdId(command.blockLength(), participant.hashSalt(), origClOrdId);
+        final RejectReason reason = !find(participant, orderId) ? RejectReason.UNKNOWN_ORDER :
+            command.version() < SchemaVersion.CONDITIONS || fits(command.decode(cancel)) ? NONE :
             RejectReason.ORDER_MISMATCH;
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
-            reports.rejected(connection, participant.participantId(), command.clientSeq(), ExecType.CANCEL_REJECTED,
-                reason).orderId(command.orderId()).clOrdId(origClOrdId);
+            reports.rejected(connection, participant.participantId(), command.firstField(), ExecType.CANCEL_REJECTED,
+                reason).orderId(orderId).clOrdId(origClOrdId);
             reports.end(connection);
             return;
         }
-        answer.set(venue.pool().orderId(slot), venue.eventSeq() + 1, NONE);
-        openOrders.end(slot, connection, command.clientSeq(), ExecType.CANCELED, CancelReason.REQUESTED);
+        answer.set(order.orderId, venue.eventSeq() + 1, NONE);
+        openOrders.end(order, connection, command.firstField(), ExecType.CANCELED, CancelReason.REQUESTED);
     }
 
-    private int find(final Participant participant, final long orderId)
+    private boolean find(final Participant participant, final long orderId)
     {
-        final int slot = openOrders.find(participant.participantId(), orderId, origClOrdId);
-        if (Orders.NIL != slot)
+        final boolean isFound = openOrders.find(participant, orderId, origClOrdId, order);
+        if (isFound && ahead.isWorthwhile())
         {
-            ahead.openOrder(slot);
+            ahead.openOrder(order);
         }
-        return slot;
+        return isFound;
     }
 
-    private boolean fits(final OrderCancelRequestDecoder command, final int slot)
+    private boolean fits(final OrderCancelRequestDecoder command)
     {
-        final Orders orders = venue.orders();
-        return (0 == command.accountId() || command.accountId() == venue.accountId(slot)) &&
-            (0 == command.instrumentId() || command.instrumentId() == orders.instrumentId(slot)) &&
-            (0 == command.side() || command.side() == orders.side(slot).value()) &&
+        return (0 == command.accountId() || command.accountId() == order.accountId) &&
+            (0 == command.instrumentId() || command.instrumentId() == order.instrumentId()) &&
+            (0 == command.side() || command.side() == order.side().value()) &&
             (0 == command.orderId() || 0 == command.origClOrdIdLength() ||
-            slot == orders.find(orders.participantId(slot), origClOrdId));
+            order.slot == orders.find(order.participantId(), origClOrdId));
     }
 
     /**

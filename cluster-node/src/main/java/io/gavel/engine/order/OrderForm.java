@@ -2,6 +2,7 @@ package io.gavel.engine.order;
 
 import io.gavel.engine.Limits;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.session.InboundMessage;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -11,6 +12,22 @@ final class OrderForm
 {
     private static final short NULL_RAW = 255;
 
+    // Where the rare terms of a new order begin, and those of a replace.
+    private static final int PLAIN_ORDER_LENGTH = NewOrderSingleDecoder.stopPriceTicksEncodingOffset();
+    private static final int PLAIN_REPLACE_LENGTH = OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
+    // Their fields as clients leave them unset. Other encodings, such as the null value, take the longer path.
+    private static final byte[] UNSET_ORDER = new NewOrderSingleEncoder()
+        .wrap(new UnsafeBuffer(new byte[NewOrderSingleDecoder.BLOCK_LENGTH + BracketDecoder.BLOCK_LENGTH]), 0)
+        .selfTradePrevention(SelfTradePrevention.NULL_VAL).selfTradeScope(SelfTradeScope.NULL_VAL)
+        .postOnly(PostOnly.NULL_VAL).buffer().byteArray();
+    private static final byte[] UNSET_REPLACE = new byte[OrderCancelReplaceRequestDecoder.BLOCK_LENGTH];
+    static final int LIMIT_RAW = OrdType.LIMIT.value();
+
+    /**
+     * Whether these are the valid terms of an order that is {@link Order#isPlain plain} and prevents no self-trade,
+     * or a valid price and quantity for a plain one. All rare terms are unset then.
+     */
+    boolean isPlain;
     Side side;
     // An order if touched is a STOP or STOP_LIMIT here.
     OrdType ordType;
@@ -39,27 +56,64 @@ final class OrderForm
     boolean areFundsRequired;
     boolean mustStopWait;
     // Stands for the terms of an order that ends before them.
-    private final NewOrderSingleDecoder noTerms = new NewOrderSingleDecoder().wrap(
-        new NewOrderSingleEncoder().wrap(new UnsafeBuffer(new byte[NewOrderSingleDecoder.BLOCK_LENGTH]), 0)
-            .selfTradeScope(SelfTradeScope.NULL_VAL).buffer(), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
+    private final NewOrderSingleDecoder noTerms =
+        new NewOrderSingleDecoder().wrap(new UnsafeBuffer(UNSET_ORDER), 0, NewOrderSingleDecoder.BLOCK_LENGTH, 0);
+    private final NewOrderSingleDecoder newOrder = new NewOrderSingleDecoder();
+    private final OrderCancelReplaceRequestDecoder replace = new OrderCancelReplaceRequestDecoder();
     private final BracketDecoder bracket = new BracketDecoder();
     private boolean knowsConditions;
     private RejectReason reason;
 
-    void decode(final NewOrderSingleDecoder command)
+    /** Takes the terms of a new order. */
+    void decode(final InboundMessage command)
     {
-        final NewOrderSingleDecoder terms =
-            command.encodedLength() <= NewOrderSingleDecoder.stopPriceTicksEncodingOffset() ? noTerms : command;
+        // Side, type and time in force are neighbours.
+        final int kind = (int)command.field(NewOrderSingleDecoder.sideEncodingOffset());
+        final int sideIndex = (kind & 0xFF) - 1;
+        final int timeRaw = kind >> 16 & 0xFF;
+        priceTicks = command.field(NewOrderSingleDecoder.priceTicksEncodingOffset());
+        lots = command.field(NewOrderSingleDecoder.quantityLotsEncodingOffset());
+        if (0 == sideIndex >> 1 && LIMIT_RAW == (kind >> 8 & 0xFF) && OrderFlags.isPlainTime(timeRaw) &&
+            isPrice(priceTicks) && isQuantity(lots) && command.hasFieldsFrom(PLAIN_ORDER_LENGTH, UNSET_ORDER))
+        {
+            makePlain();
+            side = Orders.SIDES[sideIndex];
+            timeInForce = Orders.TIMES[timeRaw];
+        }
+        else
+        {
+            decode(command.decode(newOrder));
+        }
+    }
+
+    // The rare terms stay unset from one plain command to the next.
+    private void makePlain()
+    {
+        if (!isPlain)
+        {
+            decodeRareTerms(noTerms);
+            ordType = OrdType.LIMIT;
+            isIfTouched = false;
+            isPlain = true;
+        }
+    }
+
+    private void decode(final NewOrderSingleDecoder command)
+    {
+        isPlain = false;
         side = side(command.sideRaw());
         knowsConditions = command.actingVersion() >= SchemaVersion.CONDITIONS;
         decodeType(command.ordTypeRaw());
-        decodeConditions(terms);
         timeInForce = decode(Orders.TIMES, command.timeInForceRaw(), TimeInForce.NULL_VAL);
+        decodeRareTerms(PLAIN_ORDER_LENGTH == command.encodedLength() ? noTerms : command);
+    }
+
+    private void decodeRareTerms(final NewOrderSingleDecoder terms)
+    {
+        decodeConditions(terms);
         prevention = decode(Orders.PREVENTIONS, terms.selfTradePreventionRaw(), SelfTradePrevention.NULL_VAL);
         postOnly = decode(Orders.POST_ONLY, terms.postOnlyRaw(), PostOnly.NULL_VAL);
         scope = scope(terms.selfTradeScopeRaw());
-        priceTicks = command.priceTicks();
-        lots = command.quantityLots();
         stopTicks = orZero(terms.stopPriceTicks());
         displayLots = orZero(terms.displayQtyLots());
         minLots = orZero(terms.minQtyLots());
@@ -71,10 +125,11 @@ final class OrderForm
         takeProfitTicks = 0;
         stopLossTicks = 0;
         stopLossLimitTicks = 0;
-        final int bracketAt = command.offset() + SchemaVersion.of(command.actingVersion()).bracketOffset();
-        if (command.limit() > bracketAt)
+        final int bracketAt = noTerms == terms ? terms.limit() :
+            terms.offset() + SchemaVersion.of(terms.actingVersion()).bracketOffset();
+        if (terms.limit() > bracketAt)
         {
-            bracket.wrap(command.buffer(), bracketAt, BracketDecoder.BLOCK_LENGTH, BracketDecoder.SCHEMA_VERSION);
+            bracket.wrap(terms.buffer(), bracketAt, BracketDecoder.BLOCK_LENGTH, BracketDecoder.SCHEMA_VERSION);
             takeProfitTicks = orZero(bracket.takeProfitTicks());
             stopLossTicks = orZero(bracket.stopLossTicks());
             stopLossLimitTicks = orZero(bracket.stopLossLimitTicks());
@@ -156,8 +211,7 @@ final class OrderForm
             (!isOneCancelsOther() || mayRest()), RejectReason.INVALID_TIME_IN_FORCE);
         require((isMarket() ? 0 == priceTicks : isPrice(priceTicks)) &&
             (0 == stopLimitTicks || isOneCancelsOther() && isPrice(stopLimitTicks)), RejectReason.INVALID_PRICE);
-        require(0 == amountMinor ? lots > 0 && lots <= Limits.ORDER_LOTS_MAX : 0 == lots,
-            RejectReason.INVALID_QUANTITY);
+        require(0 == amountMinor ? isQuantity(lots) : 0 == lots, RejectReason.INVALID_QUANTITY);
         require(0 == amountMinor || OrdType.MARKET == ordType && amountMinor > 0 && amountMinor <= Ledger.TOTAL_MAX,
             RejectReason.INVALID_AMOUNT);
         require(isStopPrice(), RejectReason.INVALID_STOP_PRICE);
@@ -201,22 +255,36 @@ final class OrderForm
     }
 
     /** Takes what an open order would have after a replace, and gives the first check that fails, else NONE. */
-    RejectReason amend(
+    RejectReason amend(final InboundMessage command, final Orders orders, final Order order, final long nowNs)
+    {
+        priceTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
+        lots = command.field(OrderCancelReplaceRequestDecoder.orderQtyLotsEncodingOffset());
+        if (order.isPlain && isPrice(priceTicks) && isQuantity(lots) && lots > order.cumQty &&
+            command.hasFieldsFrom(PLAIN_REPLACE_LENGTH, UNSET_REPLACE))
+        {
+            makePlain();
+            return RejectReason.NONE;
+        }
+        isPlain = false;
+        return amend(command.decode(replace), orders, order.slot, nowNs);
+    }
+
+    private RejectReason amend(
         final OrderCancelReplaceRequestDecoder command, final Orders orders, final int slot, final long nowNs)
     {
         final boolean isMarket = orders.isMarket(slot);
         final boolean isOneCancelsOther = orders.isOneCancelsOther(slot);
         final boolean isWaitingStop = Orders.PLACE_STOPS == orders.place(slot) || isOneCancelsOther;
-        final boolean isPlain = isPlain(command);
-        knowsConditions = !isPlain && command.actingVersion() >= SchemaVersion.CONDITIONS;
+        final boolean isShort = PLAIN_REPLACE_LENGTH == command.encodedLength();
+        knowsConditions = !isShort && command.actingVersion() >= SchemaVersion.CONDITIONS;
         if (knowsConditions && 0 != command.endsIfFilled() && command.orderQtyLots() > 0 &&
             command.orderQtyLots() <= orders.cumQty(slot))
         {
             return endAsFilled(orders, slot);
         }
-        final long newStopTicks = isPlain ? 0 : orZero(command.stopPriceTicks());
-        final long newDisplayLots = isPlain ? 0 : orZero(command.displayQtyLots());
-        final long newExpireTimeNs = isPlain ? 0 : orZero(command.expireTimeNs());
+        final long newStopTicks = isShort ? 0 : orZero(command.stopPriceTicks());
+        final long newDisplayLots = isShort ? 0 : orZero(command.displayQtyLots());
+        final long newExpireTimeNs = isShort ? 0 : orZero(command.expireTimeNs());
         // An order without a limit keeps what it is held at, and takes no price.
         priceTicks = isMarket ? orders.priceTicks(slot) : command.priceTicks();
         lots = command.orderQtyLots();
@@ -227,7 +295,7 @@ final class OrderForm
         require(isMarket ? 0 == command.priceTicks() : isPrice(priceTicks) &&
             isGain(orders.side(slot), orders.stopLossTicks(slot), priceTicks) &&
             isGain(orders.side(slot), priceTicks, orders.takeProfitTicks(slot)), RejectReason.INVALID_PRICE);
-        require(lots > 0 && lots <= Limits.ORDER_LOTS_MAX, RejectReason.INVALID_QUANTITY);
+        require(isQuantity(lots), RejectReason.INVALID_QUANTITY);
         require(lots > orders.cumQty(slot), RejectReason.QUANTITY_NOT_ABOVE_FILLED);
         require((0 == newStopTicks || isWaitingStop && isPrice(newStopTicks)) &&
             (!isOneCancelsOther || isBeyond(orders.side(slot), stopTicks, priceTicks)),
@@ -284,11 +352,12 @@ final class OrderForm
     }
 
     /** Whether the amended terms only lower the open quantity of an order, which keeps its place then. */
-    boolean isReductionOf(final Orders orders, final int slot)
+    boolean isReductionOf(final Orders orders, final Order order)
     {
-        return lots < orders.orderQty(slot) && priceTicks == orders.priceTicks(slot) &&
+        final int slot = order.slot;
+        return priceTicks == order.priceTicks && lots < order.orderQty && (isPlain ||
             stopTicks == orders.stopTicks(slot) && displayLots == orders.displayQty(slot) &&
-            expireTimeNs == orders.expireTimeNs(slot) && Orders.PLACE_STOPS != orders.place(slot);
+            expireTimeNs == orders.expireTimeNs(slot) && Orders.PLACE_STOPS != order.place());
     }
 
     private void require(final boolean isRight, final RejectReason otherwise)
@@ -323,6 +392,11 @@ final class OrderForm
     static boolean isPrice(final long ticks)
     {
         return ticks > 0 && ticks <= Limits.PRICE_TICKS_MAX;
+    }
+
+    private static boolean isQuantity(final long lots)
+    {
+        return lots > 0 && lots <= Limits.ORDER_LOTS_MAX;
     }
 
     boolean isMarket()
@@ -376,11 +450,5 @@ final class OrderForm
     boolean isIceberg()
     {
         return 0 != displayLots && displayLots < lots;
-    }
-
-    /** Whether a replace ends before its rare terms. */
-    static boolean isPlain(final OrderCancelReplaceRequestDecoder command)
-    {
-        return command.encodedLength() <= OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset();
     }
 }

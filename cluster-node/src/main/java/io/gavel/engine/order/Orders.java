@@ -7,7 +7,16 @@ import io.gavel.engine.Limits;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.*;
+
 import java.util.Arrays;
+
+import static io.gavel.engine.order.OrderFlags.HAS_RARE_TERMS;
+import static io.gavel.engine.order.OrderFlags.ICEBERG;
+import static io.gavel.engine.order.OrderFlags.LISTED;
+import static io.gavel.engine.order.OrderFlags.OF_BRACKET;
+import static io.gavel.engine.order.OrderFlags.PEAK_GONE;
+import static io.gavel.engine.order.OrderFlags.TRIGGERED;
+import static io.gavel.engine.order.OrderFlags.WATCHED;
 
 /**
  * What the venue knows of an order besides its place in the book: one record for each slot of the {@link OrderPool}.
@@ -63,26 +72,6 @@ public final class Orders implements ExpiryQueue.Terms
     private static final int RECORD_FIELDS = 20;
     private static final int MORE_WORDS = ClOrdId.WORDS_MAX - 1;
 
-    // What the flags hold.
-    private static final int TIF_SHIFT = 1;
-    private static final int TYPE_SHIFT = 5;
-    private static final int TYPE_MASK = 7 << TYPE_SHIFT;
-    private static final int PLACE_SHIFT = 8;
-    private static final int PLACE_MASK = 3 << PLACE_SHIFT;
-    private static final int TRIGGERED = 1 << 10;
-    private static final int STP_SHIFT = 11;
-    private static final int SCOPE_PARTICIPANT = 1 << 14;
-    private static final int POST_ONLY_SHIFT = 15;
-    private static final int ICEBERG = 1 << 17;
-    private static final int LISTED = 1 << 18;
-    private static final int WATCHED = 1 << 19;
-    private static final int PEAK_GONE = 1 << 20;
-    private static final int OF_BRACKET = 1 << 21;
-    private static final int IF_TOUCHED = 1 << 22;
-    private static final int POST_ONLY_MASK = 3 << POST_ONLY_SHIFT;
-    // No snapshot has this one. Without it all rare terms are 0, whatever their memory has.
-    private static final int HAS_RARE_TERMS = 1 << 30;
-
     // The rare terms, in longs.
     private static final int STOP_PRICE = 0;
     private static final int TRAIL = 1;
@@ -133,12 +122,34 @@ public final class Orders implements ExpiryQueue.Terms
         {
             addChunk(chunk);
         }
-        name(slot, clOrdId);
-        putLong(slot, ENTRY_SEQ, entrySeq);
-        put(slot, CONNECTION, connection);
-        put(slot, INSTRUMENT_AND_OWNER, participantId << Character.SIZE | instrumentId - 1);
-        put(slot, FLAGS, flags & ~(LISTED | HAS_RARE_TERMS));
-        put(slot, CUM_QTY, 0);
+        final int[] record = chunks[chunk];
+        final int at = at(slot);
+        putLong(record, at + ENTRY_SEQ, entrySeq);
+        record[at + FLAGS] = flags & ~(LISTED | HAS_RARE_TERMS);
+        record[at + CUM_QTY] = 0;
+        record[at + CONNECTION] = connection;
+        record[at + INSTRUMENT_AND_OWNER] = participantId << Character.SIZE | instrumentId - 1;
+        name(slot, record, clOrdId);
+    }
+
+    /** Fills in what an order has of its record, and gives its instrument and its owner as one number. */
+    int read(final int slot, final Order order)
+    {
+        final int[] record = chunk(slot);
+        final int at = at(slot);
+        // The last field first: the compiler then checks the bounds of two fields, and not of each.
+        order.feeRate = record[at + FEE_RATE];
+        order.flags = record[at + FLAGS];
+        order.priceTicks = getLong(record, at + PRICE);
+        order.orderQty = record[at + ORDER_QTY];
+        order.cumQty = record[at + CUM_QTY];
+        order.connection = record[at + CONNECTION];
+        order.quoteRow = record[at + QUOTE_ROW];
+        order.baseRow = record[at + BASE_ROW];
+        order.accountExposure = record[at + ACCOUNT_EXPOSURE];
+        order.participantExposure = record[at + PARTICIPANT_EXPOSURE];
+        order.clOrdIdWord = getLong(record, at + CL_ORD_ID);
+        return record[at + INSTRUMENT_AND_OWNER];
     }
 
     /** Copies the records, for a snapshot to read by slot. */
@@ -162,12 +173,17 @@ public final class Orders implements ExpiryQueue.Terms
         chunks[chunk] = new int[RECORD_FIELDS << CHUNK_BITS];
     }
 
+    void entryTimeNs(final int slot, final long timeNs)
+    {
+        putLong(slot, ENTRY_TIME, timeNs);
+    }
+
     /** Sets what is seldom asked of an order. */
     public void instruct(
         final int slot, final long entryTimeNs, final long stopTicks, final long trail, final long stopLimitTicks,
         final long expireTimeNs, final int displayQty, final int minQty)
     {
-        putLong(slot, ENTRY_TIME, entryTimeNs);
+        entryTimeNs(slot, entryTimeNs);
         if (hasRareTerms(slot) || 0 != (stopTicks | trail | stopLimitTicks | expireTimeNs | displayQty | minQty))
         {
             putRare(slot, STOP_PRICE, stopTicks);
@@ -197,50 +213,54 @@ public final class Orders implements ExpiryQueue.Terms
     /** Sets its limit and what is ordered, filled part included. */
     public void terms(final int slot, final long priceTicks, final int orderQty)
     {
-        putLong(slot, PRICE, priceTicks);
-        put(slot, ORDER_QTY, orderQty);
+        terms(slot, priceTicks, orderQty, feeRate(slot));
+    }
+
+    /** The same, and what it may be charged at most. */
+    void terms(final int slot, final long priceTicks, final int orderQty, final int feeRate)
+    {
+        final int[] record = chunk(slot);
+        final int at = at(slot);
+        record[at + FEE_RATE] = feeRate;
+        putLong(record, at + PRICE, priceTicks);
+        record[at + ORDER_QTY] = orderQty;
     }
 
     /** Sets where its balances and exposures are, and what it may be charged at most: millionths of what it trades. */
     public void settleWith(final int slot, final OrderRows rows, final int feeRate)
     {
-        put(slot, QUOTE_ROW, rows.quote);
-        put(slot, BASE_ROW, rows.base);
-        put(slot, ACCOUNT_EXPOSURE, rows.accountExposure);
-        put(slot, PARTICIPANT_EXPOSURE, rows.participantExposure);
-        put(slot, FEE_RATE, feeRate);
+        final int[] record = chunk(slot);
+        final int at = at(slot);
+        record[at + FEE_RATE] = feeRate;
+        record[at + QUOTE_ROW] = rows.quote;
+        record[at + BASE_ROW] = rows.base;
+        record[at + ACCOUNT_EXPOSURE] = rows.accountExposure;
+        record[at + PARTICIPANT_EXPOSURE] = rows.participantExposure;
     }
 
     /** The flags of an order that is in no book yet. */
     static int flags(final OrderForm form)
     {
-        return form.side.ordinal() | form.timeInForce.value() << TIF_SHIFT | form.ordType.value() << TYPE_SHIFT |
-            instructionFlags(form) | (form.isIfTouched ? IF_TOUCHED : 0) |
-            (form.isIceberg() ? ICEBERG : 0) | (form.isWatched() ? WATCHED : 0);
-    }
-
-    private static int instructionFlags(final OrderForm form)
-    {
-        return form.prevention.value() << STP_SHIFT | form.postOnly.value() << POST_ONLY_SHIFT |
-            (SelfTradeScope.PARTICIPANT == form.scope ? SCOPE_PARTICIPANT : 0);
+        return OrderFlags.of(form);
     }
 
     /** Takes post-only and self-trade prevention from a replace. */
     void instructions(final int slot, final OrderForm form)
     {
-        put(slot, FLAGS,
-            get(slot, FLAGS) & ~(7 << STP_SHIFT | SCOPE_PARTICIPANT | POST_ONLY_MASK) | instructionFlags(form));
+        flags(slot, OrderFlags.instructed(allFlags(slot), form));
     }
 
     public void fill(final int slot, final int lots)
     {
-        final int cum = cumQty(slot) + lots;
-        if (cum > orderQty(slot))
+        final int[] record = chunk(slot);
+        final int at = at(slot);
+        final int cum = record[at + CUM_QTY] + lots;
+        if (cum > record[at + ORDER_QTY])
         {
             throw new InvariantViolation("order in slot " + slot + ": expected at most " + orderQty(slot) +
                 " lots filled, actual " + cum);
         }
-        put(slot, CUM_QTY, cum);
+        record[at + CUM_QTY] = cum;
     }
 
     /** Enters an order that stays among the open ones. */
@@ -251,27 +271,28 @@ public final class Orders implements ExpiryQueue.Terms
         {
             grow();
         }
-        link(slot);
-        put(slot, FLAGS, get(slot, FLAGS) | LISTED);
+        final int[] record = chunk(slot);
+        link(slot, record);
         openCount++;
-        openDayCount += endsWithDay(slot) ? 1 : 0;
+        openDayCount += OrderFlags.endsWithDay(record[at(slot) + FLAGS] |= LISTED) ? 1 : 0;
     }
 
     /** Takes an order that is done out of the open ones. */
     public void close(final int slot)
     {
-        unlink(slot);
-        put(slot, FLAGS, get(slot, FLAGS) & ~LISTED);
+        final int[] record = chunk(slot);
+        unlink(slot, record);
         openCount--;
-        openDayCount -= endsWithDay(slot) ? 1 : 0;
+        openDayCount -= OrderFlags.endsWithDay(record[at(slot) + FLAGS] &= ~LISTED) ? 1 : 0;
     }
 
     /** Gives an open order another client order id. */
     void rename(final int slot, final ClOrdId clOrdId)
     {
-        unlink(slot);
-        name(slot, clOrdId);
-        link(slot);
+        final int[] record = chunk(slot);
+        unlink(slot, record);
+        name(slot, record, clOrdId);
+        link(slot, record);
     }
 
     /** Finds an open order: its slot, or {@link #NIL}. */
@@ -310,10 +331,10 @@ public final class Orders implements ExpiryQueue.Terms
         }
     }
 
-    private void name(final int slot, final ClOrdId clOrdId)
+    private void name(final int slot, final int[] record, final ClOrdId clOrdId)
     {
-        put(slot, CL_ORD_ID_HASH, (int)clOrdId.hash());
-        putLong(slot, CL_ORD_ID, clOrdId.word(0));
+        record[at(slot) + CL_ORD_ID_HASH] = (int)clOrdId.hash();
+        putLong(record, at(slot) + CL_ORD_ID, clOrdId.word(0));
         for (int i = 1; i < clOrdId.wordCount(); i++)
         {
             final int chunk = slot >> CHUNK_BITS;
@@ -348,43 +369,40 @@ public final class Orders implements ExpiryQueue.Terms
             while (NIL != slot)
             {
                 final int next = get(slot, NEXT_IN_BUCKET);
-                link(slot);
+                link(slot, chunk(slot));
                 slot = next;
             }
         }
     }
 
-    private void link(final int slot)
+    private void link(final int slot, final int[] record)
     {
-        final int hash = get(slot, CL_ORD_ID_HASH);
+        final int hash = record[at(slot) + CL_ORD_ID_HASH];
         final int head = buckets[bucket(hash)];
-        put(slot, NEXT_IN_BUCKET, first(head));
         buckets[bucket(hash)] = head & ~SLOT_MASK | bit(hash) | slot;
+        record[at(slot) + NEXT_IN_BUCKET] = first(head);
     }
 
-    private void unlink(final int slot)
+    private void unlink(final int slot, final int[] record)
     {
-        final int bucket = bucket(get(slot, CL_ORD_ID_HASH));
-        int before = NIL;
-        int at = first(buckets[bucket]);
-        while (NIL != at && at != slot)
+        final int next = record[at(slot) + NEXT_IN_BUCKET];
+        final int bucket = bucket(record[at(slot) + CL_ORD_ID_HASH]);
+        final int head = buckets[bucket];
+        if (slot == first(head))
         {
-            before = at;
-            at = get(at, NEXT_IN_BUCKET);
+            buckets[bucket] = (head & ~SLOT_MASK | next) & ~(next >> 31);
+            return;
         }
-        if (NIL == at)
+        int before = first(head);
+        while (NIL != before && slot != get(before, NEXT_IN_BUCKET))
+        {
+            before = get(before, NEXT_IN_BUCKET);
+        }
+        if (NIL == before)
         {
             throw new InvariantViolation("order in slot " + slot + " is not in the index of open orders");
         }
-        final int next = get(slot, NEXT_IN_BUCKET);
-        if (NIL == before)
-        {
-            buckets[bucket] = (buckets[bucket] & ~SLOT_MASK | next) & ~(next >> 31);
-        }
-        else
-        {
-            put(before, NEXT_IN_BUCKET, next);
-        }
+        put(before, NEXT_IN_BUCKET, next);
     }
 
     private int bucket(final int hash)
@@ -416,7 +434,12 @@ public final class Orders implements ExpiryQueue.Terms
     /** Gives the client's id of an order, without its hash. */
     public ClOrdId clOrdId(final int slot, final ClOrdId into)
     {
-        final long first = getLong(slot, CL_ORD_ID);
+        return clOrdId(slot, getLong(slot, CL_ORD_ID), into);
+    }
+
+    /** The same where the first word is known. */
+    ClOrdId clOrdId(final int slot, final long first, final ClOrdId into)
+    {
         into.word(0, first);
         for (int i = 1; i < ClOrdId.wordCount(first); i++)
         {
@@ -471,17 +494,6 @@ public final class Orders implements ExpiryQueue.Terms
         return get(slot, ORDER_QTY) - get(slot, CUM_QTY);
     }
 
-    OrdStatus status(final int slot)
-    {
-        return 0 == leavesQty(slot) ? OrdStatus.FILLED : 0 == cumQty(slot) ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED;
-    }
-
-    /** What it shows where it comes to rest: all that is open, or the next peak of an iceberg. */
-    int peakQty(final int slot)
-    {
-        return isIceberg(slot) ? Math.min(leavesQty(slot), displayQty(slot)) : leavesQty(slot);
-    }
-
     /** Handle of the connection that entered it. */
     public int connection(final int slot)
     {
@@ -491,12 +503,22 @@ public final class Orders implements ExpiryQueue.Terms
     /** Whose it is, whoever entered it. */
     public int participantId(final int slot)
     {
-        return get(slot, INSTRUMENT_AND_OWNER) >>> Character.SIZE;
+        return participantIdOf(get(slot, INSTRUMENT_AND_OWNER));
+    }
+
+    static int participantIdOf(final int instrumentAndOwner)
+    {
+        return instrumentAndOwner >>> Character.SIZE;
     }
 
     public int instrumentId(final int slot)
     {
-        return (char)get(slot, INSTRUMENT_AND_OWNER) + 1;
+        return instrumentIdOf(get(slot, INSTRUMENT_AND_OWNER));
+    }
+
+    static int instrumentIdOf(final int instrumentAndOwner)
+    {
+        return (char)instrumentAndOwner + 1;
     }
 
     public int quoteRow(final int slot)
@@ -507,12 +529,6 @@ public final class Orders implements ExpiryQueue.Terms
     public int baseRow(final int slot)
     {
         return get(slot, BASE_ROW);
-    }
-
-    /** The row that it holds something of: the quote asset's for a buy, the base asset's for a sell. */
-    int heldRow(final int slot)
-    {
-        return get(slot, QUOTE_ROW + (flags(slot) & 1));
     }
 
     public int accountExposure(final int slot)
@@ -529,11 +545,6 @@ public final class Orders implements ExpiryQueue.Terms
     public int feeRate(final int slot)
     {
         return get(slot, FEE_RATE);
-    }
-
-    void feeRate(final int slot, final int rate)
-    {
-        put(slot, FEE_RATE, rate);
     }
 
     public long entryTimeNs(final int slot)
@@ -606,58 +617,62 @@ public final class Orders implements ExpiryQueue.Terms
     /** Type, side and the like, as a snapshot has them; the methods below say what is in them. */
     public int flags(final int slot)
     {
-        return get(slot, FLAGS) & ~HAS_RARE_TERMS;
+        return allFlags(slot) & ~HAS_RARE_TERMS;
+    }
+
+    /** The same with the flag that no snapshot has. */
+    int allFlags(final int slot)
+    {
+        return get(slot, FLAGS);
+    }
+
+    void flags(final int slot, final int flags)
+    {
+        put(slot, FLAGS, flags);
     }
 
     public Side side(final int slot)
     {
-        return SIDES[flags(slot) & 1];
+        return OrderFlags.side(flags(slot));
     }
 
     public TimeInForce timeInForce(final int slot)
     {
-        return TIMES[flags(slot) >> TIF_SHIFT & 15];
+        return TIMES[OrderFlags.rawTimeInForce(flags(slot))];
     }
 
     public boolean endsWithDay(final int slot)
     {
-        return TimeInForce.DAY == timeInForce(slot) || isForAuction(slot);
-    }
-
-    /** Whether it is good for the next opening or closing auction only. */
-    private boolean isForAuction(final int slot)
-    {
-        final TimeInForce tif = timeInForce(slot);
-        return TimeInForce.AT_THE_OPEN == tif || TimeInForce.AT_THE_CLOSE == tif;
+        return OrderFlags.endsWithDay(flags(slot));
     }
 
     /** Its type, as it was entered; a ONE_CANCELS_OTHER order is a STOP or STOP_LIMIT order once it is triggered. */
     public OrdType ordType(final int slot)
     {
-        return OrderForm.reported(TYPES[(flags(slot) & TYPE_MASK) >> TYPE_SHIFT], 0 != (flags(slot) & IF_TOUCHED));
+        return OrderFlags.ordType(flags(slot));
     }
 
     /** Whether its stop price is reached from below: that of a buy stop, and of a sell if touched. */
     boolean awaitsRise(final int slot)
     {
-        return Side.BUY == side(slot) ^ 0 != (flags(slot) & IF_TOUCHED);
+        return OrderFlags.awaitsRise(flags(slot));
     }
 
     /** Whether it has no limit price of its own. */
     public boolean isMarket(final int slot)
     {
-        return 0 != (flags(slot) & 1 << TYPE_SHIFT);
+        return OrderFlags.isMarket(flags(slot));
     }
 
     public boolean isStop(final int slot)
     {
-        return (flags(slot) & TYPE_MASK) >= OrdType.STOP.value() << TYPE_SHIFT;
+        return OrderFlags.isStop(flags(slot));
     }
 
     /** Whether it is a limit order that becomes a stop order where its stop price is reached. */
     public boolean isOneCancelsOther(final int slot)
     {
-        return OrdType.ONE_CANCELS_OTHER.value() << TYPE_SHIFT == (flags(slot) & TYPE_MASK);
+        return OrderFlags.isOneCancelsOther(flags(slot));
     }
 
     /** Makes a stop order of a {@link #isOneCancelsOther(int)} order. */
@@ -665,21 +680,20 @@ public final class Orders implements ExpiryQueue.Terms
     {
         final long limitTicks = stopLimitTicks(slot);
         final OrdType ordType = 0 == limitTicks ? OrdType.STOP : OrdType.STOP_LIMIT;
-        put(slot, FLAGS, get(slot, FLAGS) & ~(TYPE_MASK | POST_ONLY_MASK) | ordType.value() << TYPE_SHIFT);
+        flags(slot, OrderFlags.retyped(allFlags(slot), ordType));
         putLong(slot, PRICE, limitTicks);
     }
 
     /** Whether it trades in an auction, or at once, and never stays in the book. */
     boolean isForAuctionOnly(final int slot)
     {
-        return isForAuction(slot) || isMarket(slot);
+        return OrderFlags.isForAuctionOnly(flags(slot));
     }
 
     /** Whether what is left after trading may stay in the book in continuous trading. */
     public boolean mayRest(final int slot)
     {
-        final TimeInForce tif = timeInForce(slot);
-        return !isForAuctionOnly(slot) && TimeInForce.IOC != tif && TimeInForce.FOK != tif;
+        return OrderFlags.mayRest(flags(slot));
     }
 
     public boolean isIceberg(final int slot)
@@ -700,24 +714,24 @@ public final class Orders implements ExpiryQueue.Terms
 
     SelfTradePrevention prevention(final int slot)
     {
-        return PREVENTIONS[flags(slot) >> STP_SHIFT & 7];
+        return OrderFlags.prevention(flags(slot));
     }
 
     SelfTradeScope scope(final int slot)
     {
-        return 0 != (flags(slot) & SCOPE_PARTICIPANT) ? SelfTradeScope.PARTICIPANT : SelfTradeScope.ACCOUNT;
+        return OrderFlags.scope(flags(slot));
     }
 
     /** Whether a resting order is an aggressor's own, of its participant or only of its account, as it was entered. */
     boolean isOwn(final int aggressor, final int resting)
     {
-        return 0 != (flags(aggressor) & SCOPE_PARTICIPANT) ? participantId(aggressor) == participantId(resting) :
+        return SelfTradeScope.PARTICIPANT == scope(aggressor) ? participantId(aggressor) == participantId(resting) :
             baseRow(aggressor) == baseRow(resting);
     }
 
     public PostOnly postOnly(final int slot)
     {
-        return POST_ONLY[flags(slot) >> POST_ONLY_SHIFT & 3];
+        return OrderFlags.postOnly(flags(slot));
     }
 
     public boolean isTriggered(final int slot)
@@ -739,12 +753,12 @@ public final class Orders implements ExpiryQueue.Terms
     /** Where it is: one of the places above. */
     public int place(final int slot)
     {
-        return (flags(slot) & PLACE_MASK) >> PLACE_SHIFT;
+        return OrderFlags.place(flags(slot));
     }
 
     void place(final int slot, final int place)
     {
-        put(slot, FLAGS, get(slot, FLAGS) & ~(PLACE_MASK | PEAK_GONE) | place << PLACE_SHIFT);
+        flags(slot, OrderFlags.placed(allFlags(slot), place));
     }
 
     public boolean isListed(final int slot)
@@ -787,7 +801,7 @@ public final class Orders implements ExpiryQueue.Terms
     /** Whether it has terms for which an ExecutionReport has no field. */
     boolean hasMoreTerms(final int slot)
     {
-        return 0 != (flags(slot) & (ICEBERG | OF_BRACKET | POST_ONLY_MASK)) || hasRareTerms(slot) &&
+        return OrderFlags.hasMoreTerms(flags(slot)) || hasRareTerms(slot) &&
             (0 != (minQty(slot) | expireTimeNs(slot)) || isWatched(slot) && 0 != (trail(slot) | stopLimitTicks(slot)));
     }
 
@@ -822,28 +836,45 @@ public final class Orders implements ExpiryQueue.Terms
         return rareTerms[chunk];
     }
 
+    private int[] chunk(final int slot)
+    {
+        return chunks[slot >> CHUNK_BITS];
+    }
+
+    // Where a record begins in its chunk.
+    private static int at(final int slot)
+    {
+        return (slot & CHUNK_MASK) * RECORD_FIELDS;
+    }
+
     private int get(final int slot, final int field)
     {
-        return chunks[slot >> CHUNK_BITS][(slot & CHUNK_MASK) * RECORD_FIELDS + field];
+        return chunk(slot)[at(slot) + field];
     }
 
     private void put(final int slot, final int field, final int value)
     {
-        chunks[slot >> CHUNK_BITS][(slot & CHUNK_MASK) * RECORD_FIELDS + field] = value;
+        chunk(slot)[at(slot) + field] = value;
     }
 
     private long getLong(final int slot, final int field)
     {
-        final int[] chunk = chunks[slot >> CHUNK_BITS];
-        final int at = (slot & CHUNK_MASK) * RECORD_FIELDS + field;
-        return (long)chunk[at + 1] << 32 | chunk[at] & 0xFFFF_FFFFL;
+        return getLong(chunk(slot), at(slot) + field);
     }
 
     private void putLong(final int slot, final int field, final long value)
     {
-        final int[] chunk = chunks[slot >> CHUNK_BITS];
-        final int at = (slot & CHUNK_MASK) * RECORD_FIELDS + field;
-        chunk[at] = (int)value;
+        putLong(chunk(slot), at(slot) + field, value);
+    }
+
+    private static long getLong(final int[] chunk, final int at)
+    {
+        return (long)chunk[at + 1] << 32 | chunk[at] & 0xFFFF_FFFFL;
+    }
+
+    private static void putLong(final int[] chunk, final int at, final long value)
+    {
         chunk[at + 1] = (int)(value >>> 32);
+        chunk[at] = (int)value;
     }
 }

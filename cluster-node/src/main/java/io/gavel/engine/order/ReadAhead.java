@@ -13,6 +13,9 @@ import io.gavel.schema.Side;
  */
 final class ReadAhead
 {
+    // About what a core's own cache holds of orders, or of exposures and their balances.
+    private static final int CACHED_ROWS = 4_096;
+
     private final Venue venue;
     // Keeps the compiler from leaving the reads out. It has no meaning.
     private long sum;
@@ -22,14 +25,16 @@ final class ReadAhead
         this.venue = venue;
     }
 
-    /** What a new order needs besides its {@link OrderRows}. Side and price may be any. */
-    void newOrder(
-        final int participantId, final Instrument instrument, final Side side, final long priceTicks,
-        final ClOrdId clOrdId)
+    /** False while the venue is so small that nothing has to be waited for, and reading ahead only takes time. */
+    boolean isWorthwhile()
     {
-        sum ^= venue.orders().readAhead(clOrdId) ^
-            venue.participantExposures().readAhead(participantId, instrument.instrumentId()) ^
-            terms(participantId, instrument, side, priceTicks);
+        return venue.pool().slotCount() + venue.accountExposures().rowCount() > CACHED_ROWS;
+    }
+
+    /** What a new order needs besides its {@link OrderRows}. Side and price may be any. */
+    void newOrder(final Instrument instrument, final Side side, final long priceTicks, final ClOrdId clOrdId)
+    {
+        sum = venue.orders().readAhead(clOrdId) ^ instrument.book().readAhead(side, priceTicks);
     }
 
     /** What the rows lead to. */
@@ -40,38 +45,27 @@ final class ReadAhead
     }
 
     /** What an order needs to be cancelled. */
-    void openOrder(final int slot)
+    void openOrder(final Order order)
     {
-        final Orders orders = venue.orders();
-        final Instrument instrument = venue.instruments().get(orders.instrumentId(slot));
-        sum ^= venue.pool().readAround(slot) ^ orders.readAhead(slot) ^
-            venue.accounts().balances().held(orders.heldRow(slot)) ^
-            venue.accountExposures().readAhead(orders.accountExposure(slot)) ^
-            venue.participantExposures().readAhead(orders.participantExposure(slot)) ^
-            instrument.trading().lastTicks ^ instrument.book().readAhead();
+        sum = venue.pool().readAround(order.slot) ^ rows(order) ^ order.instrument.book().readAhead();
     }
 
     /** What an order needs besides that to take another price. */
-    void movedOrder(final int slot, final long priceTicks)
+    void movedOrder(final Order order, final long priceTicks)
     {
-        final Orders orders = venue.orders();
-        sum ^= terms(orders.participantId(slot), venue.instruments().get(orders.instrumentId(slot)), orders.side(slot),
-            priceTicks);
+        sum ^= order.instrument.book().readAhead(order.side(), priceTicks);
     }
 
     /** What a resting order needs to trade. */
-    void tradedOrder(final int slot)
+    void tradedOrder(final Order order)
     {
-        final Orders orders = venue.orders();
-        final Ledger ledger = venue.accounts().balances();
-        sum ^= orders.readAhead(slot) ^ ledger.held(orders.quoteRow(slot)) ^ ledger.held(orders.baseRow(slot)) ^
-            venue.accountExposures().readAhead(orders.accountExposure(slot)) ^
-            venue.participantExposures().readAhead(orders.participantExposure(slot));
+        sum = rows(order) ^ venue.accounts().balances().held(order.quoteRow ^ order.baseRow ^ order.heldRow());
     }
 
-    private long terms(final int participantId, final Instrument instrument, final Side side, final long priceTicks)
+    private long rows(final Order order)
     {
-        return instrument.book().readAhead(side, priceTicks) ^ instrument.trading().collar.referenceTicks() ^
-            venue.accounts().balances().position(participantId, instrument.baseAssetId());
+        return venue.orders().readAhead(order.slot) ^ venue.accounts().balances().held(order.heldRow()) ^
+            venue.accountExposures().readAhead(order.accountExposure) ^
+            venue.participantExposures().readAhead(order.participantExposure);
     }
 }

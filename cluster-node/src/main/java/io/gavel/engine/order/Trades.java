@@ -11,7 +11,6 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.Liquidity;
-import io.gavel.schema.Side;
 
 /** Carries trades out: settles them, counts them, publishes them, and tells both owners. */
 final class Trades
@@ -35,15 +34,13 @@ final class Trades
      * An aggressor trades with a resting order, whose shown lots the book has lowered already. Emits OrderExecuted, the
      * resting owner's report and the aggressor's.
      */
-    void onContinuous(
-        final int aggressor, final int resting, final Instrument instrument, final long priceTicks, final int lots)
+    void onContinuous(final Order aggressor, final Order resting, final long priceTicks, final int lots)
     {
-        final Side side = venue.orders().side(aggressor);
-        final Trade trade = Side.BUY == side ?
-            settle(aggressor, resting, instrument, priceTicks, lots, FeeSchedule.TAKER, FeeSchedule.MAKER) :
-            settle(resting, aggressor, instrument, priceTicks, lots, FeeSchedule.MAKER, FeeSchedule.TAKER);
-        events.orderExecuted(venue.pool().orderId(resting), trade.matchId(), priceTicks, lots,
-            venue.pool().leavesLots(resting), instrument.instrumentId(), side);
+        final boolean isBuy = aggressor.isBuy();
+        final Trade trade = settle(isBuy ? aggressor : resting, isBuy ? resting : aggressor, priceTicks, lots,
+            isBuy ? FeeSchedule.TAKER : FeeSchedule.MAKER, isBuy ? FeeSchedule.MAKER : FeeSchedule.TAKER);
+        events.orderExecuted(resting.orderId, trade.matchId(), priceTicks, lots,
+            venue.pool().leavesLots(resting.slot), resting.instrumentId(), aggressor.side());
         report(resting, trade, Liquidity.MAKER);
         report(aggressor, trade, Liquidity.TAKER);
     }
@@ -52,92 +49,81 @@ final class Trades
      * Two orders of the book trade in an auction; the book has not changed yet. Emits AuctionExecuted, the buyer's
      * report and the seller's.
      */
-    void onAuction(
-        final int buyOrder, final int sellOrder, final Instrument instrument, final long priceTicks, final int lots)
+    void onAuction(final Order buy, final Order sell, final long priceTicks, final int lots)
     {
-        final Trade trade = settle(
-            buyOrder, sellOrder, instrument, priceTicks, lots, FeeSchedule.AUCTION, FeeSchedule.AUCTION);
-        final int buyShown = takeOut(buyOrder, instrument, lots);
-        final int sellShown = takeOut(sellOrder, instrument, lots);
-        events.auctionExecuted(trade.matchId(), trade.orderId(Side.BUY), trade.orderId(Side.SELL), priceTicks, lots,
-            buyShown, sellShown, instrument.instrumentId());
-        report(buyOrder, trade, Liquidity.AUCTION);
-        report(sellOrder, trade, Liquidity.AUCTION);
-        freeIfFilled(buyOrder, instrument);
-        freeIfFilled(sellOrder, instrument);
+        final Trade trade = settle(buy, sell, priceTicks, lots, FeeSchedule.AUCTION, FeeSchedule.AUCTION);
+        final int buyShown = takeOut(buy, lots);
+        final int sellShown = takeOut(sell, lots);
+        events.auctionExecuted(
+            trade.matchId(), buy.orderId, sell.orderId, priceTicks, lots, buyShown, sellShown, buy.instrumentId());
+        report(buy, trade, Liquidity.AUCTION);
+        report(sell, trade, Liquidity.AUCTION);
+        freeIfFilled(buy);
+        freeIfFilled(sell);
     }
 
-    private void freeIfFilled(final int slot, final Instrument instrument)
+    private void freeIfFilled(final Order order)
     {
-        if (0 == venue.orders().leavesQty(slot))
+        if (0 == order.leavesQty())
         {
-            openOrders.free(slot, instrument);
+            openOrders.free(order);
         }
     }
 
     // What is shown afterwards: 0 where it is done, and out of the book, or an iceberg's peak is gone. Then all of its
     // rest goes on trading in its place, without being shown.
-    private int takeOut(final int slot, final Instrument instrument, final int lots)
+    private int takeOut(final Order order, final int lots)
     {
-        final int leaves = venue.orders().leavesQty(slot);
-        final int shown = Math.max(0, openOrders.shownLots(slot) - lots);
-        if (0 == leaves)
+        final int shown = Math.max(0, openOrders.shownLots(order) - lots);
+        if (0 == order.leavesQty())
         {
-            openOrders.unlink(slot, instrument);
+            openOrders.unlink(order);
         }
         else
         {
-            instrument.book().show(slot, shown > 0 ? shown : leaves);
-            venue.orders().peakGone(slot, 0 == shown);
+            order.instrument.book().show(order.slot, shown > 0 ? shown : order.leavesQty());
+            venue.orders().peakGone(order.slot, 0 == shown);
+            order.readAgain();
         }
         return shown;
     }
 
     // Moves both assets, with the fees, and what was bound for the lots, and notes the trade.
     private Trade settle(
-        final int buyOrder, final int sellOrder, final Instrument instrument, final long priceTicks, final int lots,
-        final int buyKind, final int sellKind)
+        final Order buy, final Order sell, final long priceTicks, final int lots, final int buyKind, final int sellKind)
     {
-        final Orders orders = venue.orders();
+        final Instrument instrument = buy.instrument;
         final Ledger ledger = venue.accounts().balances();
         // Fits: the price and quantity of an order that bounds the trade were checked against overflow.
         final long notionalMinor = priceTicks * instrument.tickLotMinor() * lots;
         final long baseMinor = lots * instrument.lotSize();
-        final int buyRate = openOrders.feeRate(buyOrder, instrument, buyKind);
-        final int sellRate = openOrders.feeRate(sellOrder, instrument, sellKind);
+        final int buyRate = openOrders.feeRate(buy, buyKind);
+        final int sellRate = openOrders.feeRate(sell, sellKind);
         final long buyFeeMinor = FeeSchedule.feeMinor(notionalMinor, buyRate);
         final long sellFeeMinor = FeeSchedule.feeMinor(notionalMinor, sellRate);
-        ledger.debit(orders.quoteRow(buyOrder), notionalMinor + buyFeeMinor,
-            openOrders.releasedMinor(buyOrder, instrument, lots));
-        ledger.debit(orders.baseRow(sellOrder), baseMinor, baseMinor);
-        ledger.credit(orders.quoteRow(sellOrder), notionalMinor - sellFeeMinor);
-        ledger.credit(orders.baseRow(buyOrder), baseMinor);
+        openOrders.onTrade(buy, lots, notionalMinor);
+        openOrders.onTrade(sell, lots, notionalMinor);
+        ledger.debit(buy.quoteRow, notionalMinor + buyFeeMinor, 0);
+        ledger.debit(sell.baseRow, baseMinor, 0);
+        ledger.credit(sell.quoteRow, notionalMinor - sellFeeMinor);
+        ledger.credit(buy.baseRow, baseMinor);
         if (0 != buyFeeMinor + sellFeeMinor)
         {
             ledger.credit(ledger.find(venue.fees().accountId(), instrument.quoteAssetId()), buyFeeMinor + sellFeeMinor);
         }
-        openOrders.onTrade(buyOrder, instrument, lots, notionalMinor);
-        openOrders.onTrade(sellOrder, instrument, lots, notionalMinor);
-        orders.fill(buyOrder, lots);
-        orders.fill(sellOrder, lots);
         instrument.trading().lastTicks = priceTicks;
         instrument.trading().day().onTrade(priceTicks, lots);
-        return venue.trades().begin(venue.nextMatchId())
-            .instrumentId(instrument.instrumentId()).priceTicks(priceTicks).lots(lots).day(venue.day())
-            .orderIds(venue.pool().orderId(buyOrder), venue.pool().orderId(sellOrder))
-            .clOrdIds(orders.clOrdId(buyOrder, buyClOrdId), orders.clOrdId(sellOrder, sellClOrdId))
-            .fees(buyFeeMinor, sellFeeMinor).accounts(venue.accountId(buyOrder), venue.accountId(sellOrder))
-            .connections(orders.connection(buyOrder), orders.connection(sellOrder)).rates(buyRate, sellRate);
+        return venue.trades().begin(venue.nextMatchId()).terms(instrument.instrumentId(), priceTicks, lots, venue.day())
+            .orderIds(buy.orderId, sell.orderId).clOrdIds(buy.clOrdId(buyClOrdId), sell.clOrdId(sellClOrdId))
+            .fees(buyFeeMinor, sellFeeMinor).accounts(buy.accountId, sell.accountId)
+            .connections(buy.connection, sell.connection).rates(buyRate, sellRate);
     }
 
-    private void report(final int slot, final Trade trade, final Liquidity liquidity)
+    private void report(final Order order, final Trade trade, final Liquidity liquidity)
     {
-        final Orders orders = venue.orders();
-        final Connection owner = openOrders.owner(slot);
-        reports.order(owner, 0, slot, ExecType.TRADE, orders.status(slot), orders.leavesQty(slot))
-            .matchId(trade.matchId()).lastPxTicks(trade.priceTicks()).lastQtyLots(trade.lots())
-            .feeMinor(trade.feeMinor(orders.side(slot)))
-            .liquidity(liquidity);
+        final Connection owner = openOrders.owner(order);
+        reports.order(owner, 0, order, ExecType.TRADE, order.status(), order.leavesQty())
+            .fill(trade.matchId(), trade.priceTicks(), trade.lots(), trade.feeMinor(order.side()), liquidity);
         reports.end(owner);
     }
 }

@@ -26,6 +26,8 @@ public final class Trading
     private final Matcher matcher;
     private final Trades trades;
     private final DayAllowance allowance;
+    private final Order buy;
+    private final Order sell;
     private final AuctionPrice price = new AuctionPrice();
     // The bids of the crossed part, best first.
     private long[] bidTicks = new long[64];
@@ -51,6 +53,8 @@ public final class Trading
         matcher = new Matcher(venue, openOrders, trades, fillCheck);
         orderEntry = new OrderEntry(venue, reports, openOrders, matcher, fillCheck, massCancels);
         allowance = new DayAllowance(venue);
+        buy = new Order(venue);
+        sell = new Order(venue);
     }
 
     /** Says who pauses instruments. */
@@ -155,22 +159,22 @@ public final class Trading
         long left = volumeLots;
         while (left > 0)
         {
-            final int buy = book.first(Side.BUY);
-            final int sell = book.first(Side.SELL);
-            if (Orders.NIL == buy || Orders.NIL == sell || venue.pool().priceTicks(buy) < priceTicks ||
-                venue.pool().priceTicks(sell) > priceTicks)
+            final int bid = book.first(Side.BUY);
+            final int ask = book.first(Side.SELL);
+            if (Orders.NIL == bid || Orders.NIL == ask || venue.pool().priceTicks(bid) < priceTicks ||
+                venue.pool().priceTicks(ask) > priceTicks)
             {
                 break;
             }
-            final int wanted = (int)Math.min(left, Math.min(orders.leavesQty(buy), orders.leavesQty(sell)));
-            final int buyable = allowed(buy, instrument, priceTicks, wanted);
-            final int lots = allowed(sell, instrument, priceTicks, buyable);
+            final int wanted = (int)Math.min(left, Math.min(buy.take(bid).leavesQty(), sell.take(ask).leavesQty()));
+            final int buyable = allowed(buy, priceTicks, wanted);
+            final int lots = allowed(sell, priceTicks, buyable);
             if (lots > 0)
             {
                 left -= lots;
-                trades.onAuction(buy, sell, instrument, priceTicks, lots);
-                endBeyondLimit(buy, instrument);
-                endBeyondLimit(sell, instrument);
+                trades.onAuction(buy, sell, priceTicks, lots);
+                endBeyondLimit(buy);
+                endBeyondLimit(sell);
             }
             else
             {
@@ -185,27 +189,32 @@ public final class Trading
             if (Orders.NIL != slot && orders.isPeakGone(slot))
             {
                 book.unlink(slot);
-                openOrders.rest(slot, instrument);
+                openOrders.rest(of(side).take(slot));
             }
         }
         return volumeLots - left;
     }
 
-    private int allowed(final int slot, final Instrument instrument, final long priceTicks, final int lots)
+    private Order of(final Side side)
     {
-        openOrders.begin(allowance, slot, instrument);
-        return allowance.isLimited() ? allowance.lots(priceTicks * instrument.tickLotMinor(), lots) : lots;
+        return Side.BUY == side ? buy : sell;
+    }
+
+    private int allowed(final Order order, final long priceTicks, final int lots)
+    {
+        OpenOrders.begin(allowance, order);
+        return allowance.isLimited() ? allowance.lots(priceTicks * order.instrument.tickLotMinor(), lots) : lots;
     }
 
     // What is left of the order could trade at its limit: it must fit beside what has traded.
-    private void endBeyondLimit(final int slot, final Instrument instrument)
+    private void endBeyondLimit(final Order order)
     {
-        if (venue.orders().leavesQty(slot) > 0)
+        if (order.leavesQty() > 0)
         {
-            openOrders.begin(allowance, slot, instrument);
-            if (!allowance.hasRoomFor(openOrders.openMinor(slot, instrument)))
+            OpenOrders.begin(allowance, order);
+            if (!allowance.hasRoomFor(order.boundMinor))
             {
-                openOrders.end(slot, ExecType.CANCELED, CancelReason.DAY_LIMIT);
+                openOrders.end(order, ExecType.CANCELED, CancelReason.DAY_LIMIT);
             }
         }
     }
@@ -260,8 +269,8 @@ public final class Trading
             {
                 if (instrument.book().canRest(side, venue.orders().priceTicks(slot)))
                 {
-                    openOrders.unlink(slot, instrument);
-                    openOrders.rest(slot, instrument);
+                    openOrders.unlink(of(side).take(slot));
+                    openOrders.rest(of(side));
                 }
                 else
                 {

@@ -17,6 +17,8 @@ public record Connection(
     /** No session owns the connection. */
     public static final long NO_SESSION = Long.MIN_VALUE;
 
+    private static final int ID_BITS = Integer.numberOfTrailingZeros(Limits.CONNECTIONS_PER_PARTICIPANT_MAX);
+
     Connection(final int handle)
     {
         this(handle, new OutcomeWindow(), new ReportWindow(), new ConnectionTimer(), new ConnectionTimer(),
@@ -30,13 +32,13 @@ public record Connection(
 
     public static int participantId(final int handle)
     {
-        return handle / Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
+        return handle >> ID_BITS;
     }
 
     /** Which of its participant's a connection is: below {@link Limits#CONNECTIONS_PER_PARTICIPANT_MAX}. */
     public static int connectionId(final int handle)
     {
-        return handle % Limits.CONNECTIONS_PER_PARTICIPANT_MAX;
+        return handle & Limits.CONNECTIONS_PER_PARTICIPANT_MAX - 1;
     }
 
     public int participantId()

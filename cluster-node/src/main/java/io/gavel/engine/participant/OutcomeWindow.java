@@ -17,24 +17,24 @@ public final class OutcomeWindow extends Window
     public void add(final long resultId, final long eventSeq, final int reason)
     {
         final int at = next();
-        records.putLong(at, resultId);
-        records.putLong(at + Long.BYTES, eventSeq << REASON_BITS | reason);
+        LONGS.set(records, at + Long.BYTES, eventSeq << REASON_BITS | reason);
+        LONGS.set(records, at, resultId);
     }
 
     /** What a command made: order id, or what an admin command made. */
     public long resultId(final long clientSeq)
     {
-        return records.getLong(at(clientSeq));
+        return (long)LONGS.get(records, at(clientSeq));
     }
 
     @Override
     public long eventSeq(final long clientSeq)
     {
-        return records.getLong(at(clientSeq) + Long.BYTES) >> REASON_BITS;
+        return (long)LONGS.get(records, at(clientSeq) + Long.BYTES) >> REASON_BITS;
     }
 
     public int reason(final long clientSeq)
     {
-        return (char)records.getLong(at(clientSeq) + Long.BYTES);
+        return (char)(long)LONGS.get(records, at(clientSeq) + Long.BYTES);
     }
 }

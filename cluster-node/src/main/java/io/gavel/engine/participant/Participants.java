@@ -6,12 +6,12 @@ import io.gavel.engine.ParticipantCredential;
 import io.gavel.engine.SaltedHash;
 import io.gavel.engine.SymbolTable;
 import io.gavel.schema.Role;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ObjectHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /** Participants, numbered from 0 without holes; 0 is the operator who is there from the start. */
 public final class Participants
@@ -25,7 +25,8 @@ public final class Participants
 
     private final ObjectHashSet<String> names = new ObjectHashSet<>();
     private final ObjectHashSet<String> lowerCaseNames = new ObjectHashSet<>();
-    private final List<Participant> participants = new ArrayList<>();
+    private Participant[] participants = new Participant[16];
+    private int count;
     private final ApiKeys apiKeys = new ApiKeys();
     private final IdBlocks idBlocks = new IdBlocks();
     // Of the keys of all who were added so far, as they were then: it says nothing to who does not know each of them.
@@ -79,7 +80,8 @@ public final class Participants
         participant.access().credential = credential;
         participant.access().role = role;
         participant.access().ofParticipantId = ofParticipantId;
-        participants.add(participant);
+        participants = count < participants.length ? participants : Arrays.copyOf(participants, 2 * count);
+        participants[count++] = participant;
         names.add(credential.name());
         lowerCaseNames.add(lowerCase(credential.name()));
         return participant;
@@ -88,7 +90,7 @@ public final class Participants
     /** A participant, or null where there is none. */
     public Participant get(final int participantId)
     {
-        return participantId >= 0 && participantId < count() ? participants.get(participantId) : null;
+        return participantId >= 0 && participantId < participants.length ? participants[participantId] : null;
     }
 
     /** Whether a participant is disabled, or is the drop copy reader of one who is. */
@@ -102,7 +104,7 @@ public final class Participants
     public void beginDay(final boolean hasUsedIds)
     {
         idBlocks.beginDay();
-        for (final Participant participant : participants)
+        for (final Participant participant : Arrays.copyOf(participants, count))
         {
             participant.usedIds().beginDay();
             participant.clOrdIds().beginDay();
@@ -126,12 +128,12 @@ public final class Participants
     /** A connection, or null where it was never resumed. */
     public Connection connection(final int handle)
     {
-        return participants.get(Connection.participantId(handle)).connection(Connection.connectionId(handle));
+        return participants[Connection.participantId(handle)].connection(Connection.connectionId(handle));
     }
 
     public int count()
     {
-        return participants.size();
+        return count;
     }
 
     // The same on every node, whatever its locale.

@@ -5,8 +5,8 @@ import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
-import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The last {@link Limits#REPORT_WINDOW} reports of a connection, as they were encoded, by report sequence. */
 public final class ReportWindow extends Window
@@ -20,6 +20,7 @@ public final class ReportWindow extends Window
     private static final int LINE_BYTES = 64;
     private static final int READ_AHEAD_REPORTS = 16;
 
+    private final UnsafeBuffer buffer = new UnsafeBuffer(records);
     // Keeps the compiler from leaving the reads out. It has no meaning.
     private int readSum;
 
@@ -31,14 +32,15 @@ public final class ReportWindow extends Window
     /** Keeps the next report, header and body. */
     public void add(final DirectBuffer source, final int offset, final int length)
     {
-        records.putBytes(begin(length), source, offset, length);
+        final int at = begin(length);
+        source.getBytes(offset, records, at, length);
     }
 
     /** The same from an array, which is copied faster. */
     public void add(final byte[] source, final int offset, final int length)
     {
         final int at = begin(length);
-        System.arraycopy(source, offset, records.byteArray(), at, length);
+        System.arraycopy(source, offset, records, at, length);
     }
 
     private int begin(final int length)
@@ -52,14 +54,15 @@ public final class ReportWindow extends Window
         {
             readAhead(at);
         }
-        records.putInt(at, length);
+        // The upper half of the word is the report's to overwrite.
+        LONGS.set(records, at, (long)length);
         return at + PREFIX;
     }
 
     // Each report goes to memory that has left the caches. Waiting for it once in many reports costs less.
     private void readAhead(final int from)
     {
-        final byte[] bytes = records.byteArray();
+        final byte[] bytes = records;
         final int end = Math.min(bytes.length, from + READ_AHEAD_REPORTS * (PREFIX + REPORT_LENGTH_MAX));
         int sum = 0;
         for (int at = from; at < end; at += LINE_BYTES)
@@ -72,12 +75,13 @@ public final class ReportWindow extends Window
     @Override
     long eventSeq(final long reportSeq)
     {
-        return records.getLong(offset(reportSeq) + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        return (long)LONGS.get(records, offset(reportSeq) + MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
     public DirectBuffer buffer()
     {
-        return records;
+        buffer.wrap(records);
+        return buffer;
     }
 
     public int offset(final long reportSeq)
@@ -87,6 +91,6 @@ public final class ReportWindow extends Window
 
     public int length(final long reportSeq)
     {
-        return records.getInt(at(reportSeq));
+        return (int)(long)LONGS.get(records, at(reportSeq));
     }
 }

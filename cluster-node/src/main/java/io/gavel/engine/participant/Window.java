@@ -1,17 +1,21 @@
 package io.gavel.engine.participant;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** The last records of a sequence that begins with 1: as many as fit, each of the same length. */
 abstract class Window
 {
     private static final int CAPACITY_INITIAL = 16;
 
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private final int capacityMax;
     private final int recordLength;
     // Record n is at n less 1 modulo the capacity, which doubles up to its most before any is written over.
-    final UnsafeBuffer records = new UnsafeBuffer(new byte[0]);
+    byte[] records = {};
     private int capacity;
     private long last;
 
@@ -77,6 +81,6 @@ abstract class Window
     private void resize(final int newCapacity)
     {
         capacity = newCapacity;
-        records.wrap(Arrays.copyOf(records.byteArray(), newCapacity * recordLength));
+        records = Arrays.copyOf(records, newCapacity * recordLength);
     }
 }

@@ -1,7 +1,6 @@
 package io.gavel.engine.risk;
 
 import io.gavel.engine.Venue;
-import io.gavel.schema.LimitType;
 
 /** What an order may still trade of the day's notional limits of its account and its participant. */
 public final class DayAllowance
@@ -17,14 +16,15 @@ public final class DayAllowance
     }
 
     /** Looks up what is left for an order that is committed, and itself takes ownMinor of the open notional. */
-    public void begin(final int slot, final int accountId, final int instrumentId, final long ownMinor)
+    public void begin(
+        final int accountId, final int accountRow, final int participantId, final int participantRow,
+        final int instrumentId, final long ownMinor)
     {
         leftMinor = UNLIMITED;
-        bound(venue.accountLimits().limit(accountId, instrumentId, LimitType.MAX_DAY_NOTIONAL),
-            venue.accountExposures(), venue.orders().accountExposure(slot), ownMinor);
-        bound(venue.participantLimits().limit(
-            venue.orders().participantId(slot), instrumentId, LimitType.MAX_DAY_NOTIONAL),
-            venue.participantExposures(), venue.orders().participantExposure(slot), ownMinor);
+        bound(venue.accountLimits().limit(accountId, instrumentId, LimitTable.MAX_DAY_NOTIONAL),
+            venue.accountExposures(), accountRow, ownMinor);
+        bound(venue.participantLimits().limit(participantId, instrumentId, LimitTable.MAX_DAY_NOTIONAL),
+            venue.participantExposures(), participantRow, ownMinor);
     }
 
     private void bound(final long limitMinor, final Exposures exposures, final int row, final long ownMinor)

@@ -195,35 +195,40 @@ public final class Exposures extends RowTable
     public void addOpen(final int row, final Side side, final long lots, final long notionalMinor)
     {
         requirePositive(row, lots, notionalMinor);
-        open(row, side, lots, notionalMinor);
+        changeOpen(row, side.ordinal(), lots, notionalMinor);
     }
 
     /** Takes out what traded, was cancelled or expired; more than is there is an invariant violated. */
     public void removeOpen(final int row, final Side side, final long lots, final long notionalMinor)
     {
         requirePositive(row, lots, notionalMinor);
-        open(row, side, -lots, -notionalMinor);
+        changeOpen(row, side.ordinal(), -lots, -notionalMinor);
     }
 
-    private void open(final int row, final Side side, final long lots, final long notionalMinor)
+    /** Adds open quantity, or takes it out where it is below 0: isSell is 1 for a sell, and 0 for a buy. */
+    public void changeOpen(final int row, final int isSell, final long lots, final long notionalMinor)
     {
-        final int cell = OPEN_BUY + side.ordinal();
-        final int at = row << ROW_SHIFT;
         final long[] cells = cells();
-        final long before = cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | cells[at + OPEN_NOTIONAL];
-        final long lotsAfter = cells[at + cell] + lots;
+        final int at = row << ROW_SHIFT;
+        final long before = cells[at + OPEN_NOTIONAL] | cells[at + OPEN_BUY] | cells[at + OPEN_SELL];
+        final long buyLots = cells[at + OPEN_BUY] + (lots & isSell - 1);
+        final long sellLots = cells[at + OPEN_SELL] + (lots & -isSell);
         final long notionalAfter = cells[at + OPEN_NOTIONAL] + notionalMinor;
-        if (lotsAfter < 0 || notionalAfter < 0)
+        final long after = buyLots | sellLots | notionalAfter;
+        if (after < 0)
         {
             throw violation(row, lots, notionalMinor);
         }
-        cells[at + cell] = lotsAfter;
+        cells[at + OPEN_BUY] = buyLots;
+        cells[at + OPEN_SELL] = sellLots;
         cells[at + OPEN_NOTIONAL] = notionalAfter;
-        final boolean wasOpen = 0 != before;
-        if (wasOpen != (0 != (cells[at + OPEN_BUY] | cells[at + OPEN_SELL] | notionalAfter)))
+        if (Math.min(before, after) == 0)
         {
-            openRows += wasOpen ? -1 : 1;
-            addLive(hasTraded(row) ? 0 : wasOpen ? -1 : 1);
+            // 1 with a row's first open order, and -1 with its last.
+            final int opened = Long.signum(after - before);
+            final long traded = (cells[at + DAY_NOTIONAL] | cells[at + DAY_LOTS]) & todayMask(cells, at);
+            openRows += opened;
+            addLive(opened & (int)(traded - 1 >> 63));
         }
     }
 
@@ -286,7 +291,7 @@ public final class Exposures extends RowTable
     /** Open orders of both sides. */
     public long openNotionalMinor(final int row)
     {
-        return get(row, OPEN_NOTIONAL);
+        return NIL == row ? 0 : cells()[(row << ROW_SHIFT) + OPEN_NOTIONAL];
     }
 
     public long dayTradedLots(final int row)
@@ -299,11 +304,36 @@ public final class Exposures extends RowTable
         return day == get(row, DAY) ? get(row, DAY_NOTIONAL) : 0;
     }
 
+    /** What has traded today and what is open, with more lots, which may be below 0. */
+    long dayLotsWith(final int row, final long lots)
+    {
+        final long[] cells = cells();
+        final int at = row << ROW_SHIFT;
+        // What is open stays far below what a long holds.
+        return NIL == row ? lots :
+            sum(cells[at + DAY_LOTS] & todayMask(cells, at), cells[at + OPEN_BUY] + cells[at + OPEN_SELL] + lots);
+    }
+
+    /** The same in minor units of the quote asset. */
+    long dayNotionalMinorWith(final int row, final long notionalMinor)
+    {
+        final long[] cells = cells();
+        final int at = row << ROW_SHIFT;
+        return NIL == row ? notionalMinor :
+            sum(sum(cells[at + DAY_NOTIONAL] & todayMask(cells, at), cells[at + OPEN_NOTIONAL]), notionalMinor);
+    }
+
+    // All bits where the traded figures of a row are today's, else none.
+    private long todayMask(final long[] cells, final int at)
+    {
+        return (cells[at + DAY] ^ day) - 1 >> 63;
+    }
+
     /** A sum that stops at the most that a long holds. */
     static long sum(final long a, final long b)
     {
         final long sum = a + b;
-        return a > 0 && b > 0 && sum < 0 ? Long.MAX_VALUE : sum;
+        return sum < 0 && a > 0 && b > 0 ? Long.MAX_VALUE : sum;
     }
 
     private void requirePositive(final int row, final long lots, final long notionalMinor)

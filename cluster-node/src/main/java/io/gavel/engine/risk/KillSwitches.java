@@ -12,6 +12,11 @@ public final class KillSwitches
 
     private final Int2IntHashMap engaged = new Int2IntHashMap(0);
 
+    public boolean isAnyEngaged()
+    {
+        return !engaged.isEmpty();
+    }
+
     public boolean isKilled(final Scope scope, final int ownerId)
     {
         return 0 != engagedBy(scope, ownerId);
@@ -25,7 +30,7 @@ public final class KillSwitches
     /** {@link #BY_VENUE}, {@link #BY_TRADER}, both, or 0 for nobody. */
     public int engagedBy(final Scope scope, final int ownerId)
     {
-        return engaged.isEmpty() ? 0 : engaged.get(key(scope, ownerId));
+        return engaged.get(key(scope, ownerId));
     }
 
     public void set(final Scope scope, final int ownerId, final int engagedBy)

@@ -20,6 +20,16 @@ public final class LimitTable
     /** No limit. */
     public static final long NONE = -1;
 
+    // Where each type is among an owner's limits. The compiler folds these constants, but not an enum's field.
+    static final int RESTRICTED = LimitType.RESTRICTED.value();
+    static final int MAX_ORDER_LOTS = LimitType.MAX_ORDER_LOTS.value();
+    static final int MAX_ORDER_NOTIONAL = LimitType.MAX_ORDER_NOTIONAL.value();
+    static final int MAX_DAY_LOTS = LimitType.MAX_DAY_LOTS.value();
+    static final int MAX_DAY_NOTIONAL = LimitType.MAX_DAY_NOTIONAL.value();
+    static final int MAX_POSITION_LOTS = LimitType.MAX_POSITION_LOTS.value();
+    static final int MAX_OPEN_ORDERS = LimitType.MAX_OPEN_ORDERS.value();
+    private static final int ORDER_RATE = LimitType.ORDER_RATE.value();
+
     private static final long NS_PER_SECOND = 1_000_000_000L;
     private static final LimitType[] TYPES = LimitType.values();
     private static final long[] NO_LIMITS = new long[TYPES.length];
@@ -130,11 +140,11 @@ public final class LimitTable
         return hasLimits(ownerId) ? owners[ownerId].get(instrumentId)[type.value()] : NONE;
     }
 
-    /** All that {@link #limit} gives, by type, for an owner who has limits: to read only, until the next call. */
+    /** All that {@link #limit} gives, by type: to read only, until the next call. Null for an owner without limits. */
     long[] binding(final int ownerId, final int instrumentId)
     {
-        final Owner owner = owners[ownerId];
-        return owner.hasOwn ? merge(owner.get(instrumentId), owner.each) : owner.each;
+        final Owner owner = owner(ownerId);
+        return null == owner ? null : owner.hasOwn ? merge(owner.get(instrumentId), owner.each) : owner.each;
     }
 
     private long[] merge(final long[] own, final long[] each)
@@ -148,30 +158,40 @@ public final class LimitTable
 
     public boolean hasLimits(final int ownerId)
     {
-        return ownerId >= 0 && ownerId < owners.length && null != owners[ownerId];
+        return null != owner(ownerId);
+    }
+
+    private Owner owner(final int ownerId)
+    {
+        return 0 != rowCount && ownerId >= 0 && ownerId < owners.length ? owners[ownerId] : null;
     }
 
     /** The limit that binds an owner in an instrument: the instrument's own, else that for each; or {@link #NONE}. */
     public long limit(final int ownerId, final int instrumentId, final LimitType type)
     {
-        if (!hasLimits(ownerId))
+        return limit(ownerId, instrumentId, type.value());
+    }
+
+    long limit(final int ownerId, final int instrumentId, final int type)
+    {
+        final Owner owner = owner(ownerId);
+        if (null == owner)
         {
             return NONE;
         }
-        final Owner owner = owners[ownerId];
-        final long own = owner.hasOwn ? owner.get(instrumentId)[type.value()] : NONE;
-        return NONE == own ? owner.each[type.value()] : own;
+        final long own = owner.hasOwn ? owner.get(instrumentId)[type] : NONE;
+        return NONE == own ? owner.each[type] : own;
     }
 
     /** Lets an order through, and counts it, where the owner's ORDER_RATE does; false where it has to be refused. */
     public boolean acquire(final int ownerId, final long nowNs)
     {
-        final long rate = hasLimits(ownerId) ? owners[ownerId].each[LimitType.ORDER_RATE.value()] : NONE;
+        final Owner owner = owner(ownerId);
+        final long rate = null == owner ? NONE : owner.each[ORDER_RATE];
         if (rate <= 0)
         {
             return NONE == rate;
         }
-        final Owner owner = owners[ownerId];
         final long arrivalNs = Math.max(owner.arrivalNs, nowNs);
         if (arrivalNs - nowNs > (owner.burst - 1) * owner.intervalNs)
         {

@@ -1,10 +1,9 @@
 package io.gavel.engine.risk;
 
-import static io.gavel.engine.RowTable.NIL;
-
 import io.gavel.engine.Venue;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.engine.order.Orders;
+
+import static io.gavel.engine.RowTable.NIL;
 
 /**
  * Where an order's balances and exposures are: each is looked up once for all checks of the order. A row that is not
@@ -18,8 +17,8 @@ public final class OrderRows
     public int accountExposure;
     public int participantExposure;
     public int participantId;
-    int accountId;
-    Instrument instrument;
+    public int accountId;
+    public Instrument instrument;
     private final Venue venue;
 
     public OrderRows(final Venue venue)
@@ -39,19 +38,6 @@ public final class OrderRows
         base = 0 != balances ? (int)(balances >>> Integer.SIZE) :
             venue.accounts().balances().find(ofAccount, ofOrder.baseAssetId());
         participantExposure = venue.participantExposures().find(ofParticipant, ofOrder.instrumentId());
-    }
-
-    /** Takes the rows of an order that is open. */
-    public void take(final int slot, final Instrument ofOrder)
-    {
-        final Orders orders = venue.orders();
-        quote = orders.quoteRow(slot);
-        base = orders.baseRow(slot);
-        accountExposure = orders.accountExposure(slot);
-        participantExposure = orders.participantExposure(slot);
-        accountId = venue.accountId(slot);
-        participantId = orders.participantId(slot);
-        instrument = ofOrder;
     }
 
     /** Whether those that are not there can be made. */
@@ -85,7 +71,7 @@ public final class OrderRows
             NIL != participantExposure ? participantExposure : venue.participantExposures().obtain(participantId, id);
     }
 
-    /** Whether all that the participant has open in the instrument can be added up with this more, &gt;= 0. */
+    /** Whether all that the participant has open in the instrument can be added up with this more, or less. */
     public boolean hasRoomFor(final long notionalMinor)
     {
         return notionalMinor <= Long.MAX_VALUE - venue.participantExposures().openNotionalMinor(participantExposure);

@@ -1,13 +1,21 @@
 package io.gavel.engine.risk;
 
-import static io.gavel.engine.risk.Exposures.sum;
-
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
 import io.gavel.engine.instrument.Instrument;
-import io.gavel.schema.LimitType;
+import io.gavel.engine.participant.Participant;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
 import io.gavel.schema.Side;
+
+import static io.gavel.engine.risk.Exposures.sum;
+import static io.gavel.engine.risk.LimitTable.MAX_DAY_LOTS;
+import static io.gavel.engine.risk.LimitTable.MAX_DAY_NOTIONAL;
+import static io.gavel.engine.risk.LimitTable.MAX_OPEN_ORDERS;
+import static io.gavel.engine.risk.LimitTable.MAX_ORDER_LOTS;
+import static io.gavel.engine.risk.LimitTable.MAX_ORDER_NOTIONAL;
+import static io.gavel.engine.risk.LimitTable.MAX_POSITION_LOTS;
+import static io.gavel.engine.risk.LimitTable.RESTRICTED;
 
 /**
  * Whether an order keeps within the limits of its account and its participant. What is open counts as if it had traded
@@ -16,11 +24,7 @@ import io.gavel.schema.Side;
 public final class PreTradeRisk
 {
     private final Venue venue;
-    // Whose limits are being checked, and for what.
-    private long[] limits;
-    private Exposures exposures;
-    private int ownerId;
-    private Instrument instrument;
+    private boolean isWithinDayNotional;
 
     public PreTradeRisk(final Venue venue)
     {
@@ -28,15 +32,21 @@ public final class PreTradeRisk
     }
 
     /** Whether one may enter orders at all: NONE, or the switch, of the sender too, or the status that forbids it. */
-    public RejectReason checkStanding(final int accountId, final int participantId, final int senderId)
+    public RejectReason checkStanding(final int accountId, final Participant participant, final int senderId)
     {
-        return venue.killSwitches().isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
-            venue.killSwitches().isKilled(Scope.PARTICIPANT, participantId) ||
-                venue.participants().get(participantId).isDisabled() ||
-                senderId != participantId && venue.killSwitches().isKilled(Scope.PARTICIPANT, senderId) ?
-                RejectReason.PARTICIPANT_KILLED :
-            venue.killSwitches().isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED :
-            venue.accounts().isVerified(accountId) ? RejectReason.NONE : RejectReason.ACCOUNT_NOT_VERIFIED;
+        final RejectReason reason = !venue.killSwitches().isAnyEngaged() && !participant.isDisabled() ?
+            RejectReason.NONE : checkSwitches(accountId, participant, senderId);
+        return RejectReason.NONE != reason || venue.accounts().isVerified(accountId) ? reason :
+            RejectReason.ACCOUNT_NOT_VERIFIED;
+    }
+
+    private RejectReason checkSwitches(final int accountId, final Participant participant, final int senderId)
+    {
+        final KillSwitches switches = venue.killSwitches();
+        return switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
+            switches.isKilled(Scope.PARTICIPANT, participant.participantId()) || participant.isDisabled() ||
+            switches.isKilled(Scope.PARTICIPANT, senderId) ? RejectReason.PARTICIPANT_KILLED :
+            switches.isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED : RejectReason.NONE;
     }
 
     /**
@@ -50,78 +60,81 @@ public final class PreTradeRisk
         final OrderRows rows, final Side side, final long wholeLots, final long wholeMinor, final long addedLots,
         final long addedMinor)
     {
-        instrument = rows.instrument;
-        RejectReason reason = RejectReason.NONE;
-        if (venue.accountLimits().hasLimits(rows.accountId))
-        {
-            take(venue.accountLimits(), venue.accountExposures(), rows.accountId);
-            reason = check(rows.accountExposure, venue.accounts().balances().balance(rows.base),
-                venue.accounts().openOrders(ownerId), side, wholeLots, wholeMinor, addedLots, addedMinor);
-        }
-        if (RejectReason.NONE == reason && venue.participantLimits().hasLimits(rows.participantId))
-        {
-            take(venue.participantLimits(), venue.participantExposures(), rows.participantId);
-            reason = check(rows.participantExposure,
-                Side.BUY == side ? venue.accounts().balances().position(ownerId, instrument.baseAssetId()) : 0,
-                venue.participants().get(ownerId).openOrders(), side, wholeLots, wholeMinor, addedLots, addedMinor);
-        }
-        return reason;
+        final int instrumentId = rows.instrument.instrumentId();
+        isWithinDayNotional = true;
+        final boolean isBuy = Side.BUY == side;
+        final long[] ofAccount = venue.accountLimits().binding(rows.accountId, instrumentId);
+        final RejectReason reason = null == ofAccount ? RejectReason.NONE :
+            check(ofAccount, true, rows, isBuy, wholeLots, wholeMinor, addedLots, addedMinor);
+        final long[] ofParticipant = venue.participantLimits().binding(rows.participantId, instrumentId);
+        return RejectReason.NONE != reason || null == ofParticipant ? reason :
+            check(ofParticipant, false, rows, isBuy, wholeLots, wholeMinor, addedLots, addedMinor);
+    }
+
+    /**
+     * Whether the order that passed the last check is sure to fit the notional limits of the day. A replace that adds
+     * nothing passes without that, and so does an order whose sum stopped at the most that a long holds.
+     */
+    public boolean isWithinDayNotional()
+    {
+        return isWithinDayNotional;
     }
 
     private RejectReason check(
-        final int row, final long positionMinor, final int openOrders, final Side side, final long wholeLots,
-        final long wholeMinor, final long lots, final long notionalMinor)
+        final long[] limits, final boolean isOfAccount, final OrderRows rows, final boolean isBuy,
+        final long wholeLots, final long wholeMinor, final long lots, final long notionalMinor)
     {
+        final Exposures exposures = isOfAccount ? venue.accountExposures() : venue.participantExposures();
+        final int row = isOfAccount ? rows.accountExposure : rows.participantExposure;
         final boolean isNew = lots == wholeLots;
-        final long dayLots = sum(
-            sum(exposures.dayTradedLots(row), exposures.openBuyLots(row)), sum(exposures.openSellLots(row), lots));
-        final long dayMinor = sum(
-            sum(exposures.dayTradedNotionalMinor(row), exposures.openNotionalMinor(row)), notionalMinor);
-        return limit(LimitType.RESTRICTED) > 0 ? RejectReason.RESTRICTED_INSTRUMENT :
-            exceeds(wholeLots, LimitType.MAX_ORDER_LOTS) ? RejectReason.ORDER_LOTS_LIMIT :
-            exceeds(wholeMinor, LimitType.MAX_ORDER_NOTIONAL) ? RejectReason.ORDER_NOTIONAL_LIMIT :
-            lots > 0 && exceeds(dayLots, LimitType.MAX_DAY_LOTS) ? RejectReason.DAY_LOTS_LIMIT :
-            (notionalMinor > 0 || isNew) && exceeds(dayMinor, LimitType.MAX_DAY_NOTIONAL) ?
-                RejectReason.DAY_NOTIONAL_LIMIT :
-            Side.BUY == side && lots > 0 && exceedsPosition(row, positionMinor, lots) ? RejectReason.POSITION_LIMIT :
-            isNew && exceeds(openOrders + 1L, LimitType.MAX_OPEN_ORDERS) ? RejectReason.OPEN_ORDERS_LIMIT :
-            RejectReason.NONE;
+        final long dayMinor = exposures.dayNotionalMinorWith(row, notionalMinor);
+        final boolean isBeyondNotional = exceeds(dayMinor, limits[MAX_DAY_NOTIONAL]);
+        isWithinDayNotional &= !isBeyondNotional && Long.MAX_VALUE != dayMinor - Math.min(0, notionalMinor);
+        // Each limit is compared first: that an order keeps within it is easier to foresee than its side or its sign.
+        return limits[RESTRICTED] > 0 ? RejectReason.RESTRICTED_INSTRUMENT :
+            exceeds(wholeLots, limits[MAX_ORDER_LOTS]) ? RejectReason.ORDER_LOTS_LIMIT :
+            exceeds(wholeMinor, limits[MAX_ORDER_NOTIONAL]) ? RejectReason.ORDER_NOTIONAL_LIMIT :
+            exceeds(exposures.dayLotsWith(row, lots), limits[MAX_DAY_LOTS]) && lots > 0 ? RejectReason.DAY_LOTS_LIMIT :
+            isBeyondNotional && (notionalMinor > 0 || isNew) ? RejectReason.DAY_NOTIONAL_LIMIT :
+            LimitTable.NONE != limits[MAX_POSITION_LOTS] && isBuy && lots > 0 &&
+            mostPositionMinor(isOfAccount, rows, lots) > product(limits[MAX_POSITION_LOTS], rows.instrument.lotSize()) ?
+            RejectReason.POSITION_LIMIT :
+            exceeds(openOrders(isOfAccount, rows) + 1L, limits[MAX_OPEN_ORDERS]) && isNew ?
+            RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
     }
 
-    private void take(final LimitTable table, final Exposures ofOwners, final int owner)
+    // No limit is -1, which the mask makes the highest.
+    private static boolean exceeds(final long value, final long limit)
     {
-        limits = table.binding(owner, instrument.instrumentId());
-        exposures = ofOwners;
-        ownerId = owner;
+        return value > (limit & Long.MAX_VALUE);
     }
 
-    private long limit(final LimitType type)
+    private int openOrders(final boolean isOfAccount, final OrderRows rows)
     {
-        return limits[type.value()];
-    }
-
-    private boolean exceeds(final long value, final LimitType type)
-    {
-        final long limit = limit(type);
-        return LimitTable.NONE != limit && value > limit;
+        return isOfAccount ? venue.accounts().openOrders(rows.accountId) :
+            venue.participants().get(rows.participantId).openOrders();
     }
 
     // Whatever may come in counts, from all instruments that trade the same asset.
-    private boolean exceedsPosition(final int row, final long positionMinor, final long lots)
+    private long mostPositionMinor(final boolean isOfAccount, final OrderRows rows, final long lots)
     {
-        if (LimitTable.NONE == limit(LimitType.MAX_POSITION_LOTS))
-        {
-            return false;
-        }
-        long mostMinor = sum(positionMinor, product(lots, instrument.lotSize()));
+        final Exposures exposures = isOfAccount ? venue.accountExposures() : venue.participantExposures();
+        final Instrument instrument = rows.instrument;
+        final Ledger ledger = venue.accounts().balances();
+        final long positionMinor = isOfAccount ? ledger.balance(rows.base) :
+            ledger.position(rows.base, rows.participantId, instrument.baseAssetId());
+        final long openLots = exposures.openBuyLots(isOfAccount ? rows.accountExposure : rows.participantExposure);
+        long mostMinor = sum(positionMinor, product(lots + openLots, instrument.lotSize()));
         Instrument other = venue.instruments().firstOfBase(instrument.baseAssetId());
-        while (null != other)
+        for (; null != other; other = other.nextOfBase())
         {
-            final int otherRow = other == instrument ? row : exposures.find(ownerId, other.instrumentId());
-            mostMinor = sum(mostMinor, product(exposures.openBuyLots(otherRow), other.lotSize()));
-            other = other.nextOfBase();
+            if (other != instrument)
+            {
+                final int row = exposures.find(isOfAccount ? rows.accountId : rows.participantId, other.instrumentId());
+                mostMinor = sum(mostMinor, product(exposures.openBuyLots(row), other.lotSize()));
+            }
         }
-        return mostMinor > product(limit(LimitType.MAX_POSITION_LOTS), instrument.lotSize());
+        return mostMinor;
     }
 
     /** A product of numbers from 0 that stops at the most that a long holds. */

@@ -1,23 +1,15 @@
 package io.gavel.engine.session;
 
+import io.gavel.engine.ClOrdId;
 import io.gavel.schema.*;
-import io.gavel.schema.ChangeSymbolDecoder;
-import io.gavel.schema.CorporateActionQueryDecoder;
-import io.gavel.schema.DayRollQueryDecoder;
-import io.gavel.schema.DelistInstrumentDecoder;
-import io.gavel.schema.FeeQueryDecoder;
-import io.gavel.schema.FeeTableQueryDecoder;
-import io.gavel.schema.PayDividendDecoder;
-import io.gavel.schema.SetDayRollDecoder;
-import io.gavel.schema.SetCapacityDecoder;
-import io.gavel.schema.SetStrictDecoder;
-import io.gavel.schema.SetTickAndLotDecoder;
-import io.gavel.schema.SplitAssetDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
 public final class InboundMessage
@@ -28,68 +20,31 @@ public final class InboundMessage
         UNKNOWN, ORDER, ADMIN, RESUME, QUERY
     }
 
-    /** What a message has to look like: how long its fields are, and how many client order ids follow them. */
-    private record Shape(Kind kind, int blockLength, int clOrdIds)
-    {
-    }
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    // More than a replace with the longest ids that its two length bytes can claim.
+    private static final int COPIED_BYTES = 640;
+    private static final int FORMS = 4;
 
-    // By template id.
-    private static final Shape[] ORDER_ENTRY = new Shape[64];
-    private static final Shape[] ADMIN = new Shape[64];
-    private static final Shape[] NOTHING = {};
-
-    static
-    {
-        add(ORDER_ENTRY, Kind.RESUME, 0, new ResumeDecoder());
-        add(ORDER_ENTRY, Kind.ORDER, 2, new OrderCancelReplaceRequestDecoder());
-        add(ORDER_ENTRY, Kind.ORDER, 1, new NewOrderSingleDecoder(), new OrderCancelRequestDecoder());
-        add(ORDER_ENTRY, Kind.ORDER, 0,
-            new MassCancelRequestDecoder(), new SetCancelOnDisconnectDecoder(), new SetDeadMansTimerDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 1, new OrderQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0,
-            new AccountQueryDecoder(), new AccountListQueryDecoder(), new OpenOrdersQueryDecoder(),
-            new InstrumentQueryDecoder(), new ParticipantQueryDecoder(), new AssetQueryDecoder(),
-            new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
-            new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
-        add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
-        add(ADMIN, Kind.ADMIN, 0, new SetOutsideIdDecoder());
-        add(ADMIN, Kind.ADMIN, 0, new SplitAssetDecoder(), new PayDividendDecoder(), new ChangeSymbolDecoder());
-        add(ADMIN, Kind.ADMIN, 0, new DelistInstrumentDecoder(), new SetTickAndLotDecoder(), new SetDayRollDecoder());
-        add(ADMIN, Kind.ADMIN, 0,
-            new AddInstrumentDecoder(), new AddParticipantDecoder(), new AddAssetDecoder(), new AddAccountDecoder(),
-            new AdjustBalanceDecoder(), new TransferDecoder(), new HashStateDecoder(), new CloseDayDecoder(),
-            new SetInstrumentDecoder(), new SetCollarDecoder(), new SetCalendarDecoder(), new SetPhaseDecoder(),
-            new HaltDecoder(), new ResumeTradingDecoder(), new SetLimitDecoder(), new KillDecoder(),
-            new ReleaseDecoder(), new SetAccountStatusDecoder(), new SetFeesDecoder(), new SetFeeAccountDecoder(),
-            new BustTradeDecoder(), new CorrectTradeDecoder(), new CancelOrdersDecoder(),
-            new ActivateBehaviourDecoder(), new TakeSnapshotDecoder(), new AddApiKeyDecoder(),
-            new RevokeApiKeyDecoder(), new SetStrictDecoder(), new SetPasswordDecoder(),
-            new DisableParticipantDecoder(), new EnableParticipantDecoder(), new SetRoleDecoder(),
-            new SetCapacityDecoder(), new ResealApiKeyDecoder());
-    }
-
+    // By the lowest bits of the template id, so that orders, cancels and replaces each keep theirs.
+    private final MessageForm[] forms = new MessageForm[FORMS];
+    // The beginning of the message. A read from an array takes a fifth of the instructions of one from a buffer.
+    private final byte[] copy = new byte[COPIED_BYTES];
     private DirectBuffer buffer;
-    private Kind kind;
-    private RejectReason reason;
-    private int schemaId;
-    private int templateId;
-    private SchemaVersion version;
+    private MessageForm form;
     private int bodyOffset;
-    private int blockLength;
     private long firstField;
     private boolean hasFirstField;
-    private boolean isForAnother;
+    private boolean isLengthRight;
+    // 0 where it names nobody.
     private int onBehalfOf;
     private long deadlineNs;
 
-    private static void add(
-        final Shape[] shapes, final Kind kind, final int clOrdIds, final MessageDecoderFlyweight... messages)
+    /** Stands for an empty message. */
+    public InboundMessage()
     {
-        for (final MessageDecoderFlyweight message : messages)
-        {
-            shapes[message.sbeTemplateId()] = new Shape(kind, message.sbeBlockLength(), clOrdIds);
-        }
+        Arrays.setAll(forms, (i) -> new MessageForm());
+        form = forms[0].of(0, SchemaVersion.NEWEST);
     }
 
     /** Looks at a message of any length, bytes, and of any version that this build knows. */
@@ -101,98 +56,71 @@ public final class InboundMessage
     /** Looks at a message as a build does whose newest version is the one in force. */
     public void wrap(final DirectBuffer source, final int offset, final int length, final SchemaVersion inForce)
     {
+        final int bodyLength = length - HEADER;
+        if (bodyLength >= 0)
+        {
+            source.getBytes(offset, copy, 0, Math.min(length, COPIED_BYTES));
+        }
+        final long header = bodyLength < 0 ? 0 : (long)LONGS.get(copy, 0);
+        form = forms[(int)(header >>> 16) & FORMS - 1].of(header, inForce);
         buffer = source;
-        kind = Kind.UNKNOWN;
-        reason = RejectReason.MALFORMED_COMMAND;
-        hasFirstField = false;
-        isForAnother = false;
-        firstField = 0;
-        templateId = 0;
-        final int bodyLength = length - MessageHeaderDecoder.ENCODED_LENGTH;
-        if (bodyLength < 0)
-        {
-            return;
-        }
-        // Four fields of 16 bits: length of the block, template, schema, version.
-        final long header = buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
-        blockLength = (char)header;
-        templateId = (char)(header >>> 16);
-        bodyOffset = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-        schemaId = (char)(header >>> 32);
-        final Shape[] shapes = NewOrderSingleDecoder.SCHEMA_ID == schemaId ? ORDER_ENTRY :
-            AddInstrumentDecoder.SCHEMA_ID == schemaId ? ADMIN : NOTHING;
-        final Shape shape = templateId < shapes.length ? shapes[templateId] : null;
-        if (null == shape || !inForce.has(schemaId, templateId))
-        {
-            return;
-        }
-        final SchemaVersion sent = SchemaVersion.of((char)(header >>> 48));
-        final boolean isSupported = null != sent && sent.number() <= inForce.number() && sent.has(schemaId, templateId);
-        version = isSupported ? sent : inForce;
-        final int fullLength = version.blockLength(schemaId, templateId, shape.blockLength);
-        kind = shape.kind;
-        final int at = Kind.RESUME == kind ? ResumeDecoder.correlationIdEncodingOffset() : 0;
-        hasFirstField = bodyLength >= at + Long.BYTES;
-        firstField = hasFirstField ? buffer.getLong(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) : 0;
-        final int end = readDeadline(end(bodyLength, shape.clOrdIds), bodyLength);
-        onBehalfOf = bodyLength == end + Integer.BYTES ? buffer.getInt(bodyOffset + end, ByteOrder.LITTLE_ENDIAN) : 0;
-        // Nobody acts for the first operator: zeros are what lies behind a frame whose length is wrong.
-        isForAnother = Kind.RESUME != kind && 0 != onBehalfOf;
-        reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
-            (fullLength == blockLength || isOtherForm()) && (bodyLength == end || isForAnother) ?
-            RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
+        bodyOffset = offset + HEADER;
+        hasFirstField = Kind.UNKNOWN != form.kind && bodyLength >= form.firstFieldOffset + Long.BYTES;
+        firstField = hasFirstField ? field(form.firstFieldOffset) : 0;
+        onBehalfOf = 0;
+        deadlineNs = 0;
+        isLengthRight = RejectReason.NONE == form.reason && readTail(end(bodyLength), bodyLength);
     }
 
-    // Gives the offset behind the deadline. Zeros are none, and leave the message too long.
-    private int readDeadline(final int at, final int bodyLength)
+    // Reads the deadline and the participant behind the message. Gives whether nothing else is there.
+    private boolean readTail(final int from, final int bodyLength)
     {
-        final boolean mayHaveOne = bodyLength - at >= Long.BYTES && version.number() >= SchemaVersion.CONDITIONS &&
-            (Kind.ORDER == kind || Kind.ADMIN == kind);
-        deadlineNs = mayHaveOne ? buffer.getLong(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) : 0;
-        return deadlineNs > 0 ? at + Long.BYTES : at;
-    }
-
-    // An order may end before its rare terms, and a new one may have a bracket behind them.
-    private boolean isOtherForm()
-    {
-        return Kind.ORDER == kind && switch (templateId)
+        if (from >= bodyLength)
         {
-            case NewOrderSingleDecoder.TEMPLATE_ID ->
-                NewOrderSingleDecoder.stopPriceTicksEncodingOffset() == blockLength ||
-                version.bracketOffset() + BracketDecoder.BLOCK_LENGTH == blockLength;
-            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
-                OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset() == blockLength;
-            default -> false;
-        };
+            return from == bodyLength;
+        }
+        // Zeros are what lies behind a frame whose length is wrong: they are no deadline, and name nobody.
+        deadlineNs = form.mayHaveDeadline && bodyLength - from >= Long.BYTES ?
+            buffer.getLong(bodyOffset + from, ByteOrder.LITTLE_ENDIAN) : 0;
+        final int at = deadlineNs > 0 ? from + Long.BYTES : from;
+        onBehalfOf = bodyLength == at + Integer.BYTES && Kind.RESUME != form.kind ?
+            buffer.getInt(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) : 0;
+        return bodyLength == at || 0 != onBehalfOf;
     }
 
     // Where the body ends by what is in it, which may be beyond its length.
-    private int end(final int bodyLength, final int clOrdIds)
+    private int end(final int bodyLength)
     {
-        if (Kind.ADMIN == kind && SetCalendarDecoder.TEMPLATE_ID == templateId)
+        if (0 == form.clOrdIds)
         {
-            final int days = groupEnd(blockLength, bodyLength,
-                version.rowLength(schemaId, templateId, 0, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength()));
-            return groupEnd(days, bodyLength,
-                version.rowLength(schemaId, templateId, 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength()));
+            return Kind.ADMIN == form.kind ? endOfGroups(bodyLength) : form.blockLength;
         }
-        if (Kind.ADMIN == kind && SetDayRollDecoder.TEMPLATE_ID == templateId)
+        final int first = idEnd(form.blockLength, bodyLength);
+        return 1 == form.clOrdIds ? first : idEnd(first, bodyLength);
+    }
+
+    private int endOfGroups(final int bodyLength)
+    {
+        return switch (form.templateId)
         {
-            return groupEnd(blockLength, bodyLength,
-                version.rowLength(schemaId, templateId, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength()));
-        }
-        final int first = 0 == clOrdIds ? blockLength : idEnd(blockLength, bodyLength);
-        return clOrdIds < 2 ? first : idEnd(first, bodyLength);
+            case SetCalendarDecoder.TEMPLATE_ID -> groupEnd(
+                groupEnd(form.blockLength, bodyLength, 0, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength()),
+                bodyLength, 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
+            case SetDayRollDecoder.TEMPLATE_ID ->
+                groupEnd(form.blockLength, bodyLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
+            default -> form.blockLength;
+        };
     }
 
     private int idEnd(final int at, final int bodyLength)
     {
-        return at + 1 + (at < bodyLength ? buffer.getByte(bodyOffset + at) & 0xFF : 0);
+        return at + 1 + (at < bodyLength ? copy[HEADER + at] & 0xFF : 0);
     }
 
     // Beyond the body where the group does not fit or its rows are of another length.
-    private int groupEnd(final int at, final int bodyLength, final int rowLength)
+    private int groupEnd(final int at, final int bodyLength, final int group, final int newestRowLength)
     {
+        final int rowLength = form.version.rowLength(form.schemaId, form.templateId, group, newestRowLength);
         final int rowsAt = at + GroupSizeEncodingDecoder.ENCODED_LENGTH;
         if (rowsAt > bodyLength ||
             rowLength != (buffer.getShort(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) & 0xFFFF))
@@ -205,14 +133,14 @@ public final class InboundMessage
     /** Has a decoder read the fields of the message, which was found whole. */
     public <T extends MessageDecoderFlyweight> T decode(final T decoder)
     {
-        decoder.wrap(buffer, bodyOffset, blockLength, version.number());
+        decoder.wrap(buffer, bodyOffset, form.blockLength, version());
         return decoder;
     }
 
-    /** The participant for whom the message is, who may not be there; the sender where it names none. */
+    /** The participant for whom a whole message is, who may not be there; the sender where it names none. */
     public int onBehalfOf(final int senderId)
     {
-        return isForAnother ? onBehalfOf : senderId;
+        return 0 != onBehalfOf ? onBehalfOf : senderId;
     }
 
     /** Whether a whole command has a deadline that lies before a log time. */
@@ -224,24 +152,66 @@ public final class InboundMessage
     /** What the message is about: UNKNOWN where it can't be told. */
     public Kind kind()
     {
-        return kind;
+        return form.kind;
     }
 
     /** Whether the message can be decoded: NONE, MALFORMED_COMMAND or UNSUPPORTED_VERSION. */
     public RejectReason reason()
     {
-        return reason;
+        return isLengthRight ? RejectReason.NONE :
+            RejectReason.NONE == form.reason ? RejectReason.MALFORMED_COMMAND : form.reason;
     }
 
     public int templateId()
     {
-        return templateId;
+        return form.templateId;
+    }
+
+    /** The version of a whole message. */
+    public int version()
+    {
+        return form.version.number();
+    }
+
+    /** The bytes of its fixed fields. */
+    public int blockLength()
+    {
+        return form.blockLength;
+    }
+
+    /** Eight bytes of a whole command on orders, from a field's offset on. The caller masks a shorter field. */
+    public long field(final int fieldOffset)
+    {
+        return (long)LONGS.get(copy, HEADER + fieldOffset);
+    }
+
+    /** Whether the fixed fields of a whole command end at an offset, or are those of a model from there on. */
+    public boolean hasFieldsFrom(final int fieldOffset, final byte[] model)
+    {
+        final int end = form.blockLength;
+        return fieldOffset == end || Arrays.equals(copy, HEADER + fieldOffset, HEADER + end, model, fieldOffset, end);
+    }
+
+    /** Takes the client order id at an offset in the body of a whole command, and gives the offset behind it. */
+    public int readClOrdId(final int at, final long salt, final ClOrdId into)
+    {
+        final long bytes = field(at);
+        final int length = (int)bytes & 0xFF;
+        if (length < Long.BYTES)
+        {
+            into.readShort(bytes, salt);
+        }
+        else
+        {
+            into.read(buffer, bodyOffset + at, salt);
+        }
+        return at + 1 + length;
     }
 
     /** Offset behind the fixed fields that the message had in its first version. */
     public int fieldsEnd()
     {
-        return bodyOffset + SchemaVersion.firstBlockLength(schemaId, templateId, blockLength);
+        return bodyOffset + SchemaVersion.firstBlockLength(form.schemaId, form.templateId, form.blockLength);
     }
 
     /** The field by which an answer refers to the message: clientSeq, or correlationId. */

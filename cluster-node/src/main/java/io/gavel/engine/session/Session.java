@@ -57,6 +57,12 @@ public final class Session
         return null != connection && sessionId != connection.ownerSessionId();
     }
 
+    /** Whether it owns a connection, whose next command has this sequence. */
+    public boolean awaits(final long clientSeq)
+    {
+        return null != connection && !isFenced() && clientSeq == connection.outcomes().last() + 1;
+    }
+
     /** Takes a connection, whose owner it is, or was. */
     public void resume(final Connection resumed)
     {

@@ -7,7 +7,11 @@ import org.agrona.collections.Long2ObjectHashMap;
 /** The sessions that are open. */
 public final class Sessions
 {
+    private static final int PLACES = 256;
+
     private final Long2ObjectHashMap<Session> byId = new Long2ObjectHashMap<>();
+    // The newest session with the same lowest bits, or null. Ids count up, so most are found here without a hash.
+    private final Session[] byLowestBits = new Session[PLACES];
     // Ascending by id: the order of a snapshot. A new session has the highest id, as a rule.
     private final List<Session> sorted = new ArrayList<>();
 
@@ -22,6 +26,7 @@ public final class Sessions
         }
         sorted.add(at, session);
         byId.put(sessionId, session);
+        byLowestBits[place(sessionId)] = session;
         return session;
     }
 
@@ -30,12 +35,22 @@ public final class Sessions
     {
         final Session session = byId.remove(sessionId);
         sorted.remove(session);
+        if (session == byLowestBits[place(sessionId)])
+        {
+            byLowestBits[place(sessionId)] = null;
+        }
         return session;
     }
 
     public Session get(final long sessionId)
     {
-        return byId.get(sessionId);
+        final Session newest = byLowestBits[place(sessionId)];
+        return null != newest && sessionId == newest.sessionId() ? newest : byId.get(sessionId);
+    }
+
+    private static int place(final long sessionId)
+    {
+        return (int)sessionId & PLACES - 1;
     }
 
     public int count()

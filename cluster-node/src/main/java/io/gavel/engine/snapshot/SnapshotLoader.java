@@ -394,7 +394,7 @@ public final class SnapshotLoader
         orders.settleWith(slot, orderRows, row.feeRate());
         orders.terms(slot, row.priceTicks(), row.orderQtyLots());
         orders.fill(slot, row.cumQtyLots());
-        trading.openOrders.restore(slot, instrument, row.hiddenQtyLots());
+        trading.openOrders.restore(slot, row.hiddenQtyLots());
     }
 
     private void loadMarket()

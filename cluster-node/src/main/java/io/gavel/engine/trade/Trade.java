@@ -115,6 +115,12 @@ public final class Trade
         return (2 * index + side.ordinal()) * MORE_WORDS + word - 1;
     }
 
+    /** Sets what a trade that is not busted was of, and when. */
+    public Trade terms(final int instrumentId, final long priceTicks, final int lots, final int day)
+    {
+        return putInts(DAY, day, 0).put(PRICE, priceTicks).putInts(LOTS, lots, instrumentId);
+    }
+
     public long matchId()
     {
         return matchId;

@@ -1,0 +1,277 @@
+package io.gavel.engine.order;
+
+import io.gavel.engine.ClOrdId;
+import io.gavel.engine.Limits;
+import io.gavel.engine.Venue;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.OrderRows;
+import io.gavel.schema.OrdStatus;
+import io.gavel.schema.Side;
+
+/**
+ * An order that a command works on. Its record is read once into fields, because each later look at a field costs one
+ * instruction and each look at the record a dozen. Whatever changes the order changes its record in {@link Orders} too,
+ * so the record is always true. An instance is filled again and again. It is stale once the order was changed by its
+ * slot, or through another instance.
+ */
+public final class Order
+{
+    int slot;
+    long orderId;
+    Instrument instrument;
+    Participant owner;
+    int accountId;
+    int flags;
+    /**
+     * Whether it is a limit order for the day, until cancelled, or to trade at once, with no other term than self-trade
+     * prevention. Nearly all are, and they skip each rule about the other terms.
+     */
+    boolean isPlain;
+    long priceTicks;
+    int orderQty;
+    int cumQty;
+    int feeRate;
+    int connection;
+    int quoteRow;
+    int baseRow;
+    int accountExposure;
+    int participantExposure;
+    long clOrdIdWord;
+    // What it binds: the lots and their worth in the exposures, and its held part of a balance.
+    int boundLots;
+    long boundMinor;
+    long heldMinor;
+
+    private final Venue venue;
+    private final Orders orders;
+
+    Order(final Venue venue)
+    {
+        this.venue = venue;
+        orders = venue.orders();
+    }
+
+    /** Takes an order that binds what is open of it, as each does once it is accepted. */
+    Order take(final int ofSlot)
+    {
+        slot = ofSlot;
+        final int instrumentAndOwner = read();
+        instrument = venue.instruments().get(Orders.instrumentIdOf(instrumentAndOwner));
+        owner = venue.participants().get(Orders.participantIdOf(instrumentAndOwner));
+        orderId = venue.pool().orderId(ofSlot);
+        accountId = venue.accountExposures().owner(accountExposure);
+        noteBound(leavesQty());
+        return this;
+    }
+
+    /** Takes an order that binds nothing yet. */
+    Order takeUnbound(final int ofSlot, final Instrument ofOrder, final Participant participant, final int account)
+    {
+        slot = ofSlot;
+        read();
+        instrument = ofOrder;
+        owner = participant;
+        orderId = venue.pool().orderId(ofSlot);
+        accountId = account;
+        boundLots = 0;
+        boundMinor = 0;
+        heldMinor = 0;
+        return this;
+    }
+
+    /** Reads the record again, after something rare was changed there. */
+    void readAgain()
+    {
+        read();
+    }
+
+    private int read()
+    {
+        final int instrumentAndOwner = orders.read(slot, this);
+        isPlain = OrderFlags.isPlain(flags);
+        return instrumentAndOwner;
+    }
+
+    /** Tells where its balances and exposures are. */
+    void rows(final OrderRows into)
+    {
+        into.quote = quoteRow;
+        into.base = baseRow;
+        into.accountExposure = accountExposure;
+        into.participantExposure = participantExposure;
+        into.accountId = accountId;
+        into.participantId = participantId();
+        into.instrument = instrument;
+    }
+
+    /** Works out what it binds for so many lots. The ledger and the exposures are the caller's to change. */
+    void noteBound(final int lots)
+    {
+        final long ticks = heldTicks(priceTicks);
+        boundLots = lots;
+        boundMinor = ticks * instrument.tickLotMinor() * lots;
+        heldMinor = OpenOrders.heldMinor(isBuy(), instrument, ticks, lots, feeRate);
+    }
+
+    /** Sets its limit, what is ordered in all, and the most that it may be charged. */
+    void terms(final long ticks, final int lots, final int rate)
+    {
+        orders.terms(slot, ticks, lots, rate);
+        priceTicks = ticks;
+        orderQty = lots;
+        feeRate = rate;
+    }
+
+    void fill(final int lots)
+    {
+        orders.fill(slot, lots);
+        cumQty += lots;
+    }
+
+    void place(final int place)
+    {
+        assert isCurrent() : "another instance has changed the order in slot " + slot;
+        flags = OrderFlags.placed(flags, place);
+        orders.flags(slot, flags);
+    }
+
+    /** Enters it among the open orders, or takes it out. */
+    void listed(final boolean isListed)
+    {
+        assert isCurrent() : "another instance has changed the order in slot " + slot;
+        if (isListed)
+        {
+            orders.open(slot);
+        }
+        else
+        {
+            orders.close(slot);
+        }
+        flags ^= OrderFlags.LISTED;
+        owner.addOpenOrders(isListed ? 1 : -1);
+        venue.accounts().addOpenOrders(accountId, isListed ? 1 : -1);
+    }
+
+    private boolean isCurrent()
+    {
+        return orders.allFlags(slot) == flags && orders.leavesQty(slot) == leavesQty();
+    }
+
+    /** Whether it has any of these {@link OrderFlags}. */
+    boolean is(final int flag)
+    {
+        return 0 != (flags & flag);
+    }
+
+    int place()
+    {
+        return OrderFlags.place(flags);
+    }
+
+    boolean isBuy()
+    {
+        return !is(OrderFlags.IS_SELL);
+    }
+
+    Side side()
+    {
+        return OrderFlags.side(flags);
+    }
+
+    /** The price at which it would be held with a limit: that, or the higher one of its two. */
+    long heldTicks(final long limitTicks)
+    {
+        return !isPlain && OrderFlags.isOneCancelsOther(flags) ? orders.heldTicks(slot, limitTicks) : limitTicks;
+    }
+
+    /** The worst price at which it may trade. */
+    long worstTicks()
+    {
+        return 0 != priceTicks ? priceTicks : isBuy() ? Limits.PRICE_TICKS_MAX : 1;
+    }
+
+    /** The row that it holds something of: the quote asset's for a buy, the base asset's for a sell. */
+    int heldRow()
+    {
+        return quoteRow ^ (quoteRow ^ baseRow) & -(flags & OrderFlags.IS_SELL);
+    }
+
+    OrdStatus status()
+    {
+        return 0 == leavesQty() ? OrdStatus.FILLED : 0 == cumQty ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED;
+    }
+
+    int leavesQty()
+    {
+        return orderQty - cumQty;
+    }
+
+    public long orderId()
+    {
+        return orderId;
+    }
+
+    public int instrumentId()
+    {
+        return instrument.instrumentId();
+    }
+
+    /** Whose it is, whoever entered it. */
+    public int participantId()
+    {
+        return owner.participantId();
+    }
+
+    public int accountId()
+    {
+        return accountId;
+    }
+
+    /** Handle of the connection that entered it. */
+    public int connection()
+    {
+        return connection;
+    }
+
+    public int orderQty()
+    {
+        return orderQty;
+    }
+
+    public int cumQty()
+    {
+        return cumQty;
+    }
+
+    /** The limit that a report names: 0 for an order that has none of its own. */
+    public long reportedPriceTicks()
+    {
+        return !isPlain && OrderFlags.isMarket(flags) ? 0 : priceTicks;
+    }
+
+    /** The stop price that a report names: 0 for an order that is no stop. */
+    public long reportedStopTicks()
+    {
+        return !isPlain && OrderFlags.isStop(flags) ? orders.stopTicks(slot) : 0;
+    }
+
+    /** Side, type and time in force, from the lowest byte up, as a report has them. */
+    public int reportedKind()
+    {
+        final int ordType = isPlain ? OrderForm.LIMIT_RAW : OrderFlags.ordType(flags).value();
+        return 1 + (flags & OrderFlags.IS_SELL) | ordType << 8 | OrderFlags.rawTimeInForce(flags) << 16;
+    }
+
+    /** The first word of the client's id, which is all of most. */
+    public long clOrdIdWord()
+    {
+        return clOrdIdWord;
+    }
+
+    /** Gives the client's id, without its hash. */
+    public ClOrdId clOrdId(final ClOrdId into)
+    {
+        return orders.clOrdId(slot, clOrdIdWord, into);
+    }
+}

@@ -1,0 +1,126 @@
+package io.gavel.engine.session;
+
+import io.gavel.engine.session.InboundMessage.Kind;
+import io.gavel.schema.*;
+import io.gavel.venue.SchemaVersion;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+/** All that follows from a message's header. It is worked out anew only where the header is not the one before. */
+final class MessageForm
+{
+    /** What a message has to look like: how long its fields are, and how many client order ids follow them. */
+    private record Shape(Kind kind, int blockLength, int clOrdIds)
+    {
+    }
+
+    // By template id.
+    private static final Shape[] ORDER_ENTRY = new Shape[64];
+    private static final Shape[] ADMIN = new Shape[64];
+    private static final Shape[] NOTHING = {};
+
+    static
+    {
+        add(ORDER_ENTRY, Kind.RESUME, 0, new ResumeDecoder());
+        add(ORDER_ENTRY, Kind.ORDER, 2, new OrderCancelReplaceRequestDecoder());
+        add(ORDER_ENTRY, Kind.ORDER, 1, new NewOrderSingleDecoder(), new OrderCancelRequestDecoder());
+        add(ORDER_ENTRY, Kind.ORDER, 0,
+            new MassCancelRequestDecoder(), new SetCancelOnDisconnectDecoder(), new SetDeadMansTimerDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 1, new OrderQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0,
+            new AccountQueryDecoder(), new AccountListQueryDecoder(), new OpenOrdersQueryDecoder(),
+            new InstrumentQueryDecoder(), new ParticipantQueryDecoder(), new AssetQueryDecoder(),
+            new SelfQueryDecoder(), new TradingStateQueryDecoder(), new LimitQueryDecoder(), new GroupQueryDecoder(),
+            new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
+        add(ADMIN, Kind.ADMIN, 0, new SetOutsideIdDecoder());
+        add(ADMIN, Kind.ADMIN, 0, new SplitAssetDecoder(), new PayDividendDecoder(), new ChangeSymbolDecoder());
+        add(ADMIN, Kind.ADMIN, 0, new DelistInstrumentDecoder(), new SetTickAndLotDecoder(), new SetDayRollDecoder());
+        add(ADMIN, Kind.ADMIN, 0,
+            new AddInstrumentDecoder(), new AddParticipantDecoder(), new AddAssetDecoder(), new AddAccountDecoder(),
+            new AdjustBalanceDecoder(), new TransferDecoder(), new HashStateDecoder(), new CloseDayDecoder(),
+            new SetInstrumentDecoder(), new SetCollarDecoder(), new SetCalendarDecoder(), new SetPhaseDecoder(),
+            new HaltDecoder(), new ResumeTradingDecoder(), new SetLimitDecoder(), new KillDecoder(),
+            new ReleaseDecoder(), new SetAccountStatusDecoder(), new SetFeesDecoder(), new SetFeeAccountDecoder(),
+            new BustTradeDecoder(), new CorrectTradeDecoder(), new CancelOrdersDecoder(),
+            new ActivateBehaviourDecoder(), new TakeSnapshotDecoder(), new AddApiKeyDecoder(),
+            new RevokeApiKeyDecoder(), new SetStrictDecoder(), new SetPasswordDecoder(),
+            new DisableParticipantDecoder(), new EnableParticipantDecoder(), new SetRoleDecoder(),
+            new SetCapacityDecoder(), new ResealApiKeyDecoder());
+    }
+
+    Kind kind;
+    /** NONE where a message with this header may be whole. */
+    RejectReason reason;
+    int blockLength;
+    int templateId;
+    int schemaId;
+    SchemaVersion version;
+    int clOrdIds;
+    int firstFieldOffset;
+    boolean mayHaveDeadline;
+
+    private long header;
+    private SchemaVersion inForce;
+
+    private static void add(
+        final Shape[] shapes, final Kind kind, final int clOrdIds, final MessageDecoderFlyweight... messages)
+    {
+        for (final MessageDecoderFlyweight message : messages)
+        {
+            shapes[message.sbeTemplateId()] = new Shape(kind, message.sbeBlockLength(), clOrdIds);
+        }
+    }
+
+    /** Takes a header's four fields of 16 bits: length of the block, template, schema and version. */
+    MessageForm of(final long nextHeader, final SchemaVersion nextInForce)
+    {
+        if (nextHeader != header || nextInForce != inForce)
+        {
+            header = nextHeader;
+            inForce = nextInForce;
+            workOut();
+        }
+        return this;
+    }
+
+    private void workOut()
+    {
+        blockLength = (char)header;
+        templateId = (char)(header >>> 16);
+        schemaId = (char)(header >>> 32);
+        final Shape[] shapes = NewOrderSingleDecoder.SCHEMA_ID == schemaId ? ORDER_ENTRY :
+            AddInstrumentDecoder.SCHEMA_ID == schemaId ? ADMIN : NOTHING;
+        final Shape shape = templateId < shapes.length ? shapes[templateId] : null;
+        kind = Kind.UNKNOWN;
+        reason = RejectReason.MALFORMED_COMMAND;
+        if (null == shape || !inForce.has(schemaId, templateId))
+        {
+            return;
+        }
+        final SchemaVersion sent = SchemaVersion.of((char)(header >>> 48));
+        final boolean isSupported = null != sent && sent.number() <= inForce.number() && sent.has(schemaId, templateId);
+        version = isSupported ? sent : inForce;
+        kind = shape.kind;
+        clOrdIds = shape.clOrdIds;
+        firstFieldOffset = Kind.RESUME == kind ? ResumeDecoder.correlationIdEncodingOffset() : 0;
+        mayHaveDeadline = version.number() >= SchemaVersion.CONDITIONS && (Kind.ORDER == kind || Kind.ADMIN == kind);
+        reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
+            version.blockLength(schemaId, templateId, shape.blockLength) == blockLength || isOtherForm() ?
+            RejectReason.NONE : RejectReason.MALFORMED_COMMAND;
+    }
+
+    // An order may end before its rare terms, and a new one may have a bracket behind them.
+    private boolean isOtherForm()
+    {
+        return Kind.ORDER == kind && switch (templateId)
+        {
+            case NewOrderSingleDecoder.TEMPLATE_ID ->
+                NewOrderSingleDecoder.stopPriceTicksEncodingOffset() == blockLength ||
+                version.bracketOffset() + BracketDecoder.BLOCK_LENGTH == blockLength;
+            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
+                OrderCancelReplaceRequestDecoder.stopPriceTicksEncodingOffset() == blockLength;
+            default -> false;
+        };
+    }
+}
