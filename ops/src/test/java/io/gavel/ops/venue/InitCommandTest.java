@@ -55,6 +55,7 @@ class InitCommandTest
             assertTrue(market.contains("{name: " + gateway.option("--participant") + ", role: GATEWAY}"));
             assertTrue(Files.exists(own.resolve(gateway.option("--password-file"))));
         }
+        assertEquals(groups - 1, VenueFile.read(own.resolve(VenueFile.NAME)).otherGroups().size());
         for (final String option : List.of("--port", "--fix-port", "--metrics-port", "--data", "--participant"))
         {
             assertEquals(groups, gateways.stream().map(each -> each.option(option)).distinct().count(), option);

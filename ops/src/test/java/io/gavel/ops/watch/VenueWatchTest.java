@@ -4,15 +4,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.upgrade.Restarts;
+import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.Verdict.Level;
 import io.gavel.venue.Members;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -208,6 +211,19 @@ class VenueWatchTest
             server.stop(0);
         }
         assertEquals(Sample.Gateway.UNREACHABLE, asking.poll().gateways().get(0).state());
+    }
+
+    @Test
+    void shouldAskTheGatewayOfEachGroup(@TempDir final Path folder) throws IOException, InterruptedException
+    {
+        final int port = FreePorts.blocks(1);
+        final Path file = folder.resolve(VenueFile.NAME);
+        new VenueFile("127.0.0.1:" + port, null, URI.create("http://127.0.0.1:" + (port + 8)), Map.of(), null, null,
+            null, List.of(URI.create("http://127.0.0.1:" + (port + 9)))).write(file);
+
+        assertEquals(List.of("client gateway UNREACHABLE", "client gateway of group 1 UNREACHABLE"),
+            new VenueWatch(VenueFile.read(file)).poll().gateways().stream()
+            .map(each -> each.name() + " " + each.state()).toList());
     }
 
     @Test

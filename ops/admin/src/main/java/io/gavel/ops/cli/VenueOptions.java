@@ -141,7 +141,8 @@ public final class VenueOptions
         passwords.put(name, new String(
             isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
         return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
-            participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports());
+            participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports(),
+            known.otherGroups());
     }
 
     private boolean isPasswordGiven()
@@ -248,7 +249,7 @@ public final class VenueOptions
         }
         return check(gateway == null ? read :
             new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory(), read.reports()),
+            read.fixDirectory(), read.reports(), read.otherGroups()),
             name, output);
     }
 

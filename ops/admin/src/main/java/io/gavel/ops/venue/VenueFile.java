@@ -3,15 +3,19 @@ package io.gavel.ops.venue;
 import io.gavel.format.UnknownFormatException;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.text.TextFile;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The file that tells a command where a venue is and who may use it: addresses and passwords, readable by its owner
@@ -24,10 +28,11 @@ import java.util.function.BiConsumer;
  * @param defaultParticipant who trades where a command names nobody, or null.
  * @param fixDirectory       of the client gateway's FIX sessions, or null. A relative one starts beside the file.
  * @param reports            the reporter's directory or JDBC URL, or null. A relative directory starts beside the file.
+ * @param otherGroups        addresses of the client gateways of further groups, one of each.
  */
 public record VenueFile(
     String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
-    Path fixDirectory, String reports)
+    Path fixDirectory, String reports, List<URI> otherGroups)
 {
     /** The name of the participant that is there from the start. */
     public static final String OPERATOR = "operator";
@@ -40,6 +45,7 @@ public record VenueFile(
     private static final String MEMBERS = "gavel.members";
     private static final String GATEWAY = "gavel.gateway.url";
     private static final String CLIENT_GATEWAY = "gavel.client.gateway.url";
+    private static final String OTHER_GROUPS = "gavel.client.gateway.other.urls";
     private static final String FIX_DIRECTORY = "gavel.fix.dir";
     private static final String REPORTS = "gavel.reports";
     private static final String OPERATOR_PASSWORD = "gavel.operator.password";
@@ -55,6 +61,15 @@ public record VenueFile(
     public VenueFile
     {
         passwords = Map.copyOf(passwords);
+        otherGroups = List.copyOf(otherGroups);
+    }
+
+    /** With one group of client gateways, or none. */
+    public VenueFile(
+        final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
+        final String defaultParticipant, final Path fixDirectory, final String reports)
+    {
+        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, List.of());
     }
 
     /** Without a reporter. */
@@ -109,7 +124,9 @@ public record VenueFile(
             stripped(properties, PARTICIPANT), !properties.containsKey(FIX_DIRECTORY) ? null :
             file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)),
             null == reports || reports.startsWith("jdbc:") ? reports :
-            file.toAbsolutePath().resolveSibling(reports).toString());
+            file.toAbsolutePath().resolveSibling(reports).toString(),
+            Stream.of(properties.getProperty(OTHER_GROUPS, "").split("[,\\s]+")).filter(text -> !text.isEmpty())
+                .map(text -> uri(OTHER_GROUPS, text)).toList());
     }
 
     private static String stripped(final Properties properties, final String key)
@@ -119,7 +136,11 @@ public record VenueFile(
 
     private static URI uri(final Properties properties, final String key)
     {
-        final String text = stripped(properties, key);
+        return uri(key, stripped(properties, key));
+    }
+
+    private static URI uri(final String key, final String text)
+    {
         try
         {
             return text == null ? null : URI.create(text);
@@ -144,6 +165,8 @@ public record VenueFile(
         properties.setProperty(MEMBERS, members);
         setIfKnown.accept(GATEWAY, gateway);
         setIfKnown.accept(CLIENT_GATEWAY, clientGateway);
+        setIfKnown.accept(OTHER_GROUPS,
+            otherGroups.isEmpty() ? null : otherGroups.stream().map(URI::toString).collect(Collectors.joining(",")));
         setIfKnown.accept(FIX_DIRECTORY, fixDirectory);
         setIfKnown.accept(REPORTS, reports);
         setIfKnown.accept(PARTICIPANT, defaultParticipant);

@@ -56,7 +56,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
     /**
      * A gateway.
      *
-     * @param name  "market data gateway" or "client gateway".
+     * @param name  such as "market data gateway" or "client gateway".
      * @param state LIVE, UNREACHABLE, STALLED, or what else it says of itself.
      * @param lagMs for how long, at least, a node has had an event that it lacks.
      */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Looks at a venue again and again, and works out what takes more than one look: rates, the age of a lag, when a disk
@@ -42,16 +43,34 @@ public final class VenueWatch
     /** Asks all parts at once, so it takes about two seconds however many of them are silent. */
     public Sample poll() throws InterruptedException
     {
-        // A client gateway tells its health only once it has caught up. The time it tells whenever it runs.
-        final Question health = new Question(venue.clientGateway(), "/v1/health");
-        final Question time = new Question(venue.clientGateway(), "/v1/time");
+        final List<Health> asked = Stream.concat(Stream.ofNullable(venue.clientGateway()), venue.otherGroups().stream())
+            .map(url -> new Health(new Question(url, "/v1/health"), new Question(url, "/v1/time"))).toList();
         final long timeMs = startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final VenueStatus status = VenueStatus.ask(members, venue.gateway());
-        return see(timeMs, status, health.answer().isPresent() ? health.answer() :
-            time.answer().map(told -> Output.object().put("state", Sample.Gateway.STALLED)));
+        final List<Optional<JsonNode>> answers = new ArrayList<>();
+        for (final Health each : asked)
+        {
+            answers.add(each.answer());
+        }
+        return see(timeMs, status, answers);
+    }
+
+    /** A client gateway tells its health only once it has caught up. The time it tells whenever it runs. */
+    private record Health(Question health, Question time)
+    {
+        Optional<JsonNode> answer() throws InterruptedException
+        {
+            return health.answer().isPresent() ? health.answer() :
+                time.answer().map(told -> Output.object().put("state", Sample.Gateway.STALLED));
+        }
     }
 
     Sample see(final long timeMs, final VenueStatus status, final Optional<JsonNode> clientGateway)
+    {
+        return see(timeMs, status, venue.clientGateway() == null ? List.of() : List.of(clientGateway));
+    }
+
+    private Sample see(final long timeMs, final VenueStatus status, final List<Optional<JsonNode>> clientGateways)
     {
         while (past.size() > 1 && past.getFirst().timeMs() < timeMs - MEMORY_MS)
         {
@@ -68,9 +87,10 @@ public final class VenueWatch
         {
             gateways.add(gateway(timeMs, status, "market data gateway", status.gateway(), "eventSeq"));
         }
-        if (venue.clientGateway() != null)
+        for (int group = 0; group < clientGateways.size(); group++)
         {
-            gateways.add(gateway(timeMs, status, "client gateway", clientGateway, "recordsEventSeq"));
+            gateways.add(gateway(timeMs, status, 0 == group ? "client gateway" : "client gateway of group " + group,
+                clientGateways.get(group), "recordsEventSeq"));
         }
         past.addLast(new Sample(timeMs, status, nodes, gateways, rates(timeMs, status)));
         return past.getLast();

@@ -174,7 +174,9 @@ public final class NewVenue
         Files.writeString(folder.path().resolve("gateway.properties"), gateway(members, local));
         Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(nodes, local));
         new VenueFile(members.toString(), url(local, ports.gateway), url(host, ports.clientGateway), passwords, TRADER,
-            Path.of("data", "fix"), REPORTS).write(folder.venueFile());
+            Path.of("data", "fix"), REPORTS,
+            IntStream.range(1, settings.groups).mapToObj(group -> url(host, ports.http(group))).toList())
+            .write(folder.venueFile());
         if (nodes.get(0).nodeId() == 0)
         {
             writeMarket(folder);
