@@ -49,9 +49,16 @@ public final class Exchange
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
+    // By template id. Behind a table each is compiled by itself: in one method they exceed what the compiler inlines.
+    private final OrderCommand[] orderCommands = new OrderCommand[OrderCancelReplaceRequestDecoder.TEMPLATE_ID + 1];
     private final MassCancelRequestDecoder massCancel = new MassCancelRequestDecoder();
     private final SetCancelOnDisconnectDecoder cancelOnDisconnect = new SetCancelOnDisconnectDecoder();
     private final SetDeadMansTimerDecoder deadMansTimer = new SetDeadMansTimerDecoder();
+
+    private interface OrderCommand
+    {
+        void execute(InboundMessage command, Participant participant, Connection connection, Answer answer);
+    }
 
     /** An empty venue. */
     public Exchange(final EngineOutput output)
@@ -74,6 +81,9 @@ public final class Exchange
         replies = new SessionReplies(venue.behaviour(), venue.lineage(), output);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
+        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = trading.orderEntry::onNewOrderSingle;
+        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onCancel;
+        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onReplace;
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
@@ -358,9 +368,8 @@ public final class Exchange
             refuse(connection, reason);
             return;
         }
-        final boolean isLate = frame.isLate(venue.timeNs());
         // A new order is looked at: its report names it, and says DUPLICATE_CL_ORD_ID where it was placed before.
-        if (isLate &&
+        if (frame.isLate(venue.timeNs()) &&
             (InboundMessage.Kind.ADMIN == frame.kind() || NewOrderSingleDecoder.TEMPLATE_ID != frame.templateId()))
         {
             refuse(connection, RejectReason.DEADLINE_PASSED);
@@ -379,14 +388,13 @@ public final class Exchange
             refuse(connection, RejectReason.NOT_PERMITTED);
             return;
         }
+        if (frame.templateId() < orderCommands.length)
+        {
+            orderCommands[frame.templateId()].execute(frame, participant, connection, answer);
+            return;
+        }
         switch (frame.templateId())
         {
-            case NewOrderSingleDecoder.TEMPLATE_ID ->
-                trading.orderEntry.onNewOrderSingle(frame, isLate, participant, connection, answer);
-            case OrderCancelRequestDecoder.TEMPLATE_ID ->
-                trading.orderEntry.onCancel(frame, participant, connection, answer);
-            case OrderCancelReplaceRequestDecoder.TEMPLATE_ID ->
-                trading.orderEntry.onReplace(frame, participant, connection, answer);
             case MassCancelRequestDecoder.TEMPLATE_ID -> trading.orderEntry.onMassCancel(
                 frame.decode(massCancel), participant.participantId(), connection, answer);
             case SetCancelOnDisconnectDecoder.TEMPLATE_ID -> connections.onSetCancelOnDisconnect(

@@ -74,8 +74,7 @@ public final class OrderEntry
 
     /** Enters an order, unless its deadline has passed. Emits its acceptance or rejection, then what comes of it. */
     public void onNewOrderSingle(
-        final InboundMessage command, final boolean isLate, final Participant participant, final Connection connection,
-        final Answer answer)
+        final InboundMessage command, final Participant participant, final Connection connection, final Answer answer)
     {
         final int instrumentId = (int)command.field(NewOrderSingleDecoder.instrumentIdEncodingOffset());
         final long accountId = command.field(NewOrderSingleDecoder.accountIdEncodingOffset());
@@ -87,7 +86,8 @@ public final class OrderEntry
         {
             findRows((int)accountId, participant.participantId());
         }
-        final RejectReason reason = check(accountId, participant, connection.participantId(), isLate);
+        final RejectReason reason =
+            check(accountId, participant, connection.participantId(), command.isLate(venue.timeNs()));
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
