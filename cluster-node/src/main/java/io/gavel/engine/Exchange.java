@@ -57,7 +57,7 @@ public final class Exchange
 
     private interface OrderCommand
     {
-        void execute(InboundMessage command, Participant participant, Connection connection, Answer answer);
+        void execute(Participant participant, Connection connection);
     }
 
     /** An empty venue. */
@@ -81,9 +81,12 @@ public final class Exchange
         replies = new SessionReplies(venue.behaviour(), venue.lineage(), output);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
-        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = trading.orderEntry::onNewOrderSingle;
-        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onCancel;
-        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onReplace;
+        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] =
+            (participant, connection) -> trading.orderEntry.onNewOrderSingle(frame, participant, connection, answer);
+        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] =
+            (participant, connection) -> trading.orderEntry.onCancel(frame, participant, connection, answer);
+        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] =
+            (participant, connection) -> trading.orderEntry.onReplace(frame, participant, connection, answer);
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
@@ -390,7 +393,7 @@ public final class Exchange
         }
         if (frame.templateId() < orderCommands.length)
         {
-            orderCommands[frame.templateId()].execute(frame, participant, connection, answer);
+            orderCommands[frame.templateId()].execute(participant, connection);
             return;
         }
         switch (frame.templateId())
