@@ -4,6 +4,7 @@ import io.gavel.trading.records.Blocks.Block;
 import io.gavel.trading.records.Blocks.Choice;
 import io.gavel.trading.records.Blocks.Span;
 import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 
 import java.nio.ByteBuffer;
@@ -31,6 +32,7 @@ final class OrderIndex
 {
     private static final int FAN_IN = 32;
     private static final int PART_ENTRIES = 400;
+    private static final int RECENT_CELLS_MAX = 4 << 20;
     private static final long ID_MASK = -1L >>> Short.SIZE;
     private static final String RUNS =
         "SELECT last_id, level, parts FROM record_index WHERE participant_id = ? AND part = 0 AND ";
@@ -39,6 +41,23 @@ final class OrderIndex
     private final Blocks blocks;
     // Of each participant who was written for: his blocks behind his last run.
     private final Int2IntHashMap unindexed = new Int2IntHashMap(-1);
+
+    // So that a busy participant's runs are written without reading his blocks again, which would hold up a commit.
+    private final Int2ObjectHashMap<Keys> recent = new Int2ObjectHashMap<>();
+    private int recentCells;
+
+    /** The keys of all of a participant's rows behind an id, each followed by its row's id. */
+    private static final class Keys
+    {
+        private final LongArrayList keysAndIds = new LongArrayList(16, Long.MIN_VALUE);
+        private final long afterId;
+        private long lastId;
+
+        Keys(final long afterId)
+        {
+            this.afterId = afterId;
+        }
+    }
 
     private record Run(long lastId, int level, int parts)
     {
@@ -166,8 +185,9 @@ final class OrderIndex
     }
 
     /** Writes the runs that are due after new blocks. */
-    void onAppended(final List<Block> appended)
+    void onAppended(final List<Block> appended, final List<Row> rows)
     {
+        remember(rows);
         final Map<Integer, Integer> counts = new HashMap<>();
         appended.forEach(block -> counts.merge(block.participantId(), 1, Integer::sum));
         counts.forEach((participantId, count) ->
@@ -190,6 +210,37 @@ final class OrderIndex
         });
     }
 
+    private void remember(final List<Row> rows)
+    {
+        if (recentCells > RECENT_CELLS_MAX)
+        {
+            forgetRecent();
+        }
+        for (final Row row : rows)
+        {
+            final Keys own = recent.get(row.participantId());
+            if (null != own)
+            {
+                recentCells -= own.keysAndIds.size();
+                addKeys(row, own.keysAndIds);
+                recentCells += own.keysAndIds.size();
+                own.lastId = row.id();
+            }
+        }
+    }
+
+    private void forgetRecent()
+    {
+        recent.clear();
+        recentCells = 0;
+    }
+
+    private void forgetRecent(final int participantId)
+    {
+        final Keys own = recent.remove(participantId);
+        recentCells -= null == own ? 0 : own.keysAndIds.size();
+    }
+
     /** Writes the runs anew that cover added or deleted rows, and end by an id. */
     void onChanged(final Collection<Row> changed, final long toId)
     {
@@ -197,6 +248,10 @@ final class OrderIndex
             Row::participantId, Collectors.mapping(Row::id, Collectors.toCollection(TreeSet::new))));
         ids.forEach((participantId, own) ->
         {
+            if (recent.containsKey((int)participantId) && own.last() > recent.get((int)participantId).afterId)
+            {
+                forgetRecent(participantId);
+            }
             Run run = covering(participantId, own.first());
             while (null != run && run.lastId <= toId)
             {
@@ -213,28 +268,42 @@ final class OrderIndex
     {
         runs("last_id > ?", participantId, keptId).forEach(run -> delete(participantId, run));
         unindexed.remove(participantId);
+        forgetRecent();
     }
 
     /** Covers the rows behind the run before an id, up to that id. */
     private void write(final int participantId, final long toId, final int level)
     {
-        final LongArrayList keysAndIds = new LongArrayList(1_024, Long.MIN_VALUE);
-        final long[] lastId = {0};
-        blocks.scan(participantId, new Span(endBefore(participantId, toId) + 1, toId, true), Choice.ALL, row ->
-        {
-            addKeys(row, keysAndIds);
-            lastId[0] = row.id();
-            return true;
-        });
-        if (0 == lastId[0])
+        final long afterId = endBefore(participantId, toId);
+        final boolean isNewest = Long.MAX_VALUE == toId;
+        final Keys known = isNewest ? recent.get(participantId) : null;
+        final Keys keys = null != known && known.afterId <= afterId ? known : read(participantId, afterId, toId);
+        if (keys.lastId <= afterId)
         {
             return;
         }
-        final List<byte[]> parts = parts(keysAndIds);
+        if (isNewest && (null == known || level > 1))
+        {
+            forgetRecent(participantId);
+            recent.put(participantId, new Keys(keys.lastId));
+        }
+        final List<byte[]> parts = parts(keys.keysAndIds, afterId);
         sql.updateEach("INSERT INTO record_index (participant_id, part, last_id, level, parts, entries) " +
             "VALUES (?, ?, ?, ?, ?, ?)", IntStream.range(0, parts.size()).boxed().toList(),
-            part -> new Object[]{participantId, part, lastId[0], level, parts.size(), parts.get(part)});
+            part -> new Object[]{participantId, part, keys.lastId, level, parts.size(), parts.get(part)});
         Tables.addBytes(sql, parts.stream().mapToLong(part -> Tables.ROW_BYTES + part.length).sum());
+    }
+
+    private Keys read(final int participantId, final long afterId, final long toId)
+    {
+        final Keys keys = new Keys(afterId);
+        blocks.scan(participantId, new Span(afterId + 1, toId, true), Choice.ALL, row ->
+        {
+            addKeys(row, keys.keysAndIds);
+            keys.lastId = row.id();
+            return true;
+        });
+        return keys;
     }
 
     private static void addKeys(final Row row, final LongArrayList keysAndIds)
@@ -259,17 +328,22 @@ final class OrderIndex
         }
     }
 
-    private static List<byte[]> parts(final LongArrayList keysAndIds)
+    private static List<byte[]> parts(final LongArrayList keysAndIds, final long afterId)
     {
-        final int count = Integer.highestOneBit(keysAndIds.size() / PART_ENTRIES | 1);
+        int from = keysAndIds.size();
+        while (from > 0 && keysAndIds.getLong(from - 1) > afterId)
+        {
+            from -= 2;
+        }
+        final int count = Integer.highestOneBit((keysAndIds.size() - from) / PART_ENTRIES | 1);
         final int[] sizes = new int[count];
-        for (int i = 0; i < keysAndIds.size(); i += 2)
+        for (int i = from; i < keysAndIds.size(); i += 2)
         {
             sizes[(int)keysAndIds.getLong(i) & count - 1] += Long.BYTES;
         }
         final List<ByteBuffer> parts = new ArrayList<>();
         IntStream.of(sizes).forEach(size -> parts.add(ByteBuffer.allocate(size)));
-        for (int i = 0; i < keysAndIds.size(); i += 2)
+        for (int i = from; i < keysAndIds.size(); i += 2)
         {
             final long key = keysAndIds.getLong(i);
             parts.get((int)key & count - 1).putLong(key & ~ID_MASK | keysAndIds.getLong(i + 1));

@@ -54,6 +54,8 @@ import java.util.function.Predicate;
 final class RecordsWriter implements ProjectionWriter
 {
     private static final Retention NEW_RECORDS = new Retention(30, 16L << 30);
+    // A trader's read waits for the commit under way, and then for that of his own rows. So both stay small.
+    private static final int RIPE_ROWS = 4_096;
     private static final int CACHED_ORDERS_MAX = 50_000;
     private static final Changes NO_CHANGES = new Changes();
 
@@ -515,6 +517,12 @@ final class RecordsWriter implements ProjectionWriter
     {
         skipTo(reached.eventSeq());
         return live.add(changes.takeNewRows(), reached);
+    }
+
+    @Override
+    public boolean isBatchRipe()
+    {
+        return changes.rows.size() >= RIPE_ROWS;
     }
 
     @Override

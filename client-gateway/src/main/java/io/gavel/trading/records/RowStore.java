@@ -73,7 +73,7 @@ final class RowStore
         {
             final List<Row> batch = rows.subList(from, Math.min(rows.size(), from + ROWS_MAX));
             final Row last = batch.get(batch.size() - 1);
-            index.onAppended(blocks.write(batch, last.id(), last.timeNs()));
+            index.onAppended(blocks.write(batch, last.id(), last.timeNs()), batch);
         }
     }
 

@@ -635,7 +635,7 @@ public abstract class Projection<R> implements AutoCloseable
         private boolean isCommitDue(final long nowNs, final boolean isDrained, final boolean isPublished)
         {
             final boolean isTailed = null != tail && (!isPublished || database.isShared());
-            return nowNs - committedNs > commitIntervalNs || writer.isBatchFull() ||
+            return nowNs - committedNs > commitIntervalNs || writer.isBatchRipe() ||
                 isDrained && isTailed && nowNs - restedNs > 0 ||
                 (isDrained || nowNs - committedNs > AWAITED_INTERVAL_NS) && isAwaited(deliveredSeq);
         }

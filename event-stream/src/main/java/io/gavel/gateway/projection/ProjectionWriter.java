@@ -51,6 +51,12 @@ public interface ProjectionWriter
         return Long.MAX_VALUE;
     }
 
+    /** Whether a commit should begin as soon as it can, so that whoever waits for the next one waits for few rows. */
+    default boolean isBatchRipe()
+    {
+        return isBatchFull();
+    }
+
     /** Whether it holds as much as one commit should. It then gets no events until that commit has begun. */
     default boolean isBatchFull()
     {
