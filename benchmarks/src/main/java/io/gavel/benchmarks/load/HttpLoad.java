@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** Requests on some connections, of which each sends the next when it has the answer to its last. For one step. */
 public final class HttpLoad extends ChainedLoad implements AutoCloseable
 {
-    private static final int PACED_CONNECTIONS_MAX = 500;
+    private static final int PACED_CONNECTIONS_MAX = 100;
 
     private final List<Connection> connections = new ArrayList<>();
     private final Wires wires;
@@ -49,7 +49,7 @@ public final class HttpLoad extends ChainedLoad implements AutoCloseable
             .append("\r\n\r\n").append(body).toString();
     }
 
-    /** An open loop waits where a gateway would refuse further connections of one address. */
+    /** An open loop waits where requests would queue at the gateway until their signatures are too old. */
     @Override
     public boolean send(final long dueNs)
     {

@@ -27,7 +27,7 @@ import java.util.function.Function;
 final class VenueDay implements AutoCloseable
 {
     private static final int WINDOW = 4_096;
-    private static final int WARM_UP_STEPS = 4;
+    private static final int WARM_UP_STEPS = 6;
     private static final long LOOK_INTERVAL_MS = 1_000;
     private static final long POLL_MS = 10;
 
@@ -74,14 +74,14 @@ final class VenueDay implements AutoCloseable
         });
     }
 
-    /** The rates rise, as a venue's compilers have had time before its market opens. */
+    /** The rates double from step to step, as a venue's compilers have had time before its market opens. */
     void warmUp(final int sdkRate, final int gatewayRate, final int seconds) throws InterruptedException
     {
         for (int step = 1; step <= WARM_UP_STEPS && seconds >= WARM_UP_STEPS; step++)
         {
-            final int rate = Math.max(1, sdkRate * step / WARM_UP_STEPS);
-            run("warming up", loop -> loop.open(rate, seconds / WARM_UP_STEPS), gatewayRate * step / WARM_UP_STEPS,
-                seconds / WARM_UP_STEPS);
+            final int halvings = WARM_UP_STEPS - step;
+            run("warming up", loop -> loop.open(Math.max(1, sdkRate >> halvings), seconds / WARM_UP_STEPS),
+                Math.max(1, gatewayRate >> halvings), seconds / WARM_UP_STEPS);
         }
     }
 

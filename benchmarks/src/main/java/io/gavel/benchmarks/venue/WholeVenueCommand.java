@@ -36,7 +36,7 @@ public final class WholeVenueCommand extends Benchmark
         description = "Streams of market data that listen (default: ${DEFAULT-VALUE}).")
     private int streams;
 
-    @Option(names = "--warm-up", defaultValue = "60", paramLabel = "SECONDS",
+    @Option(names = "--warm-up", defaultValue = "120", paramLabel = "SECONDS",
         description = "Load that rises to the rate before it is measured (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 

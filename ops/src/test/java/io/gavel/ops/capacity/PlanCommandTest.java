@@ -36,8 +36,8 @@ class PlanCommandTest
         assertEquals(406e9, plan.path("nodeDiskBytes").asDouble(), 20e9);
         assertEquals(plan.path("reporterBytes").asDouble(),
             30 * (35e9 + plan.path("reporterDailyBytes").asDouble()), 1e9);
-        assertEquals(12, plan.path("gatewayGroups").asLong());
-        assertEquals(12 * 3, plan.path("fixGateways").asLong());
+        assertEquals(5, plan.path("gatewayGroups").asLong());
+        assertEquals(5 * 6, plan.path("fixGateways").asLong());
         assertEquals(2, plan.path("warnings").size());
         assertTrue(NodeHeap.firstCapacityBytes(plan.path("nodeHeapBytes").asLong()) > 45_000_000L * 12 / 0.75 / 0.8);
     }

@@ -10,7 +10,7 @@ public record GatewayPlan(Demand demand)
     private static final long MIB = 1 << 20;
     private static final int REST_ORDERS_PER_SECOND = 2_500;
     private static final int FIX_ORDERS_PER_SECOND = 10_000;
-    private static final int RECORDED_ORDERS_PER_SECOND = 18_000;
+    private static final int RECORDED_ORDERS_PER_SECOND = 43_000;
     private static final int NODE_ORDERS_PER_SECOND = 144_000;
     private static final int STREAMS = 10_000;
 
@@ -23,7 +23,7 @@ public record GatewayPlan(Demand demand)
     private static final int TRADE_ROW_BYTES = 37;
     private static final int CANDLE_ROW_BYTES = 70;
     private static final double MINUTES = 1_440;
-    private static final int REPORT_ROW_BYTES = 394;
+    private static final int REPORT_ROW_BYTES = 120;
     // An order's answer, and both sides of each trade.
     private static final double REPORTS_PER_ORDER = 1 + 2 * Demand.TRADES_PER_ORDER;
     private static final long JOURNAL_BYTES = 66 * MIB;
