@@ -95,7 +95,6 @@ public final class ClientGateway implements Monitored, AutoCloseable
     {
         final Path directory = settings.directory;
         WebServer.groupsOf(settings);
-        settings.gatewayTokens = settings.masterKey.gatewayTokens();
         // Before the logon, which writes to the journal and takes the connection over.
         if (settings.recordsUrl == null)
         {
@@ -110,6 +109,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
             settings.fix.directory = Objects.requireNonNullElse(settings.fix.directory, directory.resolve("fix"));
             FixAcceptor.inspect(settings.fix.directory);
         }
+        settings.gatewayTokens = settings.masterKey.gatewayTokens();
         final VenueSession session = new VenueSession(settings);
         final TradingService service = session.service();
         FixAcceptor fix = null;

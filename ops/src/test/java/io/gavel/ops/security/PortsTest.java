@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Holds the table of ports in SECURITY.md against a running venue, and against the firewall's rules. */
 class PortsTest
 {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z ]+) \\| (TCP|UDP) (\\d+|any) \\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z ]+) \\| (TCP|UDP) ([\\d-]+|any) \\|");
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final int NODE_BASE = 9000;
 
@@ -53,10 +53,10 @@ class PortsTest
         final String rules = Files.readString(Path.of("deploy/firewall/gavel.nft"))
             .replace("9101-9106", "9101, 9102, 9103, 9104, 9105, 9106");
         final Set<String> opened = Pattern.compile("(?m)^define (?!INGRESS|CONSENSUS|ARCHIVE)\\w+_PORTS? = (.*)")
-            .matcher(rules).results().flatMap(line -> Pattern.compile("\\d+").matcher(line.group(1)).results())
+            .matcher(rules).results().flatMap(line -> Pattern.compile("[\\d-]+").matcher(line.group(1)).results())
             .map(MatchResult::group).collect(Collectors.toSet());
 
-        assertEquals(rows().filter(row -> row.contains(" TCP ")).map(row -> row.replaceAll("\\D", ""))
+        assertEquals(rows().filter(row -> row.contains(" TCP ")).map(row -> row.replaceAll("[^\\d-]", ""))
             .collect(Collectors.toSet()), opened);
     }
 

@@ -67,12 +67,14 @@ public final class NewVenue
 
     /**
      * The first node's base, and the ports of the other processes. Three for metrics begin at {@code metrics}. The
-     * client gateways of further groups have theirs from {@code groups} on: for HTTP, FIX and metrics.
+     * client gateways of further groups have theirs from {@code groups} on: for HTTP and FIX.
      */
     record Ports(
         int node, int gateway, int clientGateway, int sdk, int fix, int console, int metrics, int reporter, int groups)
     {
         private static final int PER_GROUP = 3;
+        // The usual ports for metrics lie apart, as a firewall opens them to others than the brokers.
+        private static final int USUAL_GROUP_METRICS = 9111;
 
         /** Those that the manual and the firewall's rules name. */
         static final Ports USUAL = new Ports(9000, 8080, 8091, 8443, 9878, 8070, 9101, 9106, 8101);
@@ -91,7 +93,7 @@ public final class NewVenue
 
         int http(final int group)
         {
-            return 0 == group ? clientGateway : groups + (group - 1) * PER_GROUP;
+            return 0 == group ? clientGateway : groups + (group - 1) * (equals(USUAL) ? PER_GROUP - 1 : PER_GROUP);
         }
 
         int fix(final int group)
@@ -101,13 +103,14 @@ public final class NewVenue
 
         int metrics(final int group)
         {
-            return 0 == group ? metrics + 1 : http(group) + 2;
+            return 0 == group ? metrics + 1 : equals(USUAL) ? USUAL_GROUP_METRICS + group - 1 : http(group) + 2;
         }
 
         boolean areFree(final int nodes, final int groupCount)
         {
             return FreePorts.isFree(node, nodes * Members.PORTS_PER_NODE) && FreePorts.isFree(metrics, 3) &&
-                FreePorts.isFree(groups, (groupCount - 1) * PER_GROUP) &&
+                IntStream.range(1, groupCount)
+                .allMatch(group -> FreePorts.isFree(http(group), 2) && FreePorts.isFree(metrics(group), 1)) &&
                 IntStream.of(gateway, clientGateway, sdk, fix, console, reporter)
                     .allMatch(port -> FreePorts.isFree(port, 1));
         }
