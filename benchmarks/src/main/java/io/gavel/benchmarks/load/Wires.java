@@ -284,12 +284,16 @@ public final class Wires implements AutoCloseable
 
         private boolean takeFrame(final int start) throws IOException
         {
-            final int body = start + (in.remaining() > 1 && LENGTH_OF_TWO_BYTES == in.get(start + 1) ? 4 : 2);
+            final int shortLength = in.remaining() > 1 ? in.get(start + 1) : 0;
+            final int body =
+                start + (shortLength < LENGTH_OF_TWO_BYTES ? 2 : LENGTH_OF_TWO_BYTES == shortLength ? 4 : 10);
             if (in.limit() < body)
             {
                 return false;
             }
-            final int length = start + 2 == body ? in.get(start + 1) : in.getChar(start + 2);
+            final int length = start + 2 == body ? shortLength :
+                start + 4 == body ? in.getChar(start + 2) : Math.toIntExact(in.getLong(start + 2));
+            expect(body - start + length <= in.capacity(), "a frame that fits the buffer", "a longer one");
             if (in.limit() < body + length)
             {
                 return false;
@@ -302,7 +306,7 @@ public final class Wires implements AutoCloseable
                 write(RawCaller.frame(PONG, view.toString().getBytes(StandardCharsets.ISO_8859_1)));
                 return true;
             }
-            expect(TEXT == kind && in.get(start + 1) <= LENGTH_OF_TWO_BYTES, "a text of less than 64 KiB", view);
+            expect(TEXT == kind, "a text", view);
             listener.onMessage(view);
             return true;
         }

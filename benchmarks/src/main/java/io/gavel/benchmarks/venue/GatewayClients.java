@@ -5,6 +5,7 @@ import io.gavel.benchmarks.load.Wires;
 import io.gavel.benchmarks.rest.RestLoad;
 import io.gavel.chaos.load.FixInitiator;
 import io.gavel.chaos.load.SignedHttp;
+import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.ops.cli.Secrets;
@@ -14,12 +15,13 @@ import io.gavel.schema.Role;
 import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.NewKey;
+import org.agrona.CloseHelper;
+import quickfix.FixVersions;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.CloseHelper;
-import quickfix.FixVersions;
 
 import static io.gavel.ops.cli.VenueOptions.done;
 
@@ -44,6 +46,8 @@ final class GatewayClients implements AutoCloseable
         try (GavelClient operator = venue.connectOperator(1))
         {
             final GavelOperator desk = operator.operator().because("benchmark");
+            // The check of the members' balances counts no fees.
+            done(desk.ledger().setFees(new FeeRates(GavelOperator.NO_PARTICIPANT, 0, 0, 0, 0)));
             Shares.list(desk, REST_SYMBOL, TICK);
             Shares.list(desk, FixLoad.SYMBOL, TICK);
             for (int i = 0; i < FIX_SESSIONS; i++)

@@ -42,7 +42,7 @@ class WiresTest
     {
         assertEquals("expected a WebSocket, actual HTTP/1.1 404 Not Found  ", assertThrows(CommandFailure.class,
             () -> receive(true, "HTTP/1.1 404 Not Found\r\n\r\n", 1_000)).getMessage());
-        assertEquals("expected a text of less than 64 KiB, actual no", assertThrows(CommandFailure.class,
+        assertEquals("expected a text, actual no", assertThrows(CommandFailure.class,
             () -> receive(true, UPGRADED + "\u0088\u0002no", 1_000)).getMessage());
     }
 
