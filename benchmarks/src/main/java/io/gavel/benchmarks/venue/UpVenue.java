@@ -11,6 +11,8 @@ import io.gavel.ops.venue.VenueFile;
 import io.gavel.process.Subprocess;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.venue.Members;
+import org.agrona.IoUtil;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -19,8 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import org.agrona.IoUtil;
 
 /** A venue that {@code init} has written into a temporary folder, and that {@code up} runs. */
 final class UpVenue implements AutoCloseable
@@ -156,10 +158,17 @@ final class UpVenue implements AutoCloseable
     Map<String, Long> pids()
     {
         final Map<String, Long> pids = new TreeMap<>();
-        up.process().descendants().forEach(child -> child.info().commandLine()
+        up.process().descendants().forEach(child -> commandLine(child)
             .filter(line -> line.matches("(?s).*\\.(properties|arguments)"))
             .ifPresent(line -> pids.put(line.replaceFirst("(?s).*[/\\\\]([^/\\\\]+)\\.\\w+", "$1"), child.pid())));
         return pids;
+    }
+
+    // The JDK gives only the first 4,096 bytes, which a long class path fills.
+    private static Optional<String> commandLine(final ProcessHandle process)
+    {
+        final Path whole = Path.of("/proc", Long.toString(process.pid()), "cmdline");
+        return Files.exists(whole) ? Optional.of(read(whole).replace('\0', ' ').strip()) : process.info().commandLine();
     }
 
     /** What it has said of processes that ended. */
