@@ -30,6 +30,7 @@ public final class Wires implements AutoCloseable
     public static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final int POLL_MS = 100;
+    private static final int FINAL = 0x80;
     private static final int TEXT = 0x81;
     private static final int PING = 0x89;
     private static final int PONG = 0x8A;
@@ -176,6 +177,8 @@ public final class Wires implements AutoCloseable
         private final Listener listener;
         // The part that has come of the next message.
         private byte[] rest = NOTHING;
+        // The frames so far of a message that comes in several, as one does through a client gateway.
+        private StringBuilder fragments;
         private Consumer<Wire> onUpgrade;
         private boolean isUpgraded;
 
@@ -306,9 +309,26 @@ public final class Wires implements AutoCloseable
                 write(RawCaller.frame(PONG, view.toString().getBytes(StandardCharsets.ISO_8859_1)));
                 return true;
             }
-            expect(TEXT == kind, "a text", view);
-            listener.onMessage(view);
+            expect((null == fragments ? TEXT : FINAL) == (kind | FINAL), "a text", view);
+            if (TEXT == kind)
+            {
+                listener.onMessage(view);
+            }
+            else
+            {
+                takeFragment(FINAL == kind);
+            }
             return true;
+        }
+
+        private void takeFragment(final boolean isLast) throws IOException
+        {
+            final StringBuilder text = (null == fragments ? new StringBuilder() : fragments).append(view);
+            fragments = isLast ? null : text;
+            if (isLast)
+            {
+                listener.onMessage(text);
+            }
         }
     }
 }

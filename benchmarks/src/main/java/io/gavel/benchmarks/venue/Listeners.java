@@ -74,7 +74,7 @@ final class Listeners implements AutoCloseable
                 gaps += seq < 0 ? 0 : 1;
                 seq = Wires.number(head, "\"seq\":");
             }
-            else if (head.contains("\"type\":\"update\""))
+            else if (head.contains("\"type\":\"update\"") || head.contains("\"type\":\"trade\""))
             {
                 Wires.expect(++seq == Wires.number(head, "\"seq\":"), "the update " + seq, head);
                 wasUpdated = true;

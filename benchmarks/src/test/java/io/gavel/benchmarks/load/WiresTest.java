@@ -38,6 +38,13 @@ class WiresTest
     }
 
     @Test
+    void shouldJoinTheFramesOfOneMessage() throws IOException
+    {
+        receive(true, UPGRADED + "\u0001\u0001a\u0000\u0001b\u0089\u0000\u0080\u0001c\u0081\u0001d", 1_000);
+        assertEquals(List.of("abc", "d"), received);
+    }
+
+    @Test
     void shouldFailWhereAServerRefusesOrEndsTheStream()
     {
         assertEquals("expected a WebSocket, actual HTTP/1.1 404 Not Found  ", assertThrows(CommandFailure.class,

@@ -30,7 +30,7 @@ class WholeVenueCommandTest
         final StringWriter err = new StringWriter();
         final CommandLine command = new CommandLine(new WholeVenueCommand(new Jvm(Gavel.class).process().command()))
             .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
-        assertEquals(0, command.execute("--rate=400", "--gateway-rate=20", "--streams=4", "--warm-up=0", "--seconds=5",
+        assertEquals(0, command.execute("--rate=400", "--gateway-rate=20", "--streams=20", "--warm-up=0", "--seconds=5",
             "--flat-out=1", "--groups=2", "--dir=" + directory, "--json"), err::toString);
 
         final JsonNode result = Output.JSON.readTree(out.toString());
