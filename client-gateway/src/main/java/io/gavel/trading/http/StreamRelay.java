@@ -22,10 +22,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Joins a client's WebSocket to one of the market data gateway. A frame is read only when the one before it is written,
- * so nothing queues here: the market data gateway sees a slow or silent client as such, and applies its own rules.
+ * Joins a client's WebSocket to one of the market data gateway. Frames that come together share a write. At most one
+ * buffer of them waits here, so the market data gateway sees a slow or silent client as such, and applies its rules.
  */
 final class StreamRelay extends ContainerLifeCycle
 {
@@ -33,6 +34,7 @@ final class StreamRelay extends ContainerLifeCycle
     private static final int OPENING_SECONDS = 10;
     // Above the time after which the market data gateway drops a client that answers no ping.
     private static final Duration STALLED = Duration.ofSeconds(75);
+    private static final int BUFFER_BYTES = 16 * 1024;
 
     private final WebSocketCoreClient client = new WebSocketCoreClient();
     private final Handshaker handshaker = Handshaker.newInstance();
@@ -98,12 +100,23 @@ final class StreamRelay extends ContainerLifeCycle
     }
 
     /** Reads one of the two sockets and writes to the other, pings and pongs too. */
-    private record End(CompletableFuture<CoreSession> own, CompletableFuture<CoreSession> other) implements FrameHandler
+    private final class End implements FrameHandler
     {
+        private final CompletableFuture<CoreSession> own;
+        private final CompletableFuture<CoreSession> other;
+        private final AtomicBoolean isFlushDue = new AtomicBoolean();
+
+        End(final CompletableFuture<CoreSession> own, final CompletableFuture<CoreSession> other)
+        {
+            this.own = own;
+            this.other = other;
+        }
+
         @Override
         public void onOpen(final CoreSession session, final Callback callback)
         {
             session.setIdleTimeout(STALLED);
+            session.setInputBufferSize(BUFFER_BYTES);
             callback.succeeded();
             final boolean isInTime = own.complete(session);
             other.whenComplete((opened, failure) ->
@@ -133,7 +146,18 @@ final class StreamRelay extends ContainerLifeCycle
             {
                 callback.succeeded();
                 own.join().demand();
-            }), false);
+            }), true);
+            // Jetty does not say when it has no more frames. Another thread comes late enough to find most of them.
+            if (isFlushDue.compareAndSet(false, true))
+            {
+                client.getHttpClient().getExecutor().execute(this::flush);
+            }
+        }
+
+        private void flush()
+        {
+            isFlushDue.set(false);
+            other.join().flush(Callback.NOOP);
         }
 
         @Override
