@@ -4,23 +4,32 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The rows of one transaction. Once it is being written, nothing is added. */
 final class Changes
 {
     final List<Row> rows = new ArrayList<>();
-    /** The newest row of each order that it changes. */
+    /** The newest row of each order that it changes, unless that is young. */
     final Long2ObjectHashMap<Row> orders = new Long2ObjectHashMap<>(8, 0.65f, false);
 
     private int takenRows;
 
-    void add(final Row row)
+    void add(final Row row, final YoungOrders young)
     {
         rows.add(row);
-        if (0 != row.firstId() && !row.isDetached())
+        if (!young.add(row))
         {
             orders.put(row.orderId(), row);
         }
+    }
+
+    /** Its newest row of an order that is wanted. It looks at all rows. */
+    Optional<Row> newest(final long orderId, final Predicate<Row> isWanted)
+    {
+        return rows.stream().filter(row -> orderId == row.orderId() && isWanted.test(row))
+            .reduce((older, newer) -> newer);
     }
 
     /** The rows that were added since the last call. */

@@ -35,6 +35,7 @@ import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TradeReversedDecoder;
 import io.gavel.schema.TransferredDecoder;
 import io.gavel.trading.groups.ParticipantSet;
+import io.gavel.trading.records.YoungOrders.OpenOrder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
@@ -43,6 +44,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -67,7 +70,7 @@ final class RecordsWriter implements ProjectionWriter
     private final ParticipantSet participants;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
-    // The newest committed update of some open orders.
+    // The newest update of some orders in the table of open orders.
     private final Long2ObjectHashMap<Row> cachedOrders = new Long2ObjectHashMap<>();
     // The newest event with a row of each participant, and the newest that may have changed anybody's holdings.
     private final Long2LongHashMap lastSeqs = new Long2LongHashMap(0);
@@ -77,6 +80,7 @@ final class RecordsWriter implements ProjectionWriter
     // Of the present transaction, and of the one before it, which may not be committed yet.
     private Changes changes = new Changes();
     private Changes written = NO_CHANGES;
+    private YoungOrders young = new YoungOrders();
     private boolean keepsReportsOnly;
     private long rewrites;
     private RowStore store;
@@ -137,6 +141,7 @@ final class RecordsWriter implements ProjectionWriter
     {
         final Statements sql = tables.now();
         store = new RowStore(sql);
+        store.listYoung();
         trimmer = new Trimmer(store, limits);
         holdings = new Holdings(tables, participants);
         final Checkpoint reached = Tables.REACHED.read(connection);
@@ -232,7 +237,7 @@ final class RecordsWriter implements ProjectionWriter
         sharedSeq = eventSeq;
         epoch = snapshot.place().epoch();
         newestNs = 0;
-        final Changes imported = new Changes();
+        final List<Row> imported = new ArrayList<>();
         for (final ExecutionBody body : new SnapshotImport(snapshot, holdings).read())
         {
             final ExecutionReportDecoder event = ExecutionBody.decode(body.report());
@@ -399,7 +404,8 @@ final class RecordsWriter implements ProjectionWriter
         if (null == known && isReversal(report.execType()))
         {
             tables.awaitCommit();
-            known = store.newest(report.participantId(), orderId).orElse(null);
+            known = changes.newest(orderId, row -> true).or(() -> store.newest(report.participantId(), orderId))
+                .orElse(null);
         }
         else if (null == known && ExecType.NEW != report.execType() && ExecType.REJECTED != report.execType())
         {
@@ -411,14 +417,15 @@ final class RecordsWriter implements ProjectionWriter
             ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0);
     }
 
-    /** An order's newest update; null only where that is committed, or there is none. */
+    /** An order's newest update; null only where that is committed, or has ended it, or there is none. */
     private Row remembered(final long orderId)
     {
         if (NO_CHANGES != written && !tables.isCommitting())
         {
             cacheWritten();
         }
-        Row known = changes.orders.get(orderId);
+        Row known = young.newest(orderId);
+        known = null != known ? known : changes.orders.get(orderId);
         known = null != known ? known : written.orders.get(orderId);
         return null != known ? known : cachedOrders.get(orderId);
     }
@@ -447,7 +454,7 @@ final class RecordsWriter implements ProjectionWriter
         final long lots = ExecType.TRADE_CANCEL == report.execType() ? 0 : report.lastQtyLots();
         final Predicate<Row> isOfTrade = row -> row.orderId() == report.orderId() && row.matchId() == report.matchId();
         tables.awaitCommit();
-        return changes.rows.stream().filter(isOfTrade).reduce((older, newer) -> newer)
+        return changes.newest(report.orderId(), isOfTrade)
             .or(() -> store.newest(report.participantId(), OrderIndex.ofOrder(report.orderId()), isOfTrade))
             .map(row -> ExecutionBody.of(row.body()).execution(catalog).report())
             .map(stood -> new Reversed(before.lots() + stood.lastQtyLots() - lots,
@@ -502,7 +509,7 @@ final class RecordsWriter implements ProjectionWriter
 
     private void addRow(final long id, final int participantId, final long orderId, final byte[] body)
     {
-        changes.add(new Row(id, participantId, newestNs, orderId, body));
+        changes.add(new Row(id, participantId, newestNs, orderId, body), young);
         lastSeqs.put(participantId, eventSeq);
     }
 
@@ -573,7 +580,11 @@ final class RecordsWriter implements ProjectionWriter
         final Changes taken = changes;
         written = taken;
         changes = new Changes();
-        final Consumer<Statements> rows = holdings.takeChanges().andThen(sql -> store.append(taken));
+        final List<OpenOrder> aged = young.takeAged(eventSeq, newestNs);
+        // The cache keeps them at least until they are committed.
+        aged.forEach(order -> cachedOrders.put(order.newest().orderId(), order.newest()));
+        final long youngId = young.firstId();
+        final Consumer<Statements> rows = holdings.takeChanges().andThen(sql -> store.append(taken, aged, youngId));
         final byte[] terms = nextTerms;
         final boolean hasNewTerms = terms != committedTerms;
         committedTerms = terms;
@@ -584,18 +595,20 @@ final class RecordsWriter implements ProjectionWriter
     /** The database has the last transaction's changes by now. */
     private void cacheWritten()
     {
+        if (cachedOrders.size() >= CACHED_ORDERS_MAX)
+        {
+            cachedOrders.clear();
+        }
         for (final Row row : written.orders.values())
         {
-            if (!row.leavesOpen())
+            if (row.leavesOpen())
+            {
+                cachedOrders.put(row.orderId(), row);
+            }
+            else
             {
                 cachedOrders.remove(row.orderId());
-                continue;
             }
-            if (cachedOrders.size() >= CACHED_ORDERS_MAX)
-            {
-                cachedOrders.clear();
-            }
-            cachedOrders.put(row.orderId(), row);
         }
         written = NO_CHANGES;
     }
@@ -604,6 +617,7 @@ final class RecordsWriter implements ProjectionWriter
     {
         changes = new Changes();
         written = NO_CHANGES;
+        young = new YoungOrders();
         cachedOrders.clear();
     }
 
@@ -620,6 +634,7 @@ final class RecordsWriter implements ProjectionWriter
         {
             return false;
         }
+        forgetOrders();
         eventSeq = kept.eventSeq();
         commit(kept);
         return true;

@@ -3,6 +3,7 @@ package io.gavel.trading.records;
 import io.gavel.schema.ExecType;
 import io.gavel.trading.records.Blocks.Batches;
 import io.gavel.trading.records.Blocks.Span;
+import io.gavel.trading.records.YoungOrders.OpenOrder;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ final class Rewind
         {
             return false;
         }
+        store.listYoung();
         final long keptId = Tables.lastId(keptSeq);
         // By participant: the older orders that lost rows, and the id of each one's first row.
         final Map<Integer, Map<Long, Long>> changed = new HashMap<>();
@@ -52,7 +54,7 @@ final class Rewind
             store.blocks.joinBatches(lastId, lastId);
         }
         holdings.forgetFeesOfOthers();
-        sql.update("DELETE FROM record_open WHERE first_id > ?", keptId);
+        sql.update("DELETE FROM record_aged WHERE first_id > ?", keptId);
         changed.forEach((participantId, orders) ->
         {
             store.index.cut(participantId, keptId);
@@ -93,6 +95,7 @@ final class Rewind
                 }
                 return true;
             });
-        store.open(firstRows, newest);
+        store.open(firstRows.stream().map(first -> new OpenOrder(first, newest.get(first.orderId())))
+            .filter(order -> order.newest().leavesOpen()).toList());
     }
 }

@@ -4,8 +4,10 @@ import io.gavel.trading.records.Blocks.Choice;
 import io.gavel.trading.records.Blocks.Span;
 import io.gavel.trading.records.RecordsQuery.Cursor;
 import io.gavel.trading.records.RecordsReader.Page;
+import io.gavel.trading.records.YoungOrders.OpenOrder;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the page of a list that one {@link RecordsQuery} asks for. */
 final class RowLists
@@ -46,9 +49,13 @@ final class RowLists
         {
             return page(findOpen(), decoder);
         }
-        final List<Row> firstRows = find(Blocks.ANY, row -> row.isFirst() &&
-            (null == wanted.isOpen || RowStore.newestOfOpen(store.sql, row.orderId()).isEmpty()));
-        final Map<Long, Row> newest = newest(firstRows);
+        final Map<Long, Row> young = store.young(wanted.participantId).stream().map(OpenOrder::newest)
+            .collect(Collectors.toMap(Row::orderId, row -> row));
+        final Function<Row, Row> ofOpen = first ->
+            young.getOrDefault(first.orderId(), RowStore.newestOfOpen(store.sql, first.orderId()).orElse(null));
+        final List<Row> firstRows =
+            find(Blocks.ANY, row -> row.isFirst() && (null == wanted.isOpen || null == ofOpen.apply(row)));
+        final Map<Long, Row> newest = newest(firstRows, ofOpen);
         return page(firstRows, row -> decoder.apply(newest.get(row.orderId())));
     }
 
@@ -102,11 +109,23 @@ final class RowLists
     /** Each has the id and the time of its order's first row, and the body of its newest. */
     private List<Row> findOpen()
     {
+        final Stream<Row> young = store.young(wanted.participantId).stream()
+            .filter(order -> order.first().id() >= span.fromId() && order.first().id() <= span.toId() &&
+            0 == wanted.fromMatchId && isWanted(order.first()))
+            .map(order -> new Row(order.first().id(), wanted.participantId, order.first().timeNs(),
+            order.first().orderId(), order.newest().body()));
+        final Comparator<Row> byId = Comparator.comparingLong(Row::id);
+        return Stream.concat(findListed().stream(), young).sorted(wanted.isOldestFirst ? byId : byId.reversed())
+            .limit(wanted.limit + 1L).toList();
+    }
+
+    private List<Row> findListed()
+    {
         final String instruments = 0 == wanted.instrumentIds.length ? "" : IntStream.of(wanted.instrumentIds)
             .mapToObj(Integer::toString).collect(Collectors.joining(", ", " AND instrument_id IN (", ")"));
         return wanted.fromMatchId > 0 ? List.of() : store.sql.list(
             row -> new Row(row.getLong(1), wanted.participantId, row.getLong(2), row.getLong(3), row.getBytes(4)),
-            "SELECT first_id, time_ns, order_id, body FROM record_open WHERE participant_id = ? AND first_id >= ? " +
+            "SELECT first_id, time_ns, order_id, body FROM record_aged WHERE participant_id = ? AND first_id >= ? " +
             "AND first_id <= ? AND time_ns >= ? AND time_ns < ? AND ? IN (0, account_id) AND ? IN (0, order_id)" +
             instruments + (null == wanted.side ? "" : " AND side = " + wanted.side.value()) +
             (wanted.isOldestFirst ? " ORDER BY first_id LIMIT ?" : " ORDER BY first_id DESC LIMIT ?"),
@@ -115,13 +134,13 @@ final class RowLists
     }
 
     /** An ended order's newest row is the one that ended it, unless a bust or a correction came later. */
-    private Map<Long, Row> newest(final List<Row> firstRows)
+    private Map<Long, Row> newest(final List<Row> firstRows, final Function<Row, Row> ofOpen)
     {
         final Map<Long, Row> newest = new HashMap<>();
         final Set<Long> unended = new HashSet<>();
         for (final Row first : firstRows)
         {
-            final Row open = first.leavesOpen() ? RowStore.newestOfOpen(store.sql, first.orderId()).orElse(null) : null;
+            final Row open = first.leavesOpen() ? ofOpen.apply(first) : null;
             newest.put(first.orderId(), null == open ? first : open);
             if (null == open && first.leavesOpen())
             {

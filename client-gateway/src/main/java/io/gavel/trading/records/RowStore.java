@@ -1,10 +1,11 @@
 package io.gavel.trading.records;
 
 import io.gavel.trading.records.Blocks.Batches;
+import io.gavel.trading.records.Blocks.Choice;
 import io.gavel.trading.records.Blocks.Span;
+import io.gavel.trading.records.YoungOrders.OpenOrder;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +32,11 @@ final class RowStore
         index = new OrderIndex(sql, blocks);
     }
 
-    /** The newest row of an open order; empty where it is not open. */
+    /** The newest row of an open order; empty where it is not open, or young. */
     static Optional<Row> newestOfOpen(final Statements sql, final long orderId)
     {
         return sql.first(row -> new Row(row.getLong(1), row.getInt(2), 0, orderId, row.getBytes(3)),
-            "SELECT last_id, participant_id, body FROM record_open WHERE order_id = ?", orderId);
+            "SELECT last_id, participant_id, body FROM record_aged WHERE order_id = ?", orderId);
     }
 
     /** The newest row of a participant's order. */
@@ -53,18 +54,47 @@ final class RowStore
         return found.stream().findFirst();
     }
 
-    /** Adds rows behind all others. */
-    void append(final Changes changes)
+    /**
+     * Adds rows behind all others.
+     *
+     * @param aged    orders that the table of open orders gets now.
+     * @param youngId from which that table lacks the orders; 0 where it has all.
+     */
+    void append(final Changes changes, final List<OpenOrder> aged, final long youngId)
     {
-        if (changes.rows.isEmpty())
-        {
-            return;
-        }
         appendBlocks(changes.rows);
-        // An order that begins and ends in one transaction is never written as open.
-        open(changes.rows.stream().filter(Row::isFirst).toList(), changes.orders);
-        final long beginId = changes.rows.get(0).id();
-        update(changes.orders.values().stream().filter(row -> row.firstId() < beginId).toList());
+        update(List.copyOf(changes.orders.values()));
+        open(aged);
+        sql.update("UPDATE record_young SET first_id = ? WHERE first_id <> ?", youngId, youngId);
+    }
+
+    /** A participant's open orders that the table lacks, oldest first. */
+    List<OpenOrder> young(final int participantId)
+    {
+        final YoungOrders young = new YoungOrders();
+        final long youngId = youngId();
+        if (0 != youngId)
+        {
+            blocks.scan(participantId, Span.from(youngId), Choice.ALL, young::visit);
+        }
+        return young.takeAll();
+    }
+
+    /** Has the table of open orders take the young ones too. */
+    void listYoung()
+    {
+        final long youngId = youngId();
+        if (0 != youngId)
+        {
+            final YoungOrders young = new YoungOrders();
+            blocks.scanAll(youngId - 1, Blocks.ANY, young::visit);
+            append(new Changes(), young.takeAll(), 0);
+        }
+    }
+
+    private long youngId()
+    {
+        return sql.number("SELECT first_id FROM record_young");
     }
 
     private void appendBlocks(final List<Row> rows)
@@ -77,22 +107,24 @@ final class RowStore
         }
     }
 
-    /** Lists those orders as open whose newest rows say so. */
-    void open(final Collection<Row> firstRows, final Map<Long, Row> newest)
+    /** Lists orders as open. */
+    void open(final List<OpenOrder> orders)
     {
-        sql.updateEach("INSERT INTO record_open (order_id, participant_id, first_id, time_ns, account_id, " +
+        sql.updateEach("INSERT INTO record_aged (order_id, participant_id, first_id, time_ns, account_id, " +
             "instrument_id, side, last_id, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (order_id) " +
-            "DO UPDATE SET last_id = excluded.last_id, body = excluded.body",
-            firstRows.stream().filter(row -> newest.get(row.orderId()).leavesOpen()).toList(), row -> new Object[]{
-                row.orderId(), row.participantId(), row.id(), row.timeNs(), row.accountId(), row.instrumentId(),
-                row.side(), newest.get(row.orderId()).id(), newest.get(row.orderId()).body()});
+            "DO UPDATE SET last_id = excluded.last_id, body = excluded.body", orders, order ->
+            {
+                final Row first = order.first();
+                return new Object[]{first.orderId(), first.participantId(), first.id(), first.timeNs(),
+                    first.accountId(), first.instrumentId(), first.side(), order.newest().id(), order.newest().body()};
+            });
     }
 
     private void update(final List<Row> newest)
     {
-        sql.updateEach("UPDATE record_open SET last_id = ?, body = ? WHERE order_id = ?",
+        sql.updateEach("UPDATE record_aged SET last_id = ?, body = ? WHERE order_id = ?",
             newest.stream().filter(Row::leavesOpen).toList(), row -> new Object[]{row.id(), row.body(), row.orderId()});
-        sql.updateEach("DELETE FROM record_open WHERE order_id = ?",
+        sql.updateEach("DELETE FROM record_aged WHERE order_id = ?",
             newest.stream().filter(row -> !row.leavesOpen()).toList(), row -> new Object[]{row.orderId()});
     }
 
@@ -101,13 +133,14 @@ final class RowStore
      *
      * @param imported a row for each order. It replaces a row with its id, as a snapshot may be wrong by one event.
      */
-    void replaceOpenOrders(final Changes imported)
+    void replaceOpenOrders(final List<Row> imported)
     {
-        final Set<Long> open = new HashSet<>(sql.list(row -> row.getLong(1), "SELECT order_id FROM record_open"));
+        listYoung();
+        final Set<Long> open = new HashSet<>(sql.list(row -> row.getLong(1), "SELECT order_id FROM record_aged"));
         final NavigableMap<Long, Row> rest = new TreeMap<>();
-        imported.rows.forEach(row -> rest.put(row.id(), row));
+        imported.forEach(row -> rest.put(row.id(), row));
         final long fromId = Math.min(rest.isEmpty() ? Long.MAX_VALUE : rest.firstKey(),
-            open.isEmpty() ? Long.MAX_VALUE : sql.number("SELECT MIN(first_id) FROM record_open"));
+            open.isEmpty() ? Long.MAX_VALUE : sql.number("SELECT MIN(first_id) FROM record_aged"));
         long afterId = blocks.batchEndBefore(fromId);
         for (Batches old; null != (old = blocks.batches(afterId, Blocks.ANY)); afterId = old.lastId())
         {
@@ -124,10 +157,10 @@ final class RowStore
                 blocks.write(List.copyOf(rows.values()), old.lastId(), lastNs);
             }
         }
-        index.onChanged(imported.rows, Long.MAX_VALUE);
+        index.onChanged(imported, Long.MAX_VALUE);
         blocks.joinBatches(afterId + 1, Long.MAX_VALUE);
         appendBlocks(List.copyOf(rest.values()));
-        sql.update("DELETE FROM record_open");
-        open(imported.rows, imported.orders);
+        sql.update("DELETE FROM record_aged");
+        open(imported.stream().filter(Row::leavesOpen).map(row -> new OpenOrder(row, row)).toList());
     }
 }

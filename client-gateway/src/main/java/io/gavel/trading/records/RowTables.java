@@ -84,14 +84,15 @@ final class RowTables
             for (long afterId = 0; ; afterId = store.blocks.lastId())
             {
                 final Changes page = new Changes();
+                final YoungOrders young = new YoungOrders();
                 old.list(row -> new Row(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4), row.getBytes(5)),
                     "SELECT id, participant_id, time_ns, order_id, body FROM updates WHERE id > ? ORDER BY id LIMIT ?",
-                    afterId, RowStore.ROWS_MAX).forEach(page::add);
+                    afterId, RowStore.ROWS_MAX).forEach(row -> page.add(row, young));
                 if (page.rows.isEmpty())
                 {
                     return;
                 }
-                store.append(page);
+                store.append(page, young.takeAll(), 0);
             }
         }
         catch (final DatabaseException e)

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * The layout of the records. All that happens to participants is in {@link Row}s, which lie in {@link Blocks}. An
- * order's first row lists it, and its newest one says where it stands. Only an order that is open at a commit has a row
- * of the database to itself.
+ * order's first row lists it, and its newest one says where it stands. Only an open order has a row of the database
+ * to itself, and only once it is not among the {@link YoungOrders} any more.
  */
 final class Tables
 {
@@ -52,8 +52,11 @@ final class Tables
         {
             blockTables(database, connection);
             REACHED.epochStep().change().apply(connection);
+            // The copy is written as this build writes, so it needs the next step's tables.
+            leaveOutYoungOrders(database, connection);
             RowTables.copy(database, connection);
         }));
+        steps.add(new Migration(false, connection -> leaveOutYoungOrders(database, connection)));
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
     }
 
@@ -93,6 +96,20 @@ final class Tables
                 "PRIMARY KEY (participant_id, account_id, instrument_id))");
     }
 
+    /**
+     * A breaking step would also lock out the builds that use the {@link RowTables}. So the table gets another name,
+     * and a build that takes it to have all open orders fails.
+     */
+    private static void leaveOutYoungOrders(final Database database, final Connection connection) throws SQLException
+    {
+        if (database.hasTable(connection, "record_open"))
+        {
+            // The orders from the row first_id on are young. It is 0 where none is.
+            Sql.execute(connection, "ALTER TABLE record_open RENAME TO record_aged",
+                "CREATE TABLE record_young (first_id BIGINT NOT NULL)", "INSERT INTO record_young VALUES (0)");
+        }
+    }
+
     /** Notes that rows from before a log time may be missing. */
     static void completeFrom(final Statements sql, final long timeNs)
     {
@@ -121,7 +138,7 @@ final class Tables
         addBytes(sql,
             -sql.number("SELECT SUM(" + ROW_BYTES + " + LENGTH(body)) FROM record_blocks" + own, participantId) -
             sql.number("SELECT SUM(" + ROW_BYTES + " + LENGTH(entries)) FROM record_index" + own, participantId));
-        for (final String table : List.of("record_blocks", "record_index", "record_open", "record_positions"))
+        for (final String table : List.of("record_blocks", "record_index", "record_aged", "record_positions"))
         {
             sql.update("DELETE FROM " + table + own, participantId);
         }
@@ -132,8 +149,9 @@ final class Tables
     /** Deletes everything, and counts that it did. */
     static void clear(final Database database, final Connection connection) throws SQLException
     {
-        database.clear(connection, REACHED.table(), "record_blocks", "record_batches", "record_index", "record_open",
+        database.clear(connection, REACHED.table(), "record_blocks", "record_batches", "record_index", "record_aged",
             "record_accounts", "record_balances", "record_positions");
+        Sql.update(connection, "UPDATE record_young SET first_id = 0");
         Sql.update(connection, "UPDATE record_state SET rewrites = rewrites + 1, forgotten_seq = 0, " +
             "fee_account_id = 0, next_terms = NULL, settled_seq = 0, complete_ns = 0, stored_bytes = 0");
     }

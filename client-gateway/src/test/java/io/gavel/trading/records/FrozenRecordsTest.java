@@ -54,6 +54,13 @@ class FrozenRecordsTest
     }
 
     @Test
+    void shouldOpenTheFirstRecordsInBlocks() throws IOException, SQLException
+    {
+        FrozenArchive.unpack("12bf51e5/client-gateway.tar.gz", directory);
+        assertOpensWhole("96832047", new SqliteDatabase(directory.resolve(Records.FILE_NAME)));
+    }
+
+    @Test
     void shouldOpenTheReleasedFileOfADropCopy() throws IOException, SQLException
     {
         FrozenArchive.unpack("96832047/client-gateway.tar.gz", directory);

@@ -87,6 +87,8 @@ class ManyBlocksTest
         restart(0);
         for (int i = 1; i <= 1_500; i++)
         {
+            // Orders stay young for about a hundred commits.
+            orders.at(ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(30 * i));
             happen(0 == i % 500 ? 700 : 4);
             if (0 == random.nextInt(100))
             {
@@ -104,6 +106,27 @@ class ManyBlocksTest
         check(order -> true);
         assertEquals(orders.all.stream().mapToInt(order -> order.reports).sum(),
             reader.rows(0, Integer.MAX_VALUE).size());
+    }
+
+    @Test
+    void shouldGiveAnOpenOrderItsRowOnlyOnceItIsOfAge() throws SQLException
+    {
+        restart(0);
+        for (int i = 1; i <= 100; i++)
+        {
+            orders.at(ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(100 * i));
+            happen(20);
+        }
+        final long agedNs = ReportedOrders.FIRST_NS + TimeUnit.MILLISECONDS.toNanos(7_050);
+        final List<Order> open = orders.all.stream().filter(Order::isOpen).toList();
+        assertTrue(open.stream().anyMatch(order -> order.placedNs > agedNs));
+        assertEquals(open.stream().filter(order -> order.placedNs < agedNs).map(order -> order.orderId).toList(),
+            Sql.numbers(connection, "SELECT order_id FROM record_aged ORDER BY first_id"));
+        check(order -> true);
+
+        restart(0);
+        assertEquals(List.of((long)open.size()), Sql.numbers(connection, "SELECT COUNT(*) FROM record_aged"));
+        check(order -> true);
     }
 
     @Test
@@ -129,7 +152,7 @@ class ManyBlocksTest
         happen(0);
         orders.at(ReportedOrders.FIRST_NS + TimeUnit.DAYS.toNanos(10));
         happen(0);
-        for (final String table : List.of("record_blocks", "record_batches", "record_index", "record_open"))
+        for (final String table : List.of("record_blocks", "record_batches", "record_index", "record_aged"))
         {
             assertEquals(List.of(0L), Sql.numbers(connection, "SELECT COUNT(*) FROM " + table), table);
         }
@@ -164,7 +187,9 @@ class ManyBlocksTest
             orders.other();
             happen(3);
         }
-        final Changes imported = new Changes();
+        final RowStore store = new RowStore(new Statements(connection));
+        store.listYoung();
+        final List<Row> imported = new ArrayList<>();
         final List<Row> rows = reader.rows(0, Integer.MAX_VALUE);
         for (final Row row : rows)
         {
@@ -177,16 +202,16 @@ class ManyBlocksTest
                 imported.add(new Row(row.id() + 2, row.participantId(), row.timeNs(), row.orderId(), body));
             }
         }
-        new RowStore(new Statements(connection)).replaceOpenOrders(imported);
+        store.replaceOpenOrders(imported);
 
-        assertTrue(imported.rows.size() > 100, imported.rows.size() + " orders");
-        for (final Row row : imported.rows)
+        assertTrue(imported.size() > 100, imported.size() + " orders");
+        for (final Row row : imported)
         {
             assertEquals(row.orderId(), reader.order(row.participantId(), row.newClOrdId()).orElseThrow().orderId());
             assertEquals(1, reader.executions(row.participantId(), row.orderId(), 0, 9).size());
         }
         final List<Long> expected =
-            imported.rows.stream().filter(row -> 1 == row.participantId()).map(Row::orderId).toList();
+            imported.stream().filter(row -> 1 == row.participantId()).map(Row::orderId).toList();
         assertEquals(expected, all(reader::orders, () -> new RecordsQuery(1, 0).open(true)).stream()
             .map(OrderRecord::orderId).toList());
         assertEquals(expected, all(reader::orders, () -> new RecordsQuery(1, 0)).stream().filter(OrderRecord::isOpen)

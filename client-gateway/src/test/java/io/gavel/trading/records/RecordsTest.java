@@ -152,8 +152,8 @@ class RecordsTest
             {
                 // A newer build has run in between.
                 FrozenStores.migrateFurther(Tables.schema(database), FrozenStores.widening("record_blocks",
-                    "record_batches", "record_index", "record_open", "record_reached", "record_state",
-                    "record_accounts", "record_balances", "record_positions"));
+                    "record_batches", "record_index", "record_aged", "record_reached", "record_state",
+                    "record_young", "record_accounts", "record_balances", "record_positions"));
             }
             for (int step = random.nextInt(6); step >= 0; step--)
             {
@@ -676,8 +676,9 @@ class RecordsTest
     private static List<String> rows(final Connection connection) throws SQLException
     {
         final Statements sql = new Statements(connection);
+        new RowStore(sql).listYoung();
         final List<String> rows = Stream.of("id, last_id, LENGTH(body) FROM record_blocks",
-            "order_id, first_id, last_id FROM record_open", "account_id, asset_id, minor FROM record_balances",
+            "order_id, first_id, last_id FROM record_aged", "account_id, asset_id, minor FROM record_balances",
             "account_id, lots, ROUND(CAST(average_ticks AS NUMERIC)) FROM record_positions")
             .flatMap(table -> sql.list(row -> row.getLong(1) + " " + row.getString(2) + " " + row.getLong(3),
                 "SELECT " + table).stream()).sorted().toList();
