@@ -2,7 +2,11 @@ package io.gavel.reporter.ledger;
 
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.projection.Retention;
+import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.trading.records.Statements;
+import io.gavel.venue.PackedEvents;
+import io.gavel.venue.SchemaVersion;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,7 +14,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
@@ -18,7 +21,11 @@ import java.util.zip.Inflater;
 
 /**
  * Keeps the events as they came, about a thousand to a compressed row. A row for each would not keep up with a busy
- * venue. In a block each event follows its length, of four bytes.
+ * venue. In a plain block each event follows its length, of four bytes.
+ *
+ * <p>A packed block is one batch of {@link PackedEvents}, and its column of the length is below 0. The compressor then
+ * has a quarter of the bytes to read. Only events that release 0.2.0 can't follow are packed, so a reporter can be
+ * taken back for as long as the nodes can.
  */
 final class Blocks
 {
@@ -27,7 +34,10 @@ final class Blocks
 
     private final Statements sql;
     private final ExpandableArrayBuffer events = new ExpandableArrayBuffer(2 * BLOCK_BYTES);
-    private final byte[] packed = new byte[4 * BLOCK_BYTES];
+    private final byte[] compressed = new byte[4 * BLOCK_BYTES];
+    private final PackedEvents packing = new PackedEvents();
+    private boolean isPacked;
+    // Of the block's events, as a plain block has them.
     private int length;
     private int dayId;
     private long nextId;
@@ -35,6 +45,24 @@ final class Blocks
 
     private record Block(long id, int dayId, LocalDate date, long bytes)
     {
+    }
+
+    private record Content(byte[] bytes, boolean isPacked)
+    {
+        void tell(final TypedEvents listener)
+        {
+            final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+            if (isPacked)
+            {
+                new PackedEvents().forEachEvent(buffer, 0, bytes.length,
+                    (templateId, event, offset, eventLength, eventSeq) -> listener.onMessage(event, offset));
+                return;
+            }
+            for (int offset = 0; offset < bytes.length; offset += Integer.BYTES + buffer.getInt(offset))
+            {
+                listener.onMessage(buffer, offset + Integer.BYTES);
+            }
+        }
     }
 
     Blocks(final Statements sql)
@@ -52,17 +80,11 @@ final class Blocks
     /** Gives a block's events to a listener; false where the block is deleted. */
     static boolean read(final Statements sql, final long id, final TypedEvents listener)
     {
-        final List<byte[]> found = sql.list(row -> inflate(id, row.getBytes(1), row.getInt(2)),
+        final Optional<Content> found = sql.first(
+            row -> new Content(inflate(id, row.getBytes(1), Math.abs(row.getInt(2))), row.getInt(2) < 0),
             "SELECT body, length FROM report_blocks WHERE id = ?", id);
-        for (final byte[] block : found)
-        {
-            final UnsafeBuffer buffer = new UnsafeBuffer(block);
-            for (int offset = 0; offset < block.length; offset += Integer.BYTES + buffer.getInt(offset))
-            {
-                listener.onMessage(buffer, offset + Integer.BYTES);
-            }
-        }
-        return !found.isEmpty();
+        found.ifPresent(content -> content.tell(listener));
+        return found.isPresent();
     }
 
     private static byte[] inflate(final long id, final byte[] body, final int length) throws SQLException
@@ -88,12 +110,39 @@ final class Blocks
         }
     }
 
-    /** The day's first event must follow a {@link #flush()}. */
-    void add(final int eventDayId, final DirectBuffer buffer, final int offset, final int eventLength)
+    /** Adds an event of the venue's stream. The day's first one must follow a {@link #flush()}. */
+    void addEvent(final int eventDayId, final DirectBuffer buffer, final int offset, final int eventLength)
     {
+        final int version =
+            buffer.getShort(offset + MessageHeaderDecoder.versionEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+        add(eventDayId, buffer, offset, eventLength, version >= SchemaVersion.ACTION_LOG);
+    }
+
+    /** Adds another message, such as a snapshot's record. */
+    void addOther(final int eventDayId, final DirectBuffer buffer, final int offset, final int messageLength)
+    {
+        add(eventDayId, buffer, offset, messageLength, false);
+    }
+
+    private void add(
+        final int eventDayId, final DirectBuffer buffer, final int offset, final int eventLength, final boolean packs)
+    {
+        if (packs != isPacked || 0 == length)
+        {
+            flush();
+            isPacked = packs;
+            packing.begin(0);
+        }
         dayId = eventDayId;
-        events.putInt(length, eventLength);
-        events.putBytes(length + Integer.BYTES, buffer, offset, eventLength);
+        if (packs)
+        {
+            packing.add(buffer, offset, eventLength);
+        }
+        else
+        {
+            events.putInt(length, eventLength);
+            events.putBytes(length + Integer.BYTES, buffer, offset, eventLength);
+        }
         length += Integer.BYTES + eventLength;
         if (length >= BLOCK_BYTES)
         {
@@ -106,12 +155,14 @@ final class Blocks
     {
         if (length > 0)
         {
+            final int bytes = isPacked ? packing.end() : length;
             final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
-            deflater.setInput(events.byteArray(), 0, length);
+            deflater.setInput(isPacked ? packing.buffer().byteArray() : events.byteArray(), 0, bytes);
             deflater.finish();
-            final byte[] body = Arrays.copyOf(packed, deflater.deflate(packed));
+            final byte[] body = Arrays.copyOf(compressed, deflater.deflate(compressed));
             deflater.end();
-            sql.update("INSERT INTO report_blocks VALUES (?, ?, ?, ?)", nextId++, dayId, length, body);
+            sql.update("INSERT INTO report_blocks VALUES (?, ?, ?, ?)", nextId++, dayId,
+                isPacked ? -bytes : bytes, body);
             storedBytes += body.length;
             length = 0;
             save();

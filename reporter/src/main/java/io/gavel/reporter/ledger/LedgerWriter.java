@@ -106,7 +106,7 @@ final class LedgerWriter implements ProjectionWriter
             reverseBehind(seq - 1);
             markRestore(templateId);
         }
-        blocks.add(day.id(), buffer, offset, length);
+        blocks.addEvent(day.id(), buffer, offset, length);
         addToCatalog(buffer, offset, length);
         others.onMessage(buffer, offset);
         bookkeeper.onMessage(buffer, offset, length);
@@ -121,7 +121,7 @@ final class LedgerWriter implements ProjectionWriter
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + EpochBeganEncoder.BLOCK_LENGTH]);
             new EpochBeganEncoder().wrapAndApplyHeader(mark, 0, new MessageHeaderEncoder())
                 .eventSeq(eventSeq).timeNs(timeNs).epoch(epoch);
-            blocks.add(day.id(), mark, 0, mark.capacity());
+            blocks.addOther(day.id(), mark, 0, mark.capacity());
         }
     }
 
@@ -154,7 +154,7 @@ final class LedgerWriter implements ProjectionWriter
             addToCatalog(record, 0, record.capacity());
             if (orders.takes(record, 0))
             {
-                blocks.add(day.id(), record, 0, record.capacity());
+                blocks.addOther(day.id(), record, 0, record.capacity());
             }
             others.onMessage(record, 0);
             bookkeeper.onMessage(record, 0, record.capacity());
