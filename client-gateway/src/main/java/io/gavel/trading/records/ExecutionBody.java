@@ -59,6 +59,13 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
         return bytes.array();
     }
 
+    /** The order's next update, by a report that is of no trade. */
+    ExecutionBody then(final byte[] nextTerms, final byte[] event)
+    {
+        return new ExecutionBody(firstId, placedNs, value, feeMinor, Holdings.UNKNOWN, Holdings.UNKNOWN, nextTerms,
+            EMPTY, event, reversed, isCostKnown);
+    }
+
     /** A report by itself: it belongs to no order's rows, and changes no holdings. */
     static ExecutionBody ofReport(final byte[] event)
     {

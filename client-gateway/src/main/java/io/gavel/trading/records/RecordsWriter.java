@@ -1,6 +1,7 @@
 package io.gavel.trading.records;
 
 import io.gavel.client.ExecutionReport;
+import io.gavel.client.query.WireEnum;
 import io.gavel.client.session.MessageAdapter;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
@@ -183,7 +184,7 @@ final class RecordsWriter implements ProjectionWriter
         }
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {
-            onReport(MessageAdapter.report(decoder, null), decoder.instrumentId(), copy(buffer, offset, length));
+            onReport(decoder, copy(buffer, offset, length));
         }
         else if (OrderTermsDecoder.TEMPLATE_ID == templateId)
         {
@@ -368,11 +369,12 @@ final class RecordsWriter implements ProjectionWriter
         }
     }
 
-    private void onReport(final ExecutionReport report, final int instrumentId, final byte[] event)
+    private void onReport(final ExecutionReportDecoder report, final byte[] event)
     {
-        final ExecType execType = report.execType();
+        final ExecType execType = WireEnum.EXEC_TYPE.get(report.execTypeRaw());
         if (ExecType.ORDER_STATUS == execType || ExecType.CANCEL_REJECTED == execType ||
-            ExecType.REPLACE_REJECTED == execType || RejectReason.DUPLICATE_CL_ORD_ID == report.rejectReason())
+            ExecType.REPLACE_REJECTED == execType ||
+            RejectReason.DUPLICATE_CL_ORD_ID.value() == report.rejectReasonRaw())
         {
             // Nothing was executed, and the ids are what the sender said. An order that is sent again is no second one.
             return;
@@ -381,13 +383,13 @@ final class RecordsWriter implements ProjectionWriter
         {
             holdings.onOwner(report.accountId(), report.participantId(), false);
         }
-        final Listing traded = 0 == report.matchId() ? null : catalog.instrument(instrumentId);
-        if (ExecType.TRADE == execType)
-        {
-            holdings.onTrade(report, traded);
-        }
-        final long orderId = ExecutionBody.orderId(report);
-        final ExecutionBody body = next(before(orderId, report, event), report, event, traded);
+        final long orderId = ExecType.REJECTED == execType ?
+            ExecutionBody.orderId(MessageAdapter.report(report, null)) : report.orderId();
+        final ExecutionBody before = before(orderId, execType, report, event);
+        final byte[] terms = ExecType.NEW == execType || ExecType.REPLACED == execType ? nextTerms : before.terms();
+        // Most reports move nothing, and need not be decoded.
+        final ExecutionBody body = 0 == report.matchId() ? before.then(terms, event) :
+            afterTrade(before, MessageAdapter.report(report, null), event, catalog.instrument(report.instrumentId()));
         nextTerms = ExecutionBody.EMPTY;
         addRow(Tables.id(eventSeq), report.participantId(), orderId, body.bytes());
     }
@@ -398,20 +400,21 @@ final class RecordsWriter implements ProjectionWriter
     }
 
     /** An order's newest update; a blank one where this report is the first that is seen of it. */
-    private ExecutionBody before(final long orderId, final ExecutionReport report, final byte[] event)
+    private ExecutionBody before(
+        final long orderId, final ExecType execType, final ExecutionReportDecoder report, final byte[] event)
     {
         Row known = remembered(orderId);
-        if (null == known && isReversal(report.execType()))
+        if (null == known && isReversal(execType))
         {
             tables.awaitCommit();
             known = changes.newest(orderId, row -> true).or(() -> store.newest(report.participantId(), orderId))
                 .orElse(null);
         }
-        else if (null == known && ExecType.NEW != report.execType() && ExecType.REJECTED != report.execType())
+        else if (null == known && ExecType.NEW != execType && ExecType.REJECTED != execType)
         {
             known = RowStore.newestOfOpen(tables.unchanged(), orderId).orElse(null);
         }
-        final long tradedLots = report.cumQtyLots() - (ExecType.TRADE == report.execType() ? report.lastQtyLots() : 0);
+        final long tradedLots = report.cumQtyLots() - (ExecType.TRADE == execType ? report.lastQtyLots() : 0);
         return null != known ? ExecutionBody.of(known.body()) :
             new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
             ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0);
@@ -430,21 +433,23 @@ final class RecordsWriter implements ProjectionWriter
         return null != known ? known : cachedOrders.get(orderId);
     }
 
-    private ExecutionBody next(
+    /** Follows a trade, or its bust or correction. */
+    private ExecutionBody afterTrade(
         final ExecutionBody before, final ExecutionReport report, final byte[] event, final Listing traded)
     {
-        final ExecType execType = report.execType();
-        final boolean isTrade = ExecType.TRADE == execType;
+        final boolean isTrade = !isReversal(report.execType());
+        if (isTrade)
+        {
+            holdings.onTrade(report, traded);
+        }
         final byte[] orderReport = 0 == before.orderReport().length ? before.report() : before.orderReport();
         return new ExecutionBody(before.firstId(), before.placedNs(),
             before.value() + (isTrade ? report.lastPxTicks() * report.lastQtyLots() : 0),
             before.feeMinor() + (isTrade ? report.feeMinor() : 0),
             null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.base()),
             null == traded ? Holdings.UNKNOWN : holdings.balanceMinor(report.accountId(), traded.quote()),
-            ExecType.NEW == execType || ExecType.REPLACED == execType ? nextTerms : before.terms(),
-            isReversal(execType) ? orderReport : ExecutionBody.EMPTY, event,
-            isReversal(execType) ? reversed(before.execution(catalog).order(), report) : before.reversed(),
-            before.isCostKnown());
+            before.terms(), isTrade ? ExecutionBody.EMPTY : orderReport, event,
+            isTrade ? before.reversed() : reversed(before.execution(catalog).order(), report), before.isCostKnown());
     }
 
     /** Adds what a bust or correction takes back of the trade as it stood. A trade that is forgotten adds nothing. */
