@@ -15,13 +15,15 @@ public abstract class RowTable
     public static final int ROWS_MAX = Limits.BALANCES_MAX;
 
     private static final int ROWS_INITIAL = 64;
+    // Each row that a search passes over is a place in memory to wait for, after a wrong guess of the processor.
+    private static final int BUCKETS_PER_ROW = 2;
     // Odd, so that no two keys become one. The venue gives out the ids: nobody chooses keys that meet.
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     // A row is together, so that it is one place in memory that an order waits for. Its first cell is its key.
     private long[] cells;
     // The first row of each bucket, and of each row the next one: few bytes, which the caches keep.
-    private int[] buckets = new int[ROWS_INITIAL];
+    private int[] buckets = new int[BUCKETS_PER_ROW * ROWS_INITIAL];
     private int[] nextInBucket = new int[ROWS_INITIAL];
     private final int rowShift;
     private final int rowsMax;
@@ -84,7 +86,7 @@ public abstract class RowTable
     private void grow()
     {
         cells = Arrays.copyOf(cells, cells.length * 2);
-        nextInBucket = new int[buckets.length * 2];
+        nextInBucket = new int[nextInBucket.length * 2];
         buckets = new int[buckets.length * 2];
         Arrays.fill(buckets, NIL);
         for (int row = 0; row < rowCount; row++)
@@ -136,8 +138,8 @@ public abstract class RowTable
         {
             return found;
         }
-        final boolean isNew = roomFor(1) && (rowCount < buckets.length || !hasManyIdleRows());
-        if (isNew && rowCount == buckets.length)
+        final boolean isNew = roomFor(1) && (rowCount < nextInBucket.length || !hasManyIdleRows());
+        if (isNew && rowCount == nextInBucket.length)
         {
             grow();
         }

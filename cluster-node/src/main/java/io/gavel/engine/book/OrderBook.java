@@ -64,8 +64,8 @@ public final class OrderBook
         final int isSell = side.ordinal() & 1;
         final long key = priceTicks ^ -isSell;
         final int page = pages[PageTable.index(pages, isSell, key)];
-        final int tail = pool.get(page + 1 + ((int)key & Nodes.PAGE_MASK), Nodes.PREV);
-        return readAhead() ^ pool.get(page, Nodes.BITS) ^ pool.get(tail, Nodes.NEXT);
+        // The level's last order is only written to, and nobody waits for that.
+        return readAhead() ^ pool.get(page, Nodes.BITS) ^ pool.get(page + 1 + ((int)key & Nodes.PAGE_MASK), Nodes.PREV);
     }
 
     /** Whether orders rest at a price. */

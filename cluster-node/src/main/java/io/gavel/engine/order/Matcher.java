@@ -224,11 +224,12 @@ final class Matcher implements MatchListener
     @Override
     public int decide(final int restingOrder, final long priceTicks, final int lots)
     {
-        resting.take(restingOrder);
+        resting.takeRecord(restingOrder);
         if (ahead.isWorthwhile())
         {
             ahead.tradedOrder(resting);
         }
+        resting.takeRest();
         isDecrement = false;
         if (CancelReason.SELF_TRADE == stop)
         {

@@ -1,6 +1,5 @@
 package io.gavel.engine.order;
 
-import io.gavel.engine.ClOrdId;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
@@ -12,7 +11,6 @@ import io.gavel.engine.fee.FeeSchedule;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.participant.Connection;
-import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.DayAllowance;
 import io.gavel.schema.*;
 
@@ -60,13 +58,6 @@ public final class OpenOrders
         pool = venue.pool();
         expiry = new ExpiryQueue(orders);
         taken = new Order(venue);
-    }
-
-    /** Takes a participant's open order, by the venue's id, or the client's where that is 0. False without one. */
-    boolean find(final Participant participant, final long orderId, final ClOrdId clOrdId, final Order into)
-    {
-        final int slot = 0 == orderId ? orders.find(participant.participantId(), clOrdId) : pool.find(orderId);
-        return Orders.NIL != slot && into.take(slot).owner == participant;
     }
 
     /** Looks up what an order may still trade within the limits of the day. */

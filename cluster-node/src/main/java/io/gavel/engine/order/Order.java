@@ -55,11 +55,22 @@ public final class Order
     /** Takes an order that binds what is open of it, as each does once it is accepted. */
     Order take(final int ofSlot)
     {
+        takeRecord(ofSlot);
+        return takeRest();
+    }
+
+    /** The first half of {@link #take}: it then has all that says where in memory the rest is. */
+    void takeRecord(final int ofSlot)
+    {
         slot = ofSlot;
         final int instrumentAndOwner = read();
         instrument = venue.instruments().get(Orders.instrumentIdOf(instrumentAndOwner));
         owner = venue.participants().get(Orders.participantIdOf(instrumentAndOwner));
-        orderId = venue.pool().orderId(ofSlot);
+    }
+
+    Order takeRest()
+    {
+        orderId = venue.pool().orderId(slot);
         accountId = venue.accountExposures().owner(accountExposure);
         noteBound(leavesQty());
         return this;

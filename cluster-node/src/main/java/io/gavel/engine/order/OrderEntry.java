@@ -104,15 +104,10 @@ public final class OrderEntry
     // Before any check, so that all that the order needs from memory is waited for at once.
     private void findRows(final int accountId, final int participantId)
     {
-        final boolean readsAhead = ahead.isWorthwhile();
-        if (readsAhead)
-        {
-            ahead.newOrder(instrument, form.side, form.priceTicks, clOrdId);
-        }
         rows.find(accountId, participantId, instrument);
-        if (readsAhead)
+        if (ahead.isWorthwhile())
         {
-            ahead.rows(rows);
+            ahead.newOrder(rows, form.side, form.priceTicks, clOrdId);
         }
     }
 
@@ -452,11 +447,7 @@ public final class OrderEntry
         command.readClOrdId(newIdAt, participant.hashSalt(), clOrdId);
         final long orderId = command.field(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset());
         final long askedTicks = command.field(OrderCancelReplaceRequestDecoder.priceTicksEncodingOffset());
-        final boolean isFound = find(participant, orderId);
-        if (isFound && ahead.isWorthwhile())
-        {
-            ahead.movedOrder(order, askedTicks);
-        }
+        final boolean isFound = find(participant, orderId, askedTicks);
         final RejectReason reason = check(command, participant, connection, isFound);
         if (NONE == reason)
         {
@@ -608,7 +599,7 @@ public final class OrderEntry
     {
         final long orderId = command.field(OrderCancelRequestDecoder.orderIdEncodingOffset());
         command.readClOrdId(command.blockLength(), participant.hashSalt(), origClOrdId);
-        final RejectReason reason = !find(participant, orderId) ? RejectReason.UNKNOWN_ORDER :
+        final RejectReason reason = !find(participant, orderId, 0) ? RejectReason.UNKNOWN_ORDER :
             command.version() < SchemaVersion.CONDITIONS || fits(command.decode(cancel)) ? NONE :
             RejectReason.ORDER_MISMATCH;
         if (NONE != reason)
@@ -623,14 +614,21 @@ public final class OrderEntry
         openOrders.end(order, connection, command.firstField(), ExecType.CANCELED, CancelReason.REQUESTED);
     }
 
-    private boolean find(final Participant participant, final long orderId)
+    // Takes a participant's open order, by the venue's id, or the client's where that is 0. A cancel asks for no price.
+    private boolean find(final Participant participant, final long orderId, final long askedTicks)
     {
-        final boolean isFound = openOrders.find(participant, orderId, origClOrdId, order);
-        if (isFound && ahead.isWorthwhile())
+        final int slot =
+            0 == orderId ? orders.find(participant.participantId(), origClOrdId) : venue.pool().find(orderId);
+        if (Orders.NIL == slot)
         {
-            ahead.openOrder(order);
+            return false;
         }
-        return isFound;
+        order.takeRecord(slot);
+        if (ahead.isWorthwhile())
+        {
+            ahead.openOrder(order, askedTicks);
+        }
+        return order.takeRest().owner == participant;
     }
 
     private boolean fits(final OrderCancelRequestDecoder command)

@@ -3,7 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
-import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.schema.Side;
 
@@ -31,29 +31,20 @@ final class ReadAhead
         return venue.pool().slotCount() + venue.accountExposures().rowCount() > CACHED_ROWS;
     }
 
-    /** What a new order needs besides its {@link OrderRows}. Side and price may be any. */
-    void newOrder(final Instrument instrument, final Side side, final long priceTicks, final ClOrdId clOrdId)
-    {
-        sum = venue.orders().readAhead(clOrdId) ^ instrument.book().readAhead(side, priceTicks);
-    }
-
-    /** What the rows lead to. */
-    void rows(final OrderRows rows)
+    /** What a new order needs, once its rows are found. Side and price may be any. */
+    void newOrder(final OrderRows rows, final Side side, final long priceTicks, final ClOrdId clOrdId)
     {
         final Ledger ledger = venue.accounts().balances();
-        sum ^= ledger.held(rows.quote) ^ ledger.held(rows.base);
+        sum = venue.orders().readAhead(clOrdId) ^ rows.instrument.book().readAhead(side, priceTicks) ^
+            ledger.held(rows.quote) ^ ledger.held(rows.base);
     }
 
-    /** What an order needs to be cancelled. */
-    void openOrder(final Order order)
+    /** What an order needs to be cancelled, or to take another price where that is not 0. */
+    void openOrder(final Order order, final long priceTicks)
     {
-        sum = venue.pool().readAround(order.slot) ^ rows(order) ^ order.instrument.book().readAhead();
-    }
-
-    /** What an order needs besides that to take another price. */
-    void movedOrder(final Order order, final long priceTicks)
-    {
-        sum ^= order.instrument.book().readAhead(order.side(), priceTicks);
+        final OrderBook book = order.instrument.book();
+        sum = rows(order) ^ venue.pool().readAround(order.slot) ^
+            (0 == priceTicks ? book.readAhead() : book.readAhead(order.side(), priceTicks));
     }
 
     /** What a resting order needs to trade. */

@@ -25,6 +25,8 @@ public final class InboundMessage
     // More than a replace with the longest ids that its two length bytes can claim.
     private static final int COPIED_BYTES = 640;
     private static final int FORMS = 4;
+    private static final int PAGE_BYTES = 4_096;
+    private static final int LINE_BYTES = 64;
 
     // By the lowest bits of the template id, so that orders, cancels and replaces each keep theirs.
     private final MessageForm[] forms = new MessageForm[FORMS];
@@ -39,6 +41,9 @@ public final class InboundMessage
     // 0 where it names nobody.
     private int onBehalfOf;
     private long deadlineNs;
+    private int readPageEnd;
+    // Keeps the compiler from leaving the reads out. It has no meaning.
+    private int readSum;
 
     /** Stands for an empty message. */
     public InboundMessage()
@@ -59,6 +64,7 @@ public final class InboundMessage
         final int bodyLength = length - HEADER;
         if (bodyLength >= 0)
         {
+            readAhead(source, offset);
             source.getBytes(offset, copy, 0, Math.min(length, COPIED_BYTES));
         }
         final long header = bodyLength < 0 ? 0 : (long)LONGS.get(copy, 0);
@@ -70,6 +76,23 @@ public final class InboundMessage
         onBehalfOf = 0;
         deadlineNs = 0;
         isLengthRight = RejectReason.NONE == form.reason && readTail(end(bodyLength), bodyLength);
+    }
+
+    // The next messages follow in the log, and are not in the caches. A processor does not read ahead into another page
+    // of memory by itself. So the first message of a page reads all of it, and waits for its lines together.
+    private void readAhead(final DirectBuffer log, final int offset)
+    {
+        final int pageEnd = offset | PAGE_BYTES - 1;
+        if (pageEnd != readPageEnd)
+        {
+            int sum = 0;
+            for (int at = offset, end = Math.min(pageEnd, log.capacity() - 1); at < end; at += LINE_BYTES)
+            {
+                sum ^= log.getByte(at);
+            }
+            readSum = sum;
+            readPageEnd = pageEnd;
+        }
     }
 
     // Reads the deadline and the participant behind the message. Gives whether nothing else is there.
