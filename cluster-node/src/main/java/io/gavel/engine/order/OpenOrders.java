@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Timers;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.event.EventEncoder;
@@ -12,6 +13,7 @@ import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.market.Indicatives;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.risk.DayAllowance;
+import io.gavel.engine.risk.Exposures;
 import io.gavel.schema.*;
 
 import static io.gavel.engine.order.OrderFlags.ICEBERG;
@@ -41,6 +43,9 @@ public final class OpenOrders
     private final ExpiryQueue expiry;
     private final Orders orders;
     private final OrderPool pool;
+    private final Ledger ledger;
+    private final Exposures accountExposures;
+    private final Exposures participantExposures;
     // For callers that have only a slot.
     private final Order taken;
 
@@ -56,6 +61,9 @@ public final class OpenOrders
         dueExits = new DueExits(venue);
         orders = venue.orders();
         pool = venue.pool();
+        ledger = venue.accounts().balances();
+        accountExposures = venue.accountExposures();
+        participantExposures = venue.participantExposures();
         expiry = new ExpiryQueue(orders);
         taken = new Order(venue);
     }
@@ -386,9 +394,9 @@ public final class OpenOrders
         order.noteBound(lots);
         final long moreMinor = order.boundMinor - minorBefore;
         final int isSell = order.flags & IS_SELL;
-        venue.accounts().balances().hold(order.heldRow(), order.heldMinor - heldBefore);
-        venue.accountExposures().changeOpen(order.accountExposure, isSell, moreLots, moreMinor);
-        venue.participantExposures().changeOpen(order.participantExposure, isSell, moreLots, moreMinor);
+        ledger.hold(order.heldRow(), order.heldMinor - heldBefore);
+        accountExposures.changeOpen(order.accountExposure, isSell, moreLots, moreMinor);
+        participantExposures.changeOpen(order.participantExposure, isSell, moreLots, moreMinor);
     }
 
     /** What an order binds: of the base asset for a sell, else of the quote asset, fees included. */
@@ -409,8 +417,8 @@ public final class OpenOrders
     {
         order.fill(lots);
         hold(order);
-        venue.accountExposures().onTrade(order.accountExposure, lots, notionalMinor);
-        venue.participantExposures().onTrade(order.participantExposure, lots, notionalMinor);
+        accountExposures.onTrade(order.accountExposure, lots, notionalMinor);
+        participantExposures.onTrade(order.participantExposure, lots, notionalMinor);
     }
 
     /** What a lot costs an aggressor, its fee rounded up, so that what is paid for is never too much: minor units. */

@@ -3,6 +3,7 @@ package io.gavel.engine.order;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
+import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.risk.OrderRows;
@@ -45,11 +46,13 @@ public final class Order
 
     private final Venue venue;
     private final Orders orders;
+    private final OrderPool pool;
 
     Order(final Venue venue)
     {
         this.venue = venue;
         orders = venue.orders();
+        pool = venue.pool();
     }
 
     /** Takes an order that binds what is open of it, as each does once it is accepted. */
@@ -70,25 +73,30 @@ public final class Order
 
     Order takeRest()
     {
-        orderId = venue.pool().orderId(slot);
+        orderId = pool.orderId(slot);
         accountId = venue.accountExposures().owner(accountExposure);
         noteBound(leavesQty());
         return this;
     }
 
-    /** Takes an order that binds nothing yet. */
-    Order takeUnbound(final int ofSlot, final Instrument ofOrder, final Participant participant, final int account)
+    /** Takes a new order in a free slot, which binds nothing yet. {@link Orders#write} then makes its record. */
+    void takeNew(final int ofSlot, final Participant participant, final OrderRows rows, final int newFlags)
     {
         slot = ofSlot;
-        read();
-        instrument = ofOrder;
+        orderId = pool.orderId(ofSlot);
+        instrument = rows.instrument;
         owner = participant;
-        orderId = venue.pool().orderId(ofSlot);
-        accountId = account;
+        accountId = rows.accountId;
+        flags = newFlags;
+        isPlain = OrderFlags.isPlain(newFlags);
+        cumQty = 0;
+        quoteRow = rows.quote;
+        baseRow = rows.base;
+        accountExposure = rows.accountExposure;
+        participantExposure = rows.participantExposure;
         boundLots = 0;
         boundMinor = 0;
         heldMinor = 0;
-        return this;
     }
 
     /** Reads the record again, after something rare was changed there. */

@@ -3,7 +3,9 @@ package io.gavel.engine.order;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Venue;
+import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.Ledger;
+import io.gavel.engine.book.OrderPool;
 import io.gavel.engine.capacity.Admission;
 import io.gavel.engine.event.ReportEncoder;
 import io.gavel.engine.fee.FeeSchedule;
@@ -38,6 +40,8 @@ public final class OrderEntry
     private final ClOrdIdUse idUse;
     private final ReadAhead ahead;
     private final Orders orders;
+    private final OrderPool pool;
+    private final Accounts accounts;
     // The one that a command is about, once it is accepted or found.
     private final Order order;
     private final OrderCancelRequestDecoder cancel = new OrderCancelRequestDecoder();
@@ -69,6 +73,8 @@ public final class OrderEntry
         idUse = new ClOrdIdUse(venue, admission);
         ahead = new ReadAhead(venue);
         orders = venue.orders();
+        pool = venue.pool();
+        accounts = venue.accounts();
         order = new Order(venue);
     }
 
@@ -82,7 +88,7 @@ public final class OrderEntry
         command.readClOrdId(command.blockLength(), participant.hashSalt(), clOrdId);
         instrument = venue.instruments().get(instrumentId);
         isReduction = false;
-        if (null != instrument && venue.accounts().exists(accountId))
+        if (null != instrument && accounts.exists(accountId))
         {
             findRows((int)accountId, participant.participantId());
         }
@@ -125,7 +131,7 @@ public final class OrderEntry
     // Its rate and its prices were checked with its entry, and it waits in a phase that takes no orders.
     private void place(final DueExits.Exit exit)
     {
-        final Participant owner = venue.participants().get(venue.accounts().participantId(exit.accountId));
+        final Participant owner = venue.participants().get(accounts.participantId(exit.accountId));
         final Connection connection = venue.participants().connection(exit.connection);
         clOrdId.ofExit(form.parentOrderId, exitId, owner.hashSalt());
         instrument = venue.instruments().get(exit.instrumentId);
@@ -161,21 +167,20 @@ public final class OrderEntry
     // Makes the order, which is in no book yet.
     private void accept(final Participant participant, final Connection connection, final long clientSeq)
     {
-        final int slot = venue.pool().allocate();
         rows.obtain();
-        orders.begin(slot, clOrdId, participant.participantId(), connection.handle(), instrument.instrumentId(),
-            Orders.flags(form), venue.eventSeq() + 1);
-        orders.settleWith(slot, rows, feeRate);
-        orders.terms(slot, priceTicks, (int)form.lots, feeRate);
-        if (form.isPlain)
+        order.takeNew(pool.allocate(), participant, rows, Orders.flags(form));
+        order.priceTicks = priceTicks;
+        order.orderQty = (int)form.lots;
+        order.feeRate = feeRate;
+        order.connection = connection.handle();
+        order.clOrdIdWord = clOrdId.word(0);
+        orders.write(order, clOrdId, venue.eventSeq() + 1, venue.timeNs());
+        if (!form.isPlain)
         {
-            orders.entryTimeNs(slot, venue.timeNs());
+            acceptRareTerms(order.slot);
+            order.readAgain();
         }
-        else
-        {
-            acceptRareTerms(slot);
-        }
-        openOrders.hold(order.takeUnbound(slot, instrument, participant, rows.accountId));
+        openOrders.hold(order);
         reports.order(connection, clientSeq, order, ExecType.NEW, OrdStatus.NEW, order.orderQty);
         reports.end(connection);
     }
@@ -198,8 +203,8 @@ public final class OrderEntry
         final long account, final Participant participant, final int senderId, final boolean isLate)
     {
         final int participantId = participant.participantId();
-        final boolean isThere = venue.accounts().exists(account);
-        final boolean isOwned = isThere && venue.accounts().participantId((int)account) == participantId;
+        final boolean isThere = accounts.exists(account);
+        final boolean isOwned = isThere && accounts.participantId((int)account) == participantId;
         // An order counts against the rate whatever becomes of it.
         if (!venue.participantLimits().acquire(participantId, venue.timeNs()) ||
             isOwned && !venue.accountLimits().acquire((int)account, venue.timeNs()))
@@ -368,7 +373,7 @@ public final class OrderEntry
         {
             return NONE;
         }
-        final long balanceMinor = venue.accounts().balances().available(rows.quote);
+        final long balanceMinor = accounts.balances().available(rows.quote);
         final int paid = fillCheck.lotsPaidFor(form, instrument, accountId,
             venue.fees().rate(participantId, instrument.trading().feeClass, FeeSchedule.TAKER), balanceMinor);
         if (0 == form.amountMinor ? paid < form.lots : 0 == paid || form.amountMinor > balanceMinor)
@@ -397,7 +402,7 @@ public final class OrderEntry
         }
         feeRate =
             isReduction ? order.feeRate : venue.fees().highestRate(rows.participantId, instrument.trading().feeClass);
-        final Ledger ledger = venue.accounts().balances();
+        final Ledger ledger = accounts.balances();
         final boolean isPaidFor = Side.SELL == side ?
             PreTradeRisk.product(Math.max(0, addedLots), instrument.lotSize()) <= ledger.available(rows.base) :
             OpenOrders.neededMinor(instrument, heldTicks, leaves, feeRate) - (isNew ? 0 : order.heldMinor) <=
@@ -408,10 +413,10 @@ public final class OrderEntry
     private RejectReason checkRoom(final Participant participant)
     {
         final boolean isWatched = !form.isPlain && form.isWatched();
-        return venue.pool().isFull() ? RejectReason.ORDERS_FULL :
+        return pool.isFull() ? RejectReason.ORDERS_FULL :
             isWatched && !instrument.trading().watched().hasRoomFor(participant.participantId()) ?
             RejectReason.WATCHED_ORDERS_FULL :
-            !venue.pool().hasRoomForNewLevel() && mayStay() &&
+            !pool.hasRoomForNewLevel() && mayStay() &&
             !hasLevel(place(), isWatched, form.side, form.awaitsRise()) ? RejectReason.PRICE_LEVELS_FULL :
             participant.openOrders() >= Limits.OPEN_ORDERS_PER_PARTICIPANT_MAX && mayStay() ?
             RejectReason.TOO_MANY_OPEN_ORDERS : rows.canObtain() ? NONE : RejectReason.TOO_MANY;
@@ -569,7 +574,7 @@ public final class OrderEntry
                 admission.isRoomy() || !needsLevel(Orders.PLACE_STOPS == order.place(), order.side()) ||
                 admission.hasRoomForLevel(participant) ? NONE : RejectReason.PRICE_LEVELS_FULL;
         }
-        return NONE != reason || venue.pool().hasRoomForNewLevel() ||
+        return NONE != reason || pool.hasRoomForNewLevel() ||
             hasLevel(order.place(), order.is(OrderFlags.WATCHED), order.side(), OrderFlags.awaitsRise(order.flags)) ?
             reason : RejectReason.PRICE_LEVELS_FULL;
     }
@@ -618,7 +623,7 @@ public final class OrderEntry
     private boolean find(final Participant participant, final long orderId, final long askedTicks)
     {
         final int slot =
-            0 == orderId ? orders.find(participant.participantId(), origClOrdId) : venue.pool().find(orderId);
+            0 == orderId ? orders.find(participant.participantId(), origClOrdId) : pool.find(orderId);
         if (Orders.NIL == slot)
         {
             return false;
@@ -668,8 +673,8 @@ public final class OrderEntry
         final long account = command.accountId();
         return 0 != command.instrumentId() && null == venue.instruments().get(command.instrumentId()) ?
             RejectReason.UNKNOWN_INSTRUMENT :
-            0 != account && !venue.accounts().exists(account) ? RejectReason.UNKNOWN_ACCOUNT :
-            0 != account && venue.accounts().participantId((int)account) != participantId ?
+            0 != account && !accounts.exists(account) ? RejectReason.UNKNOWN_ACCOUNT :
+            0 != account && accounts.participantId((int)account) != participantId ?
             RejectReason.ACCOUNT_NOT_OWNED :
             255 != command.sideRaw() && Side.NULL_VAL == OrderForm.side(command.sideRaw()) ?
             RejectReason.INVALID_SIDE :

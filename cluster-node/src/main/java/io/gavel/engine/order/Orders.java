@@ -117,19 +117,50 @@ public final class Orders implements ExpiryQueue.Terms
         final int slot, final ClOrdId clOrdId, final int participantId, final int connection, final int instrumentId,
         final int flags, final long entrySeq)
     {
-        final int chunk = slot >> CHUNK_BITS;
-        if (chunk >= chunks.length || null == chunks[chunk])
-        {
-            addChunk(chunk);
-        }
-        final int[] record = chunks[chunk];
+        final int[] record = obtainChunk(slot);
         final int at = at(slot);
         putLong(record, at + ENTRY_SEQ, entrySeq);
         record[at + FLAGS] = flags & ~(LISTED | HAS_RARE_TERMS);
         record[at + CUM_QTY] = 0;
         record[at + CONNECTION] = connection;
-        record[at + INSTRUMENT_AND_OWNER] = participantId << Character.SIZE | instrumentId - 1;
+        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(instrumentId, participantId);
         name(slot, record, clOrdId);
+    }
+
+    /** Begins the record of a new order from its fields, in one pass. */
+    void write(final Order order, final ClOrdId clOrdId, final long entrySeq, final long entryTimeNs)
+    {
+        final int[] record = obtainChunk(order.slot);
+        final int at = at(order.slot);
+        putLong(record, at + ENTRY_TIME, entryTimeNs);
+        record[at + FLAGS] = order.flags;
+        putLong(record, at + PRICE, order.priceTicks);
+        record[at + ORDER_QTY] = order.orderQty;
+        record[at + CUM_QTY] = 0;
+        record[at + CONNECTION] = order.connection;
+        record[at + INSTRUMENT_AND_OWNER] = instrumentAndOwner(order.instrumentId(), order.participantId());
+        record[at + QUOTE_ROW] = order.quoteRow;
+        record[at + BASE_ROW] = order.baseRow;
+        record[at + ACCOUNT_EXPOSURE] = order.accountExposure;
+        record[at + PARTICIPANT_EXPOSURE] = order.participantExposure;
+        record[at + FEE_RATE] = order.feeRate;
+        putLong(record, at + ENTRY_SEQ, entrySeq);
+        name(order.slot, record, clOrdId);
+    }
+
+    private static int instrumentAndOwner(final int instrumentId, final int participantId)
+    {
+        return participantId << Character.SIZE | instrumentId - 1;
+    }
+
+    private int[] obtainChunk(final int slot)
+    {
+        final int chunk = slot >> CHUNK_BITS;
+        if (chunk >= chunks.length || null == chunks[chunk])
+        {
+            addChunk(chunk);
+        }
+        return chunks[chunk];
     }
 
     /** Fills in what an order has of its record, and gives its instrument and its owner as one number. */
@@ -173,7 +204,7 @@ public final class Orders implements ExpiryQueue.Terms
         chunks[chunk] = new int[RECORD_FIELDS << CHUNK_BITS];
     }
 
-    void entryTimeNs(final int slot, final long timeNs)
+    private void entryTimeNs(final int slot, final long timeNs)
     {
         putLong(slot, ENTRY_TIME, timeNs);
     }
