@@ -1,6 +1,8 @@
 package io.gavel.engine;
 
 import io.gavel.venue.SchemaVersion;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Which rules the state machine follows. A log is executed by the rules that held when it was written, on every build:
@@ -28,6 +30,7 @@ public final class Behaviour
 
     // Newest version that this build can execute.
     private final int versionMax;
+    private final List<Runnable> schemaTasks = new ArrayList<>();
     private int version = FIRST;
     private SchemaVersion schema = SchemaVersion.FIRST;
     // As the log says: the same on every node, whatever its own build.
@@ -88,7 +91,7 @@ public final class Behaviour
     public void restore(final int current, final int leaderKnowsUpTo)
     {
         version = current;
-        schema = SchemaVersion.under(current);
+        useSchemaOf(current);
         leaderVersionMax = leaderKnowsUpTo;
     }
 
@@ -112,6 +115,18 @@ public final class Behaviour
             throw new UnknownBehaviour("the log activates", next, versionMax);
         }
         version = next;
-        schema = SchemaVersion.under(next);
+        useSchemaOf(next);
+    }
+
+    /** Has a task run after each change of {@link #schema()}, so that no command has to ask for one. */
+    public void afterSchemaChange(final Runnable task)
+    {
+        schemaTasks.add(task);
+    }
+
+    private void useSchemaOf(final int behaviourVersion)
+    {
+        schema = SchemaVersion.under(behaviourVersion);
+        schemaTasks.forEach(Runnable::run);
     }
 }

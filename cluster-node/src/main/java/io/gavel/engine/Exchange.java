@@ -354,7 +354,15 @@ public final class Exchange
     private void onNextCommand(final Session session, final DirectBuffer buffer)
     {
         final Connection connection = session.connection();
-        execute(buffer, venue.participants().get(session.participantId()), connection);
+        final Participant sender = venue.participants().get(session.participantId());
+        if (frame.isBareOrderCommand() && Permissions.mayTrade(sender.role()))
+        {
+            orderCommands[frame.templateId()].execute(sender, connection);
+        }
+        else
+        {
+            execute(buffer, sender, connection);
+        }
         connection.outcomes().add(answer.resultId, answer.eventSeq, answer.reason.value());
         output.onCommandResult(InboundMessage.Kind.ADMIN == frame.kind(), frame.templateId(), answer.reason);
         trading.orderEntry.placeExits();

@@ -101,7 +101,7 @@ public final class EventEncoder
     /** How events look in the version that is in force. */
     EventLayouts layouts()
     {
-        return layouts.current();
+        return layouts;
     }
 
     // Begins an event of fixed length, in which fields that came after its first version are zero.
@@ -205,7 +205,7 @@ public final class EventEncoder
     public void orderAdded(
         final long orderId, final long priceTicks, final int quantityLots, final int instrumentId, final Side side)
     {
-        final int at = begin(layouts().added);
+        final int at = begin(layouts.added);
         putLong(at + OrderAddedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderAddedEncoder.priceTicksEncodingOffset(), priceTicks);
         putLong(at + OrderAddedEncoder.quantityLotsEncodingOffset(), quantityLots);
@@ -217,7 +217,7 @@ public final class EventEncoder
         final long orderId, final long matchId, final long priceTicks, final int lastQtyLots, final int leavesQtyLots,
         final int instrumentId, final Side aggressorSide)
     {
-        final int at = begin(layouts().executed);
+        final int at = begin(layouts.executed);
         putLong(at + OrderExecutedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderExecutedEncoder.matchIdEncodingOffset(), matchId);
         putLong(at + OrderExecutedEncoder.priceTicksEncodingOffset(), priceTicks);
@@ -230,7 +230,7 @@ public final class EventEncoder
     public void orderReduced(
         final long orderId, final int canceledLots, final int leavesQtyLots, final int instrumentId)
     {
-        final int at = begin(layouts().reduced);
+        final int at = begin(layouts.reduced);
         putLong(at + OrderReducedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderReducedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLong(at + OrderReducedEncoder.leavesQtyLotsEncodingOffset(), leavesQtyLots);
@@ -240,7 +240,7 @@ public final class EventEncoder
     /** An order left the book otherwise than by trading. */
     public void orderDeleted(final long orderId, final int canceledLots, final int instrumentId)
     {
-        final int at = begin(layouts().deleted);
+        final int at = begin(layouts.deleted);
         putLong(at + OrderDeletedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderDeletedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLast(at + OrderDeletedEncoder.instrumentIdEncodingOffset(), instrumentId, 0);

@@ -14,7 +14,7 @@ final class EventLayouts
     private static final int SCHEMA_ID = OrderAddedEncoder.SCHEMA_ID;
     private static final int TEMPLATES = 256;
 
-    // The most frequent ones, as of the last call of current().
+    // The most frequent ones.
     Layout report;
     Layout added;
     Layout executed;
@@ -38,17 +38,8 @@ final class EventLayouts
     EventLayouts(final Behaviour behaviour)
     {
         this.behaviour = behaviour;
+        behaviour.afterSchemaChange(this::lookUpFrequent);
         lookUpFrequent();
-    }
-
-    /** Brings the most frequent ones up to date. */
-    EventLayouts current()
-    {
-        if (behaviour.schema() != report.schema)
-        {
-            lookUpFrequent();
-        }
-        return this;
     }
 
     private void lookUpFrequent()

@@ -112,15 +112,16 @@ public final class OpenOrders
         {
             watch(slot, instrument);
         }
-        order.place(place);
-        if (!order.is(LISTED))
+        if (order.is(LISTED))
         {
-            order.listed(true);
-            if (expires(order))
-            {
-                expiry.add(slot);
-                venue.timers().want(Timers.EXPIRY, expiry.firstExpireTimeNs(), output);
-            }
+            order.place(place);
+            return;
+        }
+        order.list(place);
+        if (expires(order))
+        {
+            expiry.add(slot);
+            venue.timers().want(Timers.EXPIRY, expiry.firstExpireTimeNs(), output);
         }
     }
 
@@ -281,7 +282,7 @@ public final class OpenOrders
         final int shown = shownLots(order);
         unlink(order);
         tellLess(order, shown, 0);
-        bind(order, 0);
+        release(order);
         delist(order, reason);
         pool.free(order.slot);
     }
@@ -320,7 +321,7 @@ public final class OpenOrders
         {
             order.instrument.trading().watched().remove(order.slot);
         }
-        order.listed(false);
+        order.delist();
         if (expires(order))
         {
             expiry.remove(order.slot);
@@ -383,18 +384,23 @@ public final class OpenOrders
     /** Has an order bind what is open of it, with its terms as they are now. */
     void hold(final Order order)
     {
-        bind(order, order.leavesQty());
+        final int lotsBefore = order.boundLots;
+        final long minorBefore = order.boundMinor;
+        final long heldBefore = order.heldMinor;
+        order.noteBound(order.leavesQty());
+        bind(order, order.boundLots - lotsBefore, order.boundMinor - minorBefore, order.heldMinor - heldBefore);
     }
 
-    private void bind(final Order order, final int lots)
+    private void release(final Order order)
     {
-        final long heldBefore = order.heldMinor;
-        final long minorBefore = order.boundMinor;
-        final int moreLots = lots - order.boundLots;
-        order.noteBound(lots);
-        final long moreMinor = order.boundMinor - minorBefore;
+        bind(order, -order.boundLots, -order.boundMinor, -order.heldMinor);
+        order.noteUnbound();
+    }
+
+    private void bind(final Order order, final int moreLots, final long moreMinor, final long moreHeldMinor)
+    {
         final int isSell = order.flags & IS_SELL;
-        ledger.hold(order.heldRow(), order.heldMinor - heldBefore);
+        ledger.hold(order.heldRow(), moreHeldMinor);
         accountExposures.changeOpen(order.accountExposure, isSell, moreLots, moreMinor);
         participantExposures.changeOpen(order.participantExposure, isSell, moreLots, moreMinor);
     }

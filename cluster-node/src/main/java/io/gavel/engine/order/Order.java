@@ -94,6 +94,11 @@ public final class Order
         baseRow = rows.base;
         accountExposure = rows.accountExposure;
         participantExposure = rows.participantExposure;
+        noteUnbound();
+    }
+
+    void noteUnbound()
+    {
         boundLots = 0;
         boundMinor = 0;
         heldMinor = 0;
@@ -155,21 +160,28 @@ public final class Order
         orders.flags(slot, flags);
     }
 
-    /** Enters it among the open orders, or takes it out. */
-    void listed(final boolean isListed)
+    /** Gives it its first place, and enters it among the open orders. */
+    void list(final int place)
     {
         assert isCurrent() : "another instance has changed the order in slot " + slot;
-        if (isListed)
-        {
-            orders.open(slot);
-        }
-        else
-        {
-            orders.close(slot);
-        }
-        flags ^= OrderFlags.LISTED;
-        owner.addOpenOrders(isListed ? 1 : -1);
-        venue.accounts().addOpenOrders(accountId, isListed ? 1 : -1);
+        flags = OrderFlags.placed(flags, place) | OrderFlags.LISTED;
+        orders.open(slot, flags);
+        countOpen(1);
+    }
+
+    /** Takes it out of the open orders. */
+    void delist()
+    {
+        assert isCurrent() : "another instance has changed the order in slot " + slot;
+        flags &= ~OrderFlags.LISTED;
+        orders.close(slot);
+        countOpen(-1);
+    }
+
+    private void countOpen(final int delta)
+    {
+        owner.addOpenOrders(delta);
+        venue.accounts().addOpenOrders(accountId, delta);
     }
 
     private boolean isCurrent()

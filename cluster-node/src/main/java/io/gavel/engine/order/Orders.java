@@ -297,6 +297,12 @@ public final class Orders implements ExpiryQueue.Terms
     /** Enters an order that stays among the open ones. */
     public void open(final int slot)
     {
+        open(slot, allFlags(slot) | LISTED);
+    }
+
+    /** The same, and sets all its flags. */
+    void open(final int slot, final int flags)
+    {
         // Each order of a chain that is passed over is a record to wait for: half of the buckets stay empty.
         if (2 * openCount >= buckets.length && buckets.length < BUCKETS_MAX)
         {
@@ -305,7 +311,8 @@ public final class Orders implements ExpiryQueue.Terms
         final int[] record = chunk(slot);
         link(slot, record);
         openCount++;
-        openDayCount += OrderFlags.endsWithDay(record[at(slot) + FLAGS] |= LISTED) ? 1 : 0;
+        record[at(slot) + FLAGS] = flags;
+        openDayCount += OrderFlags.endsWithDay(flags) ? 1 : 0;
     }
 
     /** Takes an order that is done out of the open ones. */

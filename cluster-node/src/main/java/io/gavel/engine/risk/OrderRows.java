@@ -20,6 +20,8 @@ public final class OrderRows
     public int accountId;
     public Instrument instrument;
     private final Venue venue;
+    // As is usual, when the account has had an order in the instrument before.
+    private boolean areAllThere;
 
     public OrderRows(final Venue venue)
     {
@@ -38,12 +40,13 @@ public final class OrderRows
         base = 0 != balances ? (int)(balances >>> Integer.SIZE) :
             venue.accounts().balances().find(ofAccount, ofOrder.baseAssetId());
         participantExposure = venue.participantExposures().find(ofParticipant, ofOrder.instrumentId());
+        areAllThere = 0 != balances && NIL != participantExposure;
     }
 
     /** Whether those that are not there can be made. */
     public boolean canObtain()
     {
-        return (NIL != quote && NIL != base || venue.accounts().balances().roomFor(2)) &&
+        return areAllThere || (NIL != quote && NIL != base || venue.accounts().balances().roomFor(2)) &&
             (NIL != accountExposure || venue.accountExposures().hasRoom()) &&
             (NIL != participantExposure || venue.participantExposures().hasRoom());
     }
@@ -61,6 +64,14 @@ public final class OrderRows
 
     /** Makes those that are not there: whether they can be made must have been asked. */
     public void obtain()
+    {
+        if (!areAllThere)
+        {
+            obtainMissing();
+        }
+    }
+
+    private void obtainMissing()
     {
         final int id = instrument.instrumentId();
         quote = NIL != quote ? quote : venue.accounts().balances().obtain(accountId, instrument.quoteAssetId());

@@ -166,6 +166,12 @@ public final class InboundMessage
         return 0 != onBehalfOf ? onBehalfOf : senderId;
     }
 
+    /** Whether a whole message is an order, a cancel or a replace of its sender's own, and has no deadline. */
+    public boolean isBareOrderCommand()
+    {
+        return Kind.ORDER == form.kind && form.clOrdIds > 0 && 0 == (deadlineNs | onBehalfOf);
+    }
+
     /** Whether a whole command has a deadline that lies before a log time. */
     public boolean isLate(final long nowNs)
     {
