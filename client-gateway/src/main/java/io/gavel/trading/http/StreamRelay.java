@@ -23,6 +23,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.util.SocketAddressResolver;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 
 /**
  * Joins a client's WebSocket to one of the market data gateway. Frames that come together share a write. At most one
@@ -35,12 +39,27 @@ final class StreamRelay extends ContainerLifeCycle
     // Above the time after which the market data gateway drops a client that answers no ping.
     private static final Duration STALLED = Duration.ofSeconds(75);
     private static final int BUFFER_BYTES = 16 * 1024;
+    private static final int LOOKUPS_MAX = 4;
+    // One of them only waits for the sockets.
+    private static final int THREADS = 1 + Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     private final WebSocketCoreClient client = new WebSocketCoreClient();
+    private final QueuedThreadPool lookups = new QueuedThreadPool(LOOKUPS_MAX, 0);
     private final Handshaker handshaker = Handshaker.newInstance();
 
     StreamRelay()
     {
+        // With few threads, a flush waits until the frames that have come are read, and writes them together.
+        final QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
+        threads.setName("stream-relay");
+        threads.setReservedThreads(0);
+        final HttpClient http = client.getHttpClient();
+        http.setExecutor(threads);
+        http.setScheduler(new ScheduledExecutorScheduler("stream-relay-timer", true));
+        // A name server that is slow must not hold up the streams.
+        http.setSocketAddressResolver(new SocketAddressResolver.Async(
+            lookups, http.getScheduler(), TimeUnit.SECONDS.toMillis(OPENING_SECONDS)));
+        installBean(lookups);
         installBean(client);
     }
 
@@ -147,7 +166,7 @@ final class StreamRelay extends ContainerLifeCycle
                 callback.succeeded();
                 own.join().demand();
             }), true);
-            // Jetty does not say when it has no more frames. Another thread comes late enough to find most of them.
+            // Jetty does not say when it has no more frames. This task waits behind the one that reads them.
             if (isFlushDue.compareAndSet(false, true))
             {
                 client.getHttpClient().getExecutor().execute(this::flush);
