@@ -37,7 +37,8 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
 
     private static byte[] event(final ByteBuffer from)
     {
-        final byte[] event = new byte[from.getShort()];
+        final int length = from.getShort();
+        final byte[] event = 0 == length ? EMPTY : new byte[length];
         from.get(event);
         return event;
     }
@@ -100,13 +101,8 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
 
     static ExecutionReportDecoder decode(final byte[] event)
     {
-        return decode(event, 0);
-    }
-
-    static ExecutionReportDecoder decode(final byte[] bytes, final int offset)
-    {
         return new ExecutionReportDecoder()
-            .wrapAndApplyHeader(new UnsafeBuffer(bytes), offset, new MessageHeaderDecoder());
+            .wrapAndApplyHeader(new UnsafeBuffer(event), 0, new MessageHeaderDecoder());
     }
 
     private static ExecutionReport report(final ExecutionReportDecoder event, final Catalog catalog)

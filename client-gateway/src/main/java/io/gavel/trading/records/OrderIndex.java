@@ -8,6 +8,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ final class OrderIndex
     // So that a busy participant's runs are written without reading his blocks again, which would hold up a commit.
     private final Int2ObjectHashMap<Keys> recent = new Int2ObjectHashMap<>();
     private int recentCells;
+    int recentCellsMax = RECENT_CELLS_MAX;
 
     /** The keys of all of a participant's rows behind an id, each followed by its row's id. */
     private static final class Keys
@@ -82,13 +84,19 @@ final class OrderIndex
         return ofOrder(ofOrder(parentOrderId));
     }
 
-    /** By FNV-1a. */
     static long ofClient(final String clOrdId)
     {
+        final byte[] text = clOrdId.getBytes(StandardCharsets.ISO_8859_1);
+        return ofClient(text, 0, text.length);
+    }
+
+    /** By FNV-1a. */
+    private static long ofClient(final byte[] text, final int offset, final int length)
+    {
         long hash = 0xCBF29CE484222325L;
-        for (int i = 0; i < clOrdId.length(); i++)
+        for (int i = offset; i < offset + length; i++)
         {
-            hash = (hash ^ clOrdId.charAt(i)) * 0x100000001B3L;
+            hash = (hash ^ text[i] & 0xFF) * 0x100000001B3L;
         }
         return ofOrder(hash);
     }
@@ -200,7 +208,10 @@ final class OrderIndex
             {
                 final List<Run> small = runs("1 = 1 ORDER BY last_id DESC LIMIT " + (FAN_IN - 1), participantId)
                     .stream().takeWhile(run -> 1 == run.level).toList();
-                final boolean isLarge = FAN_IN - 1 == small.size();
+                final Keys own = recent.get((int)participantId);
+                // Where memory is short, a busy participant's keys make a large run early, and are then let go.
+                final boolean isLarge = FAN_IN - 1 == small.size() || null != own &&
+                    recentCells > recentCellsMax / 2 && own.keysAndIds.size() > recentCellsMax / FAN_IN / 2;
                 if (isLarge)
                 {
                     small.forEach(run -> delete(participantId, run));
@@ -212,7 +223,7 @@ final class OrderIndex
 
     private void remember(final List<Row> rows)
     {
-        if (recentCells > RECENT_CELLS_MAX)
+        if (recentCells > recentCellsMax)
         {
             forgetRecent();
         }
@@ -282,10 +293,11 @@ final class OrderIndex
         {
             return;
         }
-        if (isNewest && (null == known || level > 1))
+        if (isNewest && (keys != known || level > 1))
         {
             forgetRecent(participantId);
-            recent.put(participantId, new Keys(keys.lastId));
+            recent.put(participantId, level > 1 ? new Keys(keys.lastId) : keys);
+            recentCells += level > 1 ? 0 : keys.keysAndIds.size();
         }
         final List<byte[]> parts = parts(keys.keysAndIds, afterId);
         sql.updateEach("INSERT INTO record_index (participant_id, part, last_id, level, parts, entries) " +
@@ -312,13 +324,13 @@ final class OrderIndex
         {
             return;
         }
-        final String clOrdId = row.newClOrdId();
+        final int idOffset = row.newClOrdIdOffset();
         final long parentId = row.parentId();
         keysAndIds.addLong(ofOrder(row.ofOrderId()));
         keysAndIds.addLong(row.id());
-        if (null != clOrdId)
+        if (0 != idOffset)
         {
-            keysAndIds.addLong(ofClient(clOrdId));
+            keysAndIds.addLong(ofClient(row.body(), idOffset + 1, row.body()[idOffset]));
             keysAndIds.addLong(row.id());
         }
         if (parentId > 0)

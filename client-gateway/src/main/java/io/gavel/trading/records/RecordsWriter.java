@@ -84,7 +84,7 @@ final class RecordsWriter implements ProjectionWriter
     private YoungOrders young = new YoungOrders();
     private boolean keepsReportsOnly;
     private long rewrites;
-    private RowStore store;
+    RowStore store;
     private Trimmer trimmer;
     private Holdings holdings;
     private Holdings.Reversal reversal;

@@ -8,6 +8,8 @@ import io.gavel.schema.OrdStatus;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * One update of one participant, not decoded yet. It reads single fields where they lie in its body.
@@ -122,14 +124,23 @@ record Row(long id, int participantId, long timeNs, long orderId, byte[] body)
     /** The client's id that it gives its order; null where it gives none. */
     String newClOrdId()
     {
+        final int at = newClOrdIdOffset();
+        return 0 == at ? null : new String(body, at + 1, body[at], StandardCharsets.US_ASCII);
+    }
+
+    /** Where the body has the length of that id, and behind it the characters; 0 where it gives none. */
+    int newClOrdIdOffset()
+    {
         final boolean isFirst = isFirst();
         if (!isFirst && !is(ExecType.REPLACED))
         {
-            return null;
+            return 0;
         }
-        final ExecutionReportDecoder event = ExecutionBody.decode(body, report() - MessageHeaderDecoder.ENCODED_LENGTH);
-        final String clOrdId = event.clOrdId();
-        return clOrdId.isEmpty() || !isFirst && clOrdId.equals(event.origClOrdId()) ? null : clOrdId;
+        final int blockLength = (char)(int)EVENT_INT.get(body, report() - MessageHeaderDecoder.ENCODED_LENGTH);
+        final int at = report() + blockLength;
+        final int origAt = at + 1 + body[at];
+        return 0 == body[at] ||
+            !isFirst && Arrays.equals(body, at, origAt, body, origAt, origAt + 1 + body[origAt]) ? 0 : at;
     }
 
     /** The entry of the bracket whose exit it places; else 0. */

@@ -35,8 +35,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Records with enough blocks for every level of their index, against a list of all that has happened. */
@@ -106,6 +109,33 @@ class ManyBlocksTest
         check(order -> true);
         assertEquals(orders.all.stream().mapToInt(order -> order.reports).sum(),
             reader.rows(0, Integer.MAX_VALUE).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 4_000})
+    void shouldFindEverythingWithLittleMemoryForRecentKeys(final int cells) throws SQLException
+    {
+        restart(0);
+        writer.store.index.recentCellsMax = cells;
+        for (int i = 0; i < 400; i++)
+        {
+            happen(4);
+        }
+        check(order -> true);
+    }
+
+    @Test
+    void shouldBeRipeForACommitBeforeItIsFull() throws SQLException
+    {
+        restart(0);
+        for (int i = 1; i <= 4_096; i++)
+        {
+            assertFalse(writer.isBatchRipe());
+            orders.place(0, 0, 1, "order-" + i, 1);
+            deliver(orders.batch());
+        }
+        assertTrue(writer.isBatchRipe());
+        assertFalse(writer.isBatchFull());
     }
 
     @Test
@@ -240,10 +270,14 @@ class ManyBlocksTest
 
     private void write(final int index)
     {
-        final byte[] batch = batches.get(index);
+        deliver(batches.get(index));
+        writer.commit(places.get(index + 1));
+    }
+
+    private void deliver(final byte[] batch)
+    {
         EventStream.forEachEvent(new MessageHeaderDecoder(), new UnsafeBuffer(batch), 0, batch.length,
             (templateId, buffer, offset, length, eventSeq) -> writer.onEvent(templateId, buffer, offset, length));
-        writer.commit(places.get(index + 1));
     }
 
     private void check(final Predicate<Order> isKept)
