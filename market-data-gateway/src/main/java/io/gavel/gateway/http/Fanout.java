@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * The clients of one event loop, and who of them is subscribed to what. What the feed's thread hands over at once is
@@ -27,10 +28,20 @@ final class Fanout implements StreamLoop
 {
     static final int WRITES_AT_ONCE = 256;
 
+    // A hand-over takes well below a millisecond, unless the machine is busy or the clients are many.
+    private static final int REST_PER_HAND_OVER = 4;
+    private static final long REST_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
+    // Well within what a client may have unread.
+    private static final int RESTING_FRAMES_MAX = 1_024;
+
     private final EventLoop loop;
+    private final NanoClock clock;
+    // Until then, trades and auctions gather. The frames of other channels have their intervals.
+    private volatile long restedNs;
     private final AtomicInteger batchesWaiting = new AtomicInteger();
     // Of the feed's thread.
     private List<Item> batch = new ArrayList<>();
+    private int patientFrames;
     // Of the event loop.
     private final Set<Audience> audiences = new LinkedHashSet<>();
     private final Map<Topic, Set<Audience>> byTopic = new HashMap<>();
@@ -45,15 +56,18 @@ final class Fanout implements StreamLoop
     {
     }
 
-    Fanout(final EventLoop loop)
+    Fanout(final EventLoop loop, final NanoClock clock)
     {
         this.loop = loop;
+        this.clock = clock;
+        restedNs = clock.nanoTime();
     }
 
     @Override
     public void publish(final Topic topic, final byte[] frame)
     {
         batch.add(new Item(topic, null, frame, null));
+        patientFrames += topic.key().channel().isConflated() ? 0 : 1;
     }
 
     @Override
@@ -114,12 +128,18 @@ final class Fanout implements StreamLoop
     @Override
     public void flush()
     {
-        if (!batch.isEmpty() && !loop.isShuttingDown())
+        if (batch.isEmpty() || loop.isShuttingDown())
+        {
+            return;
+        }
+        final long nowNs = clock.nanoTime();
+        if (patientFrames < batch.size() || patientFrames >= RESTING_FRAMES_MAX || nowNs - restedNs >= 0)
         {
             final List<Item> handedOver = batch;
             batchesWaiting.incrementAndGet();
-            loop.execute(() -> deliver(handedOver));
+            loop.execute(() -> deliver(handedOver, nowNs));
             batch = new ArrayList<>();
+            patientFrames = 0;
         }
     }
 
@@ -129,7 +149,7 @@ final class Fanout implements StreamLoop
         return batchesWaiting.get() > 0;
     }
 
-    private void deliver(final List<Item> items)
+    private void deliver(final List<Item> items, final long handedOverNs)
     {
         try
         {
@@ -152,12 +172,19 @@ final class Fanout implements StreamLoop
         }
         finally
         {
-            addTurn(batchesWaiting::decrementAndGet);
+            addTurn(() -> onWritten(handedOverNs));
             if (!isWriteScheduled)
             {
                 writeSome();
             }
         }
+    }
+
+    private void onWritten(final long handedOverNs)
+    {
+        final long nowNs = clock.nanoTime();
+        restedNs = nowNs + Math.min(REST_NS_MAX, REST_PER_HAND_OVER * (nowNs - handedOverNs));
+        batchesWaiting.decrementAndGet();
     }
 
     private void writeSome()

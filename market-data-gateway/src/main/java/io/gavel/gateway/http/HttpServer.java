@@ -116,7 +116,7 @@ public final class HttpServer implements AutoCloseable
         workers = EventLoops.start(2, "http-worker");
         for (final EventExecutor worker : workers)
         {
-            final Fanout fanout = new Fanout((EventLoop)worker);
+            final Fanout fanout = new Fanout((EventLoop)worker, System::nanoTime);
             fanouts.put(worker, fanout);
             republisher.add(fanout);
         }

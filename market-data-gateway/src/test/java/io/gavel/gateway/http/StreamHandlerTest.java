@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.gateway.EventEncoder;
+import io.gavel.gateway.feed.FeedState;
 import io.gavel.gateway.republish.Republisher;
 import io.gavel.gateway.republish.StreamFormat;
 import io.gavel.schema.MessageHeaderDecoder;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,8 @@ class StreamHandlerTest
     private final Republisher republisher = new Republisher();
     private final StreamLimits limits = new StreamLimits(HttpSettings.plain("", 0).limits());
     private final EmbeddedChannel loop = new EmbeddedChannel();
-    private final Fanout fanout = new Fanout(loop.eventLoop());
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private final Fanout fanout = new Fanout(loop.eventLoop(), clock);
     private long nowNs = System.nanoTime();
 
     @BeforeEach
@@ -202,6 +205,34 @@ class StreamHandlerTest
         assertEquals(List.of("update", "update"), types(last));
         assertEquals(0, republisher.status().widenedIntervals());
         Stream.of(crowd).forEach(EmbeddedStream::finishAndReleaseAll);
+    }
+
+    @Test
+    void shouldGatherTradesOnlyAfterASlowHandOver()
+    {
+        republisher.onStateChange(FeedState.LIVE, 0);
+        final EmbeddedStream client = connect().ask(StreamClient.subscribe("trades", "AAPL"));
+        tick(client);
+        tick(client);
+        client.messages();
+
+        assertEquals(List.of("trade"), afterTrade(client, 1, 0));
+        assertEquals(List.of("trade"), afterTrade(client, 2, 5));
+        assertEquals(List.of(), afterTrade(client, 3, 0));
+        clock.advance(TimeUnit.MILLISECONDS.toNanos(19));
+        assertEquals(List.of(), afterTrade(client, 4, 0));
+        clock.advance(TimeUnit.MILLISECONDS.toNanos(1));
+        assertEquals(List.of("trade", "trade", "trade"), afterTrade(client, 5, 0));
+    }
+
+    private List<String> afterTrade(final EmbeddedStream client, final int count, final int handOverMs)
+    {
+        events.executed(7, 1, Side.SELL, 100, 1, 1_000_000 - count);
+        publish();
+        republisher.doWork(nowNs);
+        clock.advance(TimeUnit.MILLISECONDS.toNanos(handOverMs));
+        loop.runPendingTasks();
+        return types(client);
     }
 
     @Test
