@@ -1,5 +1,6 @@
 package io.gavel.reporter;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.ReportedVenue;
 import io.gavel.schema.Side;
 
@@ -16,7 +17,7 @@ public final class SeededVenue
     public static final int FEE_ACCOUNT = 6;
     public static final int ASSETS = 5;
 
-    public final ReportedVenue venue = new ReportedVenue("2026-03-02T09:00:00Z");
+    public final ReportedVenue venue = new ReportedVenue("2026-03-02T09:00:00Z", Behaviour.EIGHTH);
     private final Random random;
     private final List<Long> matchIds = new ArrayList<>();
 

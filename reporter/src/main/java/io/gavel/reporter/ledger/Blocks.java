@@ -115,7 +115,8 @@ final class Blocks
     {
         final int version =
             buffer.getShort(offset + MessageHeaderDecoder.versionEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-        add(eventDayId, buffer, offset, eventLength, version >= SchemaVersion.ACTION_LOG);
+        add(eventDayId, buffer, offset, eventLength,
+            version >= SchemaVersion.ACTION_LOG && eventLength <= Short.MAX_VALUE);
     }
 
     /** Adds another message, such as a snapshot's record. */
@@ -158,8 +159,15 @@ final class Blocks
             final int bytes = isPacked ? packing.end() : length;
             final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
             deflater.setInput(isPacked ? packing.buffer().byteArray() : events.byteArray(), 0, bytes);
+            // Packed events hardly repeat each other, and the search for repeats takes most of the time.
+            deflater.setStrategy(isPacked ? Deflater.HUFFMAN_ONLY : Deflater.DEFAULT_STRATEGY);
             deflater.finish();
-            final byte[] body = Arrays.copyOf(compressed, deflater.deflate(compressed));
+            int bodyLength = 0;
+            while (!deflater.finished())
+            {
+                bodyLength += deflater.deflate(compressed, bodyLength, compressed.length - bodyLength);
+            }
+            final byte[] body = Arrays.copyOf(compressed, bodyLength);
             deflater.end();
             sql.update("INSERT INTO report_blocks VALUES (?, ?, ?, ?)", nextId++, dayId,
                 isPacked ? -bytes : bytes, body);
