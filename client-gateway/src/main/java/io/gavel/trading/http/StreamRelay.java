@@ -39,6 +39,7 @@ final class StreamRelay extends ContainerLifeCycle
     // Above the time after which the market data gateway drops a client that answers no ping.
     private static final Duration STALLED = Duration.ofSeconds(75);
     private static final int BUFFER_BYTES = 16 * 1024;
+    private static final int FRAMES_PER_TURN = 512;
     private static final int LOOKUPS_MAX = 4;
     // One of them only waits for the sockets.
     private static final int THREADS = 1 + Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -124,6 +125,7 @@ final class StreamRelay extends ContainerLifeCycle
         private final CompletableFuture<CoreSession> own;
         private final CompletableFuture<CoreSession> other;
         private final AtomicBoolean isFlushDue = new AtomicBoolean();
+        private int frames;
 
         End(final CompletableFuture<CoreSession> own, final CompletableFuture<CoreSession> other)
         {
@@ -164,12 +166,25 @@ final class StreamRelay extends ContainerLifeCycle
             other.join().sendFrame(unmasked, Callback.from(() ->
             {
                 callback.succeeded();
-                own.join().demand();
+                readOn();
             }), true);
             // Jetty does not say when it has no more frames. This task waits behind the one that reads them.
             if (isFlushDue.compareAndSet(false, true))
             {
                 client.getHttpClient().getExecutor().execute(this::flush);
+            }
+        }
+
+        // Jetty reads a socket for as long as it has data. A stream that never pauses has to let the others in.
+        private void readOn()
+        {
+            if (0 == ++frames % FRAMES_PER_TURN)
+            {
+                client.getHttpClient().getExecutor().execute(own.join()::demand);
+            }
+            else
+            {
+                own.join().demand();
             }
         }
 

@@ -49,10 +49,10 @@ final class RowLists
         {
             return page(findOpen(), decoder);
         }
-        final Map<Long, Row> young = store.young(wanted.participantId).stream().map(OpenOrder::newest)
+        final Map<Long, Row> young = store.young(wanted.participantId, span).stream().map(OpenOrder::newest)
             .collect(Collectors.toMap(Row::orderId, row -> row));
-        final Function<Row, Row> ofOpen = first ->
-            young.getOrDefault(first.orderId(), RowStore.newestOfOpen(store.sql, first.orderId()).orElse(null));
+        final Function<Row, Row> ofOpen = first -> young.containsKey(first.orderId()) ?
+            young.get(first.orderId()) : RowStore.newestOfOpen(store.sql, first.orderId()).orElse(null);
         final List<Row> firstRows =
             find(Blocks.ANY, row -> row.isFirst() && (null == wanted.isOpen || null == ofOpen.apply(row)));
         final Map<Long, Row> newest = newest(firstRows, ofOpen);
@@ -109,7 +109,7 @@ final class RowLists
     /** Each has the id and the time of its order's first row, and the body of its newest. */
     private List<Row> findOpen()
     {
-        final Stream<Row> young = store.young(wanted.participantId).stream()
+        final Stream<Row> young = store.young(wanted.participantId, span).stream()
             .filter(order -> order.first().id() >= span.fromId() && order.first().id() <= span.toId() &&
             0 == wanted.fromMatchId && isWanted(order.first()))
             .map(order -> new Row(order.first().id(), wanted.participantId, order.first().timeNs(),

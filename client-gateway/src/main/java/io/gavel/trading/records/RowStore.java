@@ -68,12 +68,12 @@ final class RowStore
         sql.update("UPDATE record_young SET first_id = ? WHERE first_id <> ?", youngId, youngId);
     }
 
-    /** A participant's open orders that the table lacks, oldest first. */
-    List<OpenOrder> young(final int participantId)
+    /** A participant's open orders that the table lacks, oldest first. It may leave out those behind a span. */
+    List<OpenOrder> young(final int participantId, final Span span)
     {
         final YoungOrders young = new YoungOrders();
         final long youngId = youngId();
-        if (0 != youngId)
+        if (0 != youngId && youngId <= span.toId())
         {
             blocks.scan(participantId, Span.from(youngId), Choice.ALL, young::visit);
         }
