@@ -32,16 +32,17 @@ final class Fanout implements StreamLoop
     private static final int REST_PER_HAND_OVER = 4;
     private static final long REST_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
     // Well within what a client may have unread.
-    private static final int RESTING_FRAMES_MAX = 1_024;
+    private static final int PATIENT_ITEMS_MAX = 1_024;
 
     private final EventLoop loop;
     private final NanoClock clock;
-    // Until then, trades and auctions gather. The frames of other channels have their intervals.
+    // Until then, the frames of channels that send every change gather. Other channels have their intervals.
     private volatile long restedNs;
     private final AtomicInteger batchesWaiting = new AtomicInteger();
     // Of the feed's thread.
     private List<Item> batch = new ArrayList<>();
-    private int patientFrames;
+    // Those of the batch that can wait.
+    private int patientItems;
     // Of the event loop.
     private final Set<Audience> audiences = new LinkedHashSet<>();
     private final Map<Topic, Set<Audience>> byTopic = new HashMap<>();
@@ -67,7 +68,7 @@ final class Fanout implements StreamLoop
     public void publish(final Topic topic, final byte[] frame)
     {
         batch.add(new Item(topic, null, frame, null));
-        patientFrames += topic.key().channel().isConflated() ? 0 : 1;
+        patientItems += topic.key().channel().isConflated() ? 0 : 1;
     }
 
     @Override
@@ -90,6 +91,7 @@ final class Fanout implements StreamLoop
     public void whenWritten(final Runnable task)
     {
         batch.add(new Item(null, null, null, () -> addTurn(task)));
+        patientItems++;
     }
 
     private void addTurn(final Runnable task)
@@ -133,13 +135,13 @@ final class Fanout implements StreamLoop
             return;
         }
         final long nowNs = clock.nanoTime();
-        if (patientFrames < batch.size() || patientFrames >= RESTING_FRAMES_MAX || nowNs - restedNs >= 0)
+        if (patientItems < batch.size() || patientItems >= PATIENT_ITEMS_MAX || nowNs - restedNs >= 0)
         {
             final List<Item> handedOver = batch;
             batchesWaiting.incrementAndGet();
             loop.execute(() -> deliver(handedOver, nowNs));
             batch = new ArrayList<>();
-            patientFrames = 0;
+            patientItems = 0;
         }
     }
 
