@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A file that says where each group of gateways is. A line has a group's participants, and then the addresses of its
@@ -64,7 +65,8 @@ public final class GroupsFile
         {
             if (read())
             {
-                LOGGER.log(System.Logger.Level.INFO, file + " has changed, and names " + groups.size() + " groups");
+                LOGGER.log(System.Logger.Level.INFO, file + " has changed, and its groups are now " +
+                    groups.stream().map(Group::participants).toList());
             }
             toldFailure = null;
         }
@@ -107,9 +109,19 @@ public final class GroupsFile
         {
             throw new IllegalArgumentException(file + " names no group: expected lines such as " + example());
         }
+        hiddenGroups(found).forEach(group -> LOGGER.log(System.Logger.Level.WARNING, file + ": nobody is sent to the " +
+            "group " + group.participants() + ", as an earlier line has all of its participants: take them out there"));
         groups = found;
         lines = now;
         return true;
+    }
+
+    /** Those whose participants all belong to one earlier group. */
+    static List<Group> hiddenGroups(final List<Group> all)
+    {
+        return IntStream.range(0, all.size()).filter(i -> all.subList(0, i).stream()
+            .anyMatch(earlier -> earlier.participants().firstMissingOf(all.get(i).participants()) < 0))
+            .mapToObj(all::get).toList();
     }
 
     private Group group(final String line)

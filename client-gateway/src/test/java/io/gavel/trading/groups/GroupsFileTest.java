@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,14 @@ class GroupsFileTest
         group.onFailure(first);
 
         IntStream.range(0, 100).forEach(i -> assertEquals(first, group.addressesFor(2 * i).get(1)));
+    }
+
+    @Test
+    void shouldFindAGroupThatAnEarlierLineHides()
+    {
+        final List<Group> groups = Stream.of("1/2,-7", "5", "7", "0/2", "all")
+            .map(served -> new Group(ParticipantSet.parse(served), List.of(URI.create("http://a:1")))).toList();
+        assertEquals(List.of(groups.get(1)), GroupsFile.hiddenGroups(groups));
     }
 
     @Test

@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /** Shows how every part of a venue is. */
@@ -29,6 +30,7 @@ public final class StatusCommand extends VenueCommand
     private LiveScreen screen;
 
     private URI clientGateway;
+    private List<URI> otherGroups;
 
     @Override
     public Integer call() throws IOException, InterruptedException
@@ -39,6 +41,7 @@ public final class StatusCommand extends VenueCommand
         }
         final VenueWatch watch = new VenueWatch(venue.venue(output));
         clientGateway = venue.venue(output).clientGateway();
+        otherGroups = venue.venue(output).otherGroups();
         if (isWatching)
         {
             screen.show(output, venue.name(output), () -> frame(watch.poll()));
@@ -60,20 +63,25 @@ public final class StatusCommand extends VenueCommand
     private LiveScreen.Frame frame(final Sample sample) throws InterruptedException
     {
         final ObjectNode health = clientGateway == null ? null : Output.object();
-        final String line = clientGateway == null ? "" : "\n" + askClientGateway(health);
+        final StringBuilder lines =
+            new StringBuilder(clientGateway == null ? "" : "\n" + askClientGateway(clientGateway, health));
+        for (final URI other : otherGroups)
+        {
+            lines.append('\n').append(askClientGateway(other, Output.object()));
+        }
         return new LiveScreen.Frame(output.json() ? sample.document().set("clientGateway", health) : null,
-            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + line +
+            text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + lines +
             sample.status().retentionText());
     }
 
     /** Fills the document, and returns the same as a line. */
-    private String askClientGateway(final ObjectNode document) throws InterruptedException
+    private static String askClientGateway(final URI url, final ObjectNode document) throws InterruptedException
     {
-        final Optional<JsonNode> health = NodeStatus.json(clientGateway.resolve("/v1/health"));
+        final Optional<JsonNode> health = NodeStatus.json(url.resolve("/v1/health"));
         final String state = health.isPresent() ? "READY" : "UNAVAILABLE";
-        document.put("url", clientGateway.toString()).put("state", state);
+        document.put("url", url.toString()).put("state", state);
         health.ifPresent(told -> told.properties().forEach(field -> document.set(field.getKey(), field.getValue())));
-        return "client gateway " + state + " at " + clientGateway + health.map(told -> ", events " +
+        return "client gateway " + state + " at " + url + health.map(told -> ", events " +
             told.path("eventSeq").asText() + ", records " + told.path("recordsEventSeq").asText()).orElse("");
     }
 
