@@ -86,6 +86,10 @@
     <jvm.compiler></jvm.compiler>
     <!-- JUnit tags: slow starts nodes, processes or a browser; long takes a minute of that, and is run on request. -->
     <tests.excluded>long</tests.excluded>
+    <!-- A test without a timeout of its own fails after this time, and the stacks of all threads are printed. A JVM that
+         goes on all the same is killed once its module has had the second time. -->
+    <tests.method.seconds>600</tests.method.seconds>
+    <tests.module.seconds>2400</tests.module.seconds>
     <!-- JVMs that run a module's test classes side by side: at most three, for which the ports are shared out. -->
     <forkCount>2</forkCount>
     <tests.fork>${surefire.forkNumber}</tests.fork>
@@ -582,8 +586,11 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- The default is the file system's order, which differs from clone to clone. -->
             <runOrder>alphabetical</runOrder>
+            <forkedProcessTimeoutInSeconds>${tests.module.seconds}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <junit.jupiter.execution.timeout.default>${tests.method.seconds}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
           </configuration>
         </plugin>

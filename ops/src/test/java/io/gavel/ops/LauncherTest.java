@@ -271,6 +271,18 @@ class LauncherTest
     }
 
     @Test
+    void shouldNameATestClassThatDidNotEnd() throws Exception
+    {
+        script(tools.resolve("mvn"), "#!/bin/bash\necho '[INFO] Running io.gavel.QuickTest'\n" +
+            "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s " +
+            "-- in io.gavel.QuickTest'\necho '[INFO] Running io.gavel.StuckTest'\nexit 1\n");
+        final Ended ended = run(root.resolve("gavel"), path(), "test");
+
+        assertEquals(1, ended.status);
+        assertEquals(List.of("gavel test: io.gavel.StuckTest began and did not end"), ended.err);
+    }
+
+    @Test
     void shouldTestOneShareOfTheLongTestsAndRefuseAShareThatDoesNotExist() throws Exception
     {
         script(tools.resolve("mvn"), "#!/bin/bash\necho \"$*\"\n");
