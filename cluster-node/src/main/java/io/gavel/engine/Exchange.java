@@ -57,7 +57,7 @@ public final class Exchange
 
     private interface OrderCommand
     {
-        void execute(Participant participant, Connection connection);
+        void execute(InboundMessage command, Participant participant, Connection connection, Answer answer);
     }
 
     /** An empty venue. */
@@ -81,12 +81,9 @@ public final class Exchange
         replies = new SessionReplies(venue.behaviour(), venue.lineage(), output);
         final Indicatives indicatives = new Indicatives(venue, output);
         trading = new Trading(venue, output, events, reports, indicatives);
-        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] =
-            (participant, connection) -> trading.orderEntry.onNewOrderSingle(frame, participant, connection, answer);
-        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] =
-            (participant, connection) -> trading.orderEntry.onCancel(frame, participant, connection, answer);
-        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] =
-            (participant, connection) -> trading.orderEntry.onReplace(frame, participant, connection, answer);
+        orderCommands[NewOrderSingleDecoder.TEMPLATE_ID] = trading.orderEntry::onNewOrderSingle;
+        orderCommands[OrderCancelRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onCancel;
+        orderCommands[OrderCancelReplaceRequestDecoder.TEMPLATE_ID] = trading.orderEntry::onReplace;
         phases = new Phases(venue, output, events, trading, indicatives);
         calendars = new Calendars(venue, output, events, phases, trading);
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
@@ -357,7 +354,7 @@ public final class Exchange
         final Participant sender = venue.participants().get(session.participantId());
         if (frame.isBareOrderCommand() && Permissions.mayTrade(sender.role()))
         {
-            orderCommands[frame.templateId()].execute(sender, connection);
+            orderCommands[frame.templateId()].execute(frame, sender, connection, answer);
         }
         else
         {
@@ -401,7 +398,7 @@ public final class Exchange
         }
         if (frame.templateId() < orderCommands.length)
         {
-            orderCommands[frame.templateId()].execute(participant, connection);
+            orderCommands[frame.templateId()].execute(frame, participant, connection, answer);
             return;
         }
         switch (frame.templateId())

@@ -65,6 +65,13 @@ public abstract class RowTable
         return row;
     }
 
+    /** The row that {@link #find} looks at first, which is mostly the right one; 0 where it looks at none. */
+    public int likelyRow(final int owner, final int item)
+    {
+        final int row = buckets[bucket(key(owner, item))];
+        return row & ~(row >> 31);
+    }
+
     /** Reads both ends of a row, which may lie in two lines of the cache. */
     public final long readAhead(final int row)
     {

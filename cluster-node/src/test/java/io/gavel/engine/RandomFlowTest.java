@@ -14,6 +14,7 @@ import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
 import io.gavel.schema.TransferredDecoder;
+import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,8 @@ class RandomFlowTest
     private static final int THREADS = 2;
     private static final int FAILURES_MAX = 5;
     private static final int TRACED = Integer.getInteger("flow.traced", 50);
+    private static final ThreadLocal<UnsafeBuffer> LOG =
+        ThreadLocal.withInitial(() -> new UnsafeBuffer(ByteBuffer.allocateDirect(16_384)));
 
     /** One input of the log. */
     private record Entry(int kind, long sessionId, byte[] bytes, long number, int restores, long nowNs)
@@ -64,6 +67,19 @@ class RandomFlowTest
                 case 3 -> exchange.onTimer(number, nowNs);
                 default -> exchange.onNewLeadershipTerm(nowNs, (int)number, restores);
             }
+        }
+
+        /** As a node does: the message lies outside of the heap, among the bytes of others. */
+        void applyInPlace(final Exchange exchange, final UnsafeBuffer log)
+        {
+            if (null == bytes)
+            {
+                apply(exchange);
+                return;
+            }
+            final int offset = Math.floorMod(Arrays.hashCode(bytes), log.capacity() - bytes.length + 1);
+            log.putBytes(offset, bytes);
+            exchange.onMessage(sessionId, log, offset, bytes.length, nowNs);
         }
     }
 
@@ -321,7 +337,7 @@ class RandomFlowTest
 
         final RecordedOutput replayed = new RecordedOutput();
         final Exchange second = new Exchange(replayed, Behaviour.SIXTH);
-        log.entries.forEach((entry) -> entry.apply(second));
+        log.entries.forEach((entry) -> entry.applyInPlace(second, LOG.get()));
         compare(exchange, output, second, replayed, 0, 0);
 
         final RecordedOutput resumed = new RecordedOutput();
@@ -359,7 +375,7 @@ class RandomFlowTest
                 checks.checkBooks();
                 while (applied < log.entries.size())
                 {
-                    log.entries.get(applied++).apply(restarted);
+                    log.entries.get(applied++).applyInPlace(restarted, LOG.get());
                 }
                 compare(exchange, output, restarted, restartedOutput, 0, 0);
                 output.events.reset();

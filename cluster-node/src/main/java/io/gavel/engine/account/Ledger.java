@@ -158,6 +158,14 @@ public final class Ledger extends RowTable
         return NIL == row ? position(participantId, asset) : positions[(int)(get(row, LINKS) >>> Integer.SIZE)];
     }
 
+    /** Reads a row, and the position that it counts for. The result has no meaning. */
+    public long readPositionAhead(final int row)
+    {
+        final long[] cells = cells();
+        final int at = row << ROW_SHIFT;
+        return cells[at + BALANCE] ^ positions[(int)(cells[at + LINKS] >>> Integer.SIZE)];
+    }
+
     private void count(final int row, final int participantId)
     {
         final long key = key(participantId, asset(row));

@@ -17,6 +17,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Objects;
+import org.agrona.BufferUtil;
+import org.agrona.UnsafeApi;
 
 /**
  * Encodes events into the batch of the log's entry that causes them, and numbers them. A batch goes out when the entry
@@ -131,11 +134,11 @@ public final class EventEncoder
         final long eventSeq = venue.nextEventSeq();
         lastOffset = length;
         length += eventLength;
-        final int body = lastOffset + HEADER;
-        putLong(lastOffset, layout.header());
-        putLong(body + OrderAddedEncoder.eventSeqEncodingOffset(), eventSeq);
-        putLong(body + OrderAddedEncoder.timeNsEncodingOffset(), venue.timeNs());
-        return body;
+        final long at = lastOffset;
+        putLong(at, layout.header());
+        putLong(at + HEADER + OrderAddedEncoder.eventSeqEncodingOffset(), eventSeq);
+        putLong(at + HEADER + OrderAddedEncoder.timeNsEncodingOffset(), venue.timeNs());
+        return lastOffset + HEADER;
     }
 
     /** As {@link #endReport(Connection)}, for a report that ends before the room that was made for it. */
@@ -175,13 +178,20 @@ public final class EventEncoder
         reportCells += 2;
     }
 
-    void putLong(final int at, final long value)
+    /**
+     * Writes within the room that was made for the last event, or its slack: nothing checks that here. Offsets that are
+     * added up as longs cost no instruction.
+     */
+    void putLong(final long at, final long value)
     {
-        LONGS.set(array, at, value);
+        assert at >= 0 && at + Long.BYTES <= array.length;
+        // The check tells the compiler that only this array changes.
+        UnsafeApi.putLong(Objects.requireNonNull(array), BufferUtil.ARRAY_BASE_OFFSET + at,
+            BufferUtil.NATIVE_BYTE_ORDER == ByteOrder.LITTLE_ENDIAN ? value : Long.reverseBytes(value));
     }
 
     // The last fields of an event about a book, as one word: zeros follow them.
-    private void putLast(final int at, final int instrumentId, final long side)
+    private void putLast(final long at, final int instrumentId, final long side)
     {
         putLong(at, instrumentId | side << Integer.SIZE);
     }
@@ -205,7 +215,7 @@ public final class EventEncoder
     public void orderAdded(
         final long orderId, final long priceTicks, final int quantityLots, final int instrumentId, final Side side)
     {
-        final int at = begin(layouts.added);
+        final long at = begin(layouts.added);
         putLong(at + OrderAddedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderAddedEncoder.priceTicksEncodingOffset(), priceTicks);
         putLong(at + OrderAddedEncoder.quantityLotsEncodingOffset(), quantityLots);
@@ -217,7 +227,7 @@ public final class EventEncoder
         final long orderId, final long matchId, final long priceTicks, final int lastQtyLots, final int leavesQtyLots,
         final int instrumentId, final Side aggressorSide)
     {
-        final int at = begin(layouts.executed);
+        final long at = begin(layouts.executed);
         putLong(at + OrderExecutedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderExecutedEncoder.matchIdEncodingOffset(), matchId);
         putLong(at + OrderExecutedEncoder.priceTicksEncodingOffset(), priceTicks);
@@ -230,7 +240,7 @@ public final class EventEncoder
     public void orderReduced(
         final long orderId, final int canceledLots, final int leavesQtyLots, final int instrumentId)
     {
-        final int at = begin(layouts.reduced);
+        final long at = begin(layouts.reduced);
         putLong(at + OrderReducedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderReducedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLong(at + OrderReducedEncoder.leavesQtyLotsEncodingOffset(), leavesQtyLots);
@@ -240,7 +250,7 @@ public final class EventEncoder
     /** An order left the book otherwise than by trading. */
     public void orderDeleted(final long orderId, final int canceledLots, final int instrumentId)
     {
-        final int at = begin(layouts.deleted);
+        final long at = begin(layouts.deleted);
         putLong(at + OrderDeletedEncoder.orderIdEncodingOffset(), orderId);
         putLong(at + OrderDeletedEncoder.canceledLotsEncodingOffset(), canceledLots);
         putLast(at + OrderDeletedEncoder.instrumentIdEncodingOffset(), instrumentId, 0);

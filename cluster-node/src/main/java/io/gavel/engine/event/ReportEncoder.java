@@ -47,15 +47,12 @@ public final class ReportEncoder
         final Connection connection, final long clientSeq, final Order order, final ExecType execType,
         final OrdStatus ordStatus, final int leavesLots)
     {
-        final long priceTicks = order.reportedPriceTicks();
-        final long stopTicks = order.reportedStopTicks();
-        final int kind = order.reportedKind();
-        final int at = begin(connection, order.participantId(), clientSeq);
-        // Whole words only, as their bounds are checked together. A word may reach into the field written after it.
+        final long at = begin(connection, order.participantId(), clientSeq);
+        // Whole words only. A word may reach into the field written after it.
         events.putLong(at + accountIdEncodingOffset(), order.accountId());
         events.putLong(at + orderIdEncodingOffset(), order.orderId());
         events.putLong(at + matchIdEncodingOffset(), 0);
-        events.putLong(at + priceTicksEncodingOffset(), priceTicks);
+        events.putLong(at + priceTicksEncodingOffset(), order.reportedPriceTicks());
         events.putLong(at + orderQtyLotsEncodingOffset(), order.orderQty());
         events.putLong(at + lastPxTicksEncodingOffset(), 0);
         events.putLong(at + lastQtyLotsEncodingOffset(), 0);
@@ -65,16 +62,16 @@ public final class ReportEncoder
         events.putLong(at + instrumentIdEncodingOffset(),
             order.instrumentId() | (long)execType.value() << 48 | (long)ordStatus.value() << 56);
         // Side, type, time in force and cancel reason.
-        events.putLong(at + sideEncodingOffset(), kind);
+        events.putLong(at + sideEncodingOffset(), order.reportedKind());
         events.putLong(at + feeMinorEncodingOffset(), 0);
-        events.putLong(at + stopPriceTicksEncodingOffset(), stopTicks);
+        events.putLong(at + stopPriceTicksEncodingOffset(), order.reportedStopTicks());
         final long word = order.clOrdIdWord();
         if (1 != ClOrdId.wordCount(word))
         {
             return clOrdId(order.clOrdId(clOrdId));
         }
         // The second id is empty, and its length comes behind the first one's characters.
-        events.putLong(fieldsEnd + 1, 0);
+        events.putLong(fieldsEnd + 1L, 0);
         events.putLong(fieldsEnd, word);
         end = fieldsEnd + 2 + ((int)word & 0xFF);
         return this;
@@ -121,9 +118,9 @@ public final class ReportEncoder
     private int begin(final Connection connection, final int participantId, final long clientSeq)
     {
         final Layout layout = events.layouts().report;
-        final int at = events.begin(layout, 2 * ClOrdId.ENCODED_LENGTH_MAX);
-        body = at;
-        fieldsEnd = at + layout.blockLength();
+        body = events.begin(layout, 2 * ClOrdId.ENCODED_LENGTH_MAX);
+        fieldsEnd = body + layout.blockLength();
+        final long at = body;
         events.putLong(at + liquidityEncodingOffset(), NO_LIQUIDITY);
         events.putLong(at + senderIdEncodingOffset(), connection.participantId() | (long)venue.lineage().epoch() << 32);
         events.putLong(at + reportSeqEncodingOffset(), connection.reports().last() + 1);
@@ -134,9 +131,9 @@ public final class ReportEncoder
         // The first comparison is of constants, so the compiler drops all this until there is such a field.
         if (BLOCK_LENGTH > WRITTEN_LENGTH && layout.blockLength() > WRITTEN_LENGTH)
         {
-            events.clear(at + WRITTEN_LENGTH, fieldsEnd);
+            events.clear(body + WRITTEN_LENGTH, fieldsEnd);
         }
-        return at;
+        return body;
     }
 
     /** The report that was begun is whole. */
@@ -219,10 +216,11 @@ public final class ReportEncoder
     public void fill(
         final long matchId, final long priceTicks, final int lots, final long feeMinor, final Liquidity liquidity)
     {
-        events.putLong(body + feeMinorEncodingOffset(), feeMinor);
-        events.putLong(body + matchIdEncodingOffset(), matchId);
-        events.putLong(body + lastPxTicksEncodingOffset(), priceTicks);
-        events.putLong(body + lastQtyLotsEncodingOffset(), lots);
+        final long at = body;
+        events.putLong(at + feeMinorEncodingOffset(), feeMinor);
+        events.putLong(at + matchIdEncodingOffset(), matchId);
+        events.putLong(at + lastPxTicksEncodingOffset(), priceTicks);
+        events.putLong(at + lastQtyLotsEncodingOffset(), lots);
         events.putByte(body + liquidityEncodingOffset(), liquidity.value());
     }
 

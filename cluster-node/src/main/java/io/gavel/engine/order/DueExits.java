@@ -60,6 +60,11 @@ final class DueExits
         };
     }
 
+    boolean isAnyDue()
+    {
+        return tail > 0;
+    }
+
     /** The next exit, valid until the next call; null where there is none. */
     Exit poll()
     {

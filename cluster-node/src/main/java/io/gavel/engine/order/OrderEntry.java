@@ -90,7 +90,7 @@ public final class OrderEntry
         isReduction = false;
         if (null != instrument && accounts.exists(accountId))
         {
-            findRows((int)accountId, participant.participantId());
+            findRows((int)accountId, participant.participantId(), instrumentId);
         }
         final RejectReason reason =
             check(accountId, participant, connection.participantId(), command.isLate(venue.timeNs()));
@@ -108,17 +108,25 @@ public final class OrderEntry
     }
 
     // Before any check, so that all that the order needs from memory is waited for at once.
-    private void findRows(final int accountId, final int participantId)
+    private void findRows(final int accountId, final int participantId, final int instrumentId)
     {
-        rows.find(accountId, participantId, instrument);
         if (ahead.isWorthwhile())
         {
-            ahead.newOrder(rows, form.side, form.priceTicks, clOrdId);
+            ahead.newOrder(accountId, participantId, instrumentId, form, clOrdId);
         }
+        rows.find(accountId, participantId, instrument);
     }
 
     /** Enters the exits of brackets that are due. Emits each one's acceptance or rejection, then what comes of it. */
     public void placeExits()
+    {
+        if (openOrders.dueExits.isAnyDue())
+        {
+            placeDueExits();
+        }
+    }
+
+    private void placeDueExits()
     {
         for (DueExits.Exit exit = openOrders.dueExits.poll(); null != exit; exit = openOrders.dueExits.poll())
         {
@@ -137,7 +145,7 @@ public final class OrderEntry
         instrument = venue.instruments().get(exit.instrumentId);
         priceTicks = form.priceTicks;
         isReduction = false;
-        findRows(exit.accountId, owner.participantId());
+        findRows(exit.accountId, owner.participantId(), exit.instrumentId);
         RejectReason reason = instrument.trading().isDelisted ? venue.instruments().checkListed(instrument) :
             venue.corporateAction().freezes(instrument) ? RejectReason.INSTRUMENT_HALTED :
             risk.checkStanding(exit.accountId, owner, connection.participantId());
@@ -395,8 +403,9 @@ public final class OrderEntry
         {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
-        final RejectReason limits = risk.checkLimits(rows, side, form.lots, wholeMinor, addedLots, addedMinor);
-        if (NONE != limits && !isReduction)
+        final RejectReason limits =
+            isReduction ? NONE : risk.checkLimits(rows, side, form.lots, wholeMinor, addedLots, addedMinor);
+        if (NONE != limits)
         {
             return limits;
         }

@@ -397,18 +397,19 @@ public final class Orders implements ExpiryQueue.Terms
         return isNamed;
     }
 
+    // The processor waits for many buckets at once, but for the records of a chain only one after the other.
     private void grow()
     {
-        final int[] old = buckets;
-        buckets = new int[old.length * 2];
-        for (final int head : old)
+        buckets = new int[buckets.length * 2];
+        for (int chunk = 0; chunk < chunks.length; chunk++)
         {
-            int slot = first(head);
-            while (NIL != slot)
+            final int[] record = chunks[chunk];
+            for (int slot = chunk << CHUNK_BITS; null != record && slot >> CHUNK_BITS == chunk; slot++)
             {
-                final int next = get(slot, NEXT_IN_BUCKET);
-                link(slot, chunk(slot));
-                slot = next;
+                if (0 != (record[at(slot) + FLAGS] & LISTED))
+                {
+                    link(slot, record);
+                }
             }
         }
     }

@@ -4,8 +4,8 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
-import io.gavel.engine.risk.OrderRows;
-import io.gavel.schema.Side;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.risk.Exposures;
 
 /**
  * Reads the places in memory that a command is about to need, so that the processor waits for them together and not
@@ -31,12 +31,24 @@ final class ReadAhead
         return venue.pool().slotCount() + venue.accountExposures().rowCount() > CACHED_ROWS;
     }
 
-    /** What a new order needs, once its rows are found. Side and price may be any. */
-    void newOrder(final OrderRows rows, final Side side, final long priceTicks, final ClOrdId clOrdId)
+    /**
+     * What a new order needs. Its side and price may be any. The rows are guessed, as a search would have the processor
+     * guess a branch, and go back where that is wrong.
+     */
+    void newOrder(
+        final int accountId, final int participantId, final int instrumentId, final OrderForm form,
+        final ClOrdId clOrdId)
     {
+        final Exposures ofAccounts = venue.accountExposures();
+        final Exposures ofParticipants = venue.participantExposures();
         final Ledger ledger = venue.accounts().balances();
-        sum = venue.orders().readAhead(clOrdId) ^ rows.instrument.book().readAhead(side, priceTicks) ^
-            ledger.held(rows.quote) ^ ledger.held(rows.base);
+        final Instrument instrument = venue.instruments().get(instrumentId);
+        final int row = ofAccounts.likelyRow(accountId, instrumentId);
+        final long rest = ofParticipants.readAhead(ofParticipants.likelyRow(participantId, instrumentId)) ^
+            venue.orders().readAhead(clOrdId) ^ ofAccounts.readAhead(row) ^ instrument.trading().feeClass;
+        final long balances = ofAccounts.balances(row);
+        sum = rest ^ ledger.readAhead((int)balances) ^ ledger.readPositionAhead((int)(balances >>> Integer.SIZE)) ^
+            instrument.book().readAhead(form.side, form.priceTicks);
     }
 
     /** What an order needs to be cancelled, or to take another price where that is not 0. */

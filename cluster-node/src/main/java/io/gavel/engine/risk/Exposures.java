@@ -210,22 +210,22 @@ public final class Exposures extends RowTable
     {
         final long[] cells = cells();
         final int at = row << ROW_SHIFT;
-        final long before = cells[at + OPEN_NOTIONAL] | cells[at + OPEN_BUY] | cells[at + OPEN_SELL];
-        final long buyLots = cells[at + OPEN_BUY] + (lots & isSell - 1);
-        final long sellLots = cells[at + OPEN_SELL] + (lots & -isSell);
-        final long notionalAfter = cells[at + OPEN_NOTIONAL] + notionalMinor;
-        final long after = buyLots | sellLots | notionalAfter;
-        if (after < 0)
+        final long minorBefore = cells[at + OPEN_NOTIONAL];
+        final long lotsBefore = cells[at + OPEN_BUY + isSell];
+        final long minorAfter = minorBefore + notionalMinor;
+        final long lotsAfter = lotsBefore + lots;
+        if ((minorAfter | lotsAfter) < 0)
         {
             throw violation(row, lots, notionalMinor);
         }
-        cells[at + OPEN_BUY] = buyLots;
-        cells[at + OPEN_SELL] = sellLots;
-        cells[at + OPEN_NOTIONAL] = notionalAfter;
-        if (Math.min(before, after) == 0)
+        cells[at + OPEN_NOTIONAL] = minorAfter;
+        cells[at + OPEN_BUY + isSell] = lotsAfter;
+        if (0 == Math.min(minorBefore, minorAfter))
         {
+            final long otherLots = cells[at + OPEN_SELL - isSell];
             // 1 with a row's first open order, and -1 with its last.
-            final int opened = Long.signum(after - before);
+            final int opened =
+                Long.signum(minorAfter | lotsAfter | otherLots) - Long.signum(minorBefore | lotsBefore | otherLots);
             final long traded = (cells[at + DAY_NOTIONAL] | cells[at + DAY_LOTS]) & todayMask(cells, at);
             openRows += opened;
             addLive(opened & (int)(traded - 1 >> 63));
@@ -268,7 +268,7 @@ public final class Exposures extends RowTable
     }
 
     /** Where an account's balances of the instrument are, the base asset's row above that of the quote asset; or 0. */
-    long balances(final int row)
+    public long balances(final int row)
     {
         return get(row, BALANCES);
     }

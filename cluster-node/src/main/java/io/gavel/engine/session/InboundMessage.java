@@ -8,8 +8,12 @@ import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.agrona.BufferUtil;
+import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
 public final class InboundMessage
@@ -23,15 +27,17 @@ public final class InboundMessage
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
     // More than a replace with the longest ids that its two length bytes can claim.
-    private static final int COPIED_BYTES = 640;
+    private static final int READ_BYTES = 640;
     private static final int FORMS = 4;
     private static final int PAGE_BYTES = 4_096;
     private static final int LINE_BYTES = 64;
 
     // By the lowest bits of the template id, so that orders, cancels and replaces each keep theirs.
     private final MessageForm[] forms = new MessageForm[FORMS];
-    // The beginning of the message. A read from an array takes a fifth of the instructions of one from a buffer.
-    private final byte[] copy = new byte[COPIED_BYTES];
+    private final UnsafeBuffer copy = new UnsafeBuffer(ByteBuffer.allocateDirect(READ_BYTES));
+    // Of the message, or of a copy of its beginning. Invariant: READ_BYTES may be read from there. A read by address
+    // takes a tenth of the instructions of one from a buffer.
+    private long address = copy.addressOffset();
     private DirectBuffer buffer;
     private MessageForm form;
     private int bodyOffset;
@@ -62,12 +68,17 @@ public final class InboundMessage
     public void wrap(final DirectBuffer source, final int offset, final int length, final SchemaVersion inForce)
     {
         final int bodyLength = length - HEADER;
-        if (bodyLength >= 0)
+        if (null == source.byteArray() && offset >= 0 && offset <= source.capacity() - READ_BYTES)
         {
+            address = source.addressOffset() + offset;
             readAhead(source, offset);
-            source.getBytes(offset, copy, 0, Math.min(length, COPIED_BYTES));
         }
-        final long header = bodyLength < 0 ? 0 : (long)LONGS.get(copy, 0);
+        else
+        {
+            copy.putBytes(0, source, offset, Math.min(length, READ_BYTES));
+            address = copy.addressOffset();
+        }
+        final long header = bodyLength < 0 ? 0 : field(-HEADER);
         form = forms[(int)(header >>> 16) & FORMS - 1].of(header, inForce);
         buffer = source;
         bodyOffset = offset + HEADER;
@@ -80,15 +91,17 @@ public final class InboundMessage
 
     // The next messages follow in the log, and are not in the caches. A processor does not read ahead into another page
     // of memory by itself. So the first message of a page reads all of it, and waits for its lines together.
+    // It also reads one line of the next page, whose place in memory the processor looks up meanwhile.
     private void readAhead(final DirectBuffer log, final int offset)
     {
         final int pageEnd = offset | PAGE_BYTES - 1;
         if (pageEnd != readPageEnd)
         {
+            final long end = address - offset + Math.min(pageEnd + (long)LINE_BYTES, log.capacity());
             int sum = 0;
-            for (int at = offset, end = Math.min(pageEnd, log.capacity() - 1); at < end; at += LINE_BYTES)
+            for (long at = address; at < end; at += LINE_BYTES)
             {
-                sum ^= log.getByte(at);
+                sum ^= UnsafeApi.getByte(at);
             }
             readSum = sum;
             readPageEnd = pageEnd;
@@ -137,7 +150,7 @@ public final class InboundMessage
 
     private int idEnd(final int at, final int bodyLength)
     {
-        return at + 1 + (at < bodyLength ? copy[HEADER + at] & 0xFF : 0);
+        return at + 1 + (at < bodyLength ? (int)field(at) & 0xFF : 0);
     }
 
     // Beyond the body where the group does not fit or its rows are of another length.
@@ -211,14 +224,28 @@ public final class InboundMessage
     /** Eight bytes of a whole command on orders, from a field's offset on. The caller masks a shorter field. */
     public long field(final int fieldOffset)
     {
-        return (long)LONGS.get(copy, HEADER + fieldOffset);
+        assert fieldOffset >= -HEADER && HEADER + fieldOffset + Long.BYTES <= READ_BYTES;
+        final long bytes = UnsafeApi.getLong(address + HEADER + fieldOffset);
+        return BufferUtil.NATIVE_BYTE_ORDER == ByteOrder.LITTLE_ENDIAN ? bytes : Long.reverseBytes(bytes);
     }
 
     /** Whether the fixed fields of a whole command end at an offset, or are those of a model from there on. */
     public boolean hasFieldsFrom(final int fieldOffset, final byte[] model)
     {
-        final int end = form.blockLength;
-        return fieldOffset == end || Arrays.equals(copy, HEADER + fieldOffset, HEADER + end, model, fieldOffset, end);
+        if (fieldOffset == form.blockLength)
+        {
+            return true;
+        }
+        // Where fewer than eight bytes follow, this takes in bytes before them, and may say false.
+        final int last = form.blockLength - Long.BYTES;
+        for (int at = fieldOffset; at < last; at += Long.BYTES)
+        {
+            if (field(at) != (long)LONGS.get(model, at))
+            {
+                return false;
+            }
+        }
+        return field(last) == (long)LONGS.get(model, last);
     }
 
     /** Takes the client order id at an offset in the body of a whole command, and gives the offset behind it. */

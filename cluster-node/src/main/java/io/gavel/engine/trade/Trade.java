@@ -70,7 +70,11 @@ public final class Trade
 
     Trade clear()
     {
-        Arrays.fill(trades, at, at + LENGTH, 0);
+        // The compiler unrolls a loop of a constant length, and not that of Arrays.fill.
+        for (int field = LENGTH - 1; field >= 0; field--)
+        {
+            put(field, 0);
+        }
         return this;
     }
 
