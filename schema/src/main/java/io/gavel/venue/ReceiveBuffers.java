@@ -14,6 +14,8 @@ import java.nio.channels.DatagramChannel;
 public final class ReceiveBuffers
 {
     private static final int WANTED_BYTES = 8 << 20;
+    private static final int BUFFER_PER_WINDOW = 4;
+    private static final int WIDE_WINDOW_BYTES = 1 << 20;
 
     private ReceiveBuffers()
     {
@@ -32,5 +34,15 @@ public final class ReceiveBuffers
         {
             throw new UncheckedIOException("cannot open a UDP socket", e);
         }
+    }
+
+    /**
+     * The window of a stream that has a socket of a widened driver to itself. A stream carries one window in the time
+     * that its receiver takes to answer. On a busy machine that is 30 ms, in which a day's average fills 128 KiB.
+     */
+    public static int soleWindowLength(final MediaDriver.Context driver)
+    {
+        return Math.max(
+            driver.initialWindowLength(), Math.min(WIDE_WINDOW_BYTES, driver.socketRcvbufLength() / BUFFER_PER_WINDOW));
     }
 }

@@ -139,6 +139,7 @@ public final class NodeContexts
             .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
         final Archive.Context archive = archive();
         final ConsensusModule.Context consensus = consensusModule(authenticator);
+        consensus.logChannel(consensus.logChannel() + "|rcv-wnd=" + ReceiveBuffers.soleWindowLength(driver));
         moduleSetUp.accept(consensus);
         if (context.threads().sleeps())
         {

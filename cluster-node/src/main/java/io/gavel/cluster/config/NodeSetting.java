@@ -99,7 +99,10 @@ public enum NodeSetting
     /** Bytes of a packet between nodes and to clients; a log that exists keeps those that it was begun with. */
     MTU("gavel.mtu", "a number of bytes from 1408 to 32k, a multiple of 32", "8k", "1408"),
 
-    /** Socket buffers and windows, bytes. Receive buffers are larger where the system allows it, up to 8 MiB. */
+    /**
+     * Socket buffers and windows, bytes. Where the system allows it, receive buffers have up to 8 MiB, and the log's
+     * window 1 MiB.
+     */
     SOCKET_BUFFER_LENGTH("gavel.socket.buffer.length", "a number of bytes such as 2m", "128k", "2m"),
 
     /** Free space below which a node does not start. */

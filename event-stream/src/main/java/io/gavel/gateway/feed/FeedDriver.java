@@ -39,6 +39,7 @@ public final class FeedDriver implements AutoCloseable
             driver = MediaDriver.launch(context
                 .aeronDirectoryName(directory.path())
                 .counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN)
+                .initialWindowLength(ReceiveBuffers.soleWindowLength(context))
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(1))
