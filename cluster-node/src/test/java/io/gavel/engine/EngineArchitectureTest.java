@@ -26,7 +26,7 @@ class EngineArchitectureTest
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.gavel.engine");
     private static final Set<String> JAVA_TYPES = Set.of(
         "java.util.Arrays", "java.util.List", "java.util.ArrayList", "java.util.Iterator", "java.util.Objects",
-        "java.nio.ByteBuffer", "java.nio.ByteOrder", "java.nio.charset.StandardCharsets", "java.nio.charset.Charset");
+        "java.nio.ByteOrder", "java.nio.charset.StandardCharsets", "java.nio.charset.Charset");
 
     private static final ArchRule SHOULD_DEPEND_ON_LITTLE = classes().should().onlyDependOnClassesThat(
         resideInAnyPackage("java.lang", "java.lang.invoke", "java.math", "java.util.function",

@@ -101,7 +101,7 @@ public enum NodeSetting
 
     /**
      * Socket buffers and windows, bytes. Where the system allows it, receive buffers have up to 8 MiB, and the log's
-     * window 1 MiB.
+     * window at least 1 MiB.
      */
     SOCKET_BUFFER_LENGTH("gavel.socket.buffer.length", "a number of bytes such as 2m", "128k", "2m"),
 

@@ -354,10 +354,11 @@ public final class Orders implements ExpiryQueue.Terms
         return buckets[bucket((int)clOrdId.hash())];
     }
 
-    /** Reads the end of an order's record, and its place in the index. */
+    /** Reads an order's place in the index. */
     int readAhead(final int slot)
     {
-        return get(slot, RECORD_FIELDS - 1) ^ buckets[bucket(get(slot, CL_ORD_ID_HASH))];
+        final int[] record = chunk(slot);
+        return record[at(slot) + NEXT_IN_BUCKET] ^ buckets[bucket(record[at(slot) + CL_ORD_ID_HASH])];
     }
 
     /** Makes room for so many open orders, where there are none. */

@@ -55,19 +55,20 @@ final class ReadAhead
     void openOrder(final Order order, final long priceTicks)
     {
         final OrderBook book = order.instrument.book();
-        sum = rows(order) ^ venue.pool().readAround(order.slot) ^
-            (0 == priceTicks ? book.readAhead() : book.readAhead(order.side(), priceTicks));
+        sum = rows(order) ^ venue.pool().readAround(order.slot) ^ (0 == priceTicks ?
+            book.readAhead() ^ venue.orders().readAhead(order.slot) : book.readAhead(order.side(), priceTicks));
     }
 
     /** What a resting order needs to trade. */
     void tradedOrder(final Order order)
     {
-        sum = rows(order) ^ venue.accounts().balances().held(order.quoteRow ^ order.baseRow ^ order.heldRow());
+        sum = rows(order) ^ venue.orders().readAhead(order.slot) ^
+            venue.accounts().balances().held(order.quoteRow ^ order.baseRow ^ order.heldRow());
     }
 
     private long rows(final Order order)
     {
-        return venue.orders().readAhead(order.slot) ^ venue.accounts().balances().held(order.heldRow()) ^
+        return venue.accounts().balances().held(order.heldRow()) ^
             venue.accountExposures().readAhead(order.accountExposure) ^
             venue.participantExposures().readAhead(order.participantExposure);
     }

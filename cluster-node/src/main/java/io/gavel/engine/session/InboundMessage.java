@@ -8,12 +8,10 @@ import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.BufferUtil;
 import org.agrona.UnsafeApi;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
 public final class InboundMessage
@@ -34,10 +32,11 @@ public final class InboundMessage
 
     // By the lowest bits of the template id, so that orders, cancels and replaces each keep theirs.
     private final MessageForm[] forms = new MessageForm[FORMS];
-    private final UnsafeBuffer copy = new UnsafeBuffer(ByteBuffer.allocateDirect(READ_BYTES));
-    // Of the message, or of a copy of its beginning. Invariant: READ_BYTES may be read from there. A read by address
-    // takes a tenth of the instructions of one from a buffer.
-    private long address = copy.addressOffset();
+    // Of a message outside of the heap, behind which READ_BYTES may be read; 0 for any other. A read by address takes a
+    // tenth of the instructions of one from a buffer.
+    private long address;
+    // The beginning of a message that has no address.
+    private final byte[] copy = new byte[READ_BYTES];
     private DirectBuffer buffer;
     private MessageForm form;
     private int bodyOffset;
@@ -75,8 +74,8 @@ public final class InboundMessage
         }
         else
         {
-            copy.putBytes(0, source, offset, Math.min(length, READ_BYTES));
-            address = copy.addressOffset();
+            source.getBytes(offset, copy, 0, Math.max(0, Math.min(length, READ_BYTES)));
+            address = 0;
         }
         final long header = bodyLength < 0 ? 0 : field(-HEADER);
         form = forms[(int)(header >>> 16) & FORMS - 1].of(header, inForce);
@@ -224,6 +223,10 @@ public final class InboundMessage
     /** Eight bytes of a whole command on orders, from a field's offset on. The caller masks a shorter field. */
     public long field(final int fieldOffset)
     {
+        if (0 == address)
+        {
+            return (long)LONGS.get(copy, HEADER + fieldOffset);
+        }
         assert fieldOffset >= -HEADER && HEADER + fieldOffset + Long.BYTES <= READ_BYTES;
         final long bytes = UnsafeApi.getLong(address + HEADER + fieldOffset);
         return BufferUtil.NATIVE_BYTE_ORDER == ByteOrder.LITTLE_ENDIAN ? bytes : Long.reverseBytes(bytes);
