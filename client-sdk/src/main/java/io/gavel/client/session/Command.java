@@ -168,7 +168,7 @@ public abstract class Command
         return switch (kind)
         {
             case NEW_ORDER -> report instanceof ExecutionReport execution && isAnswer(execution.execType()) &&
-                (execution.clOrdId().isEmpty() || execution.clOrdId().equals(clOrdId()));
+                (execution.clOrdId().isEmpty() || isNewOrderNamed(execution.clOrdId()));
             case CANCEL, REPLACE -> report instanceof ExecutionReport execution && isAnswer(execution.execType()) &&
                 isSame(execution.orderId(), orderId());
             case ADMIN -> report instanceof AdminReport admin && admin.commandTemplateId() == header.templateId();
@@ -176,6 +176,18 @@ public abstract class Command
                 report instanceof CommandReport answer && answer.commandTemplateId() == header.templateId();
             case OTHER -> true;
         };
+    }
+
+    // Compares where the id lies: a string of it would cost more than the rest of an answer.
+    private boolean isNewOrderNamed(final String clOrdId)
+    {
+        final int at = HEADER + header.blockLength();
+        boolean isNamed = clOrdId.length() == (message.getByte(at) & 0xFF);
+        for (int i = 0; isNamed && i < clOrdId.length(); i++)
+        {
+            isNamed = clOrdId.charAt(i) == message.getByte(at + 1 + i);
+        }
+        return isNamed;
     }
 
     final boolean isAnswer(final ExecType type)
