@@ -59,8 +59,6 @@ import quickfix.field.TransactTime;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -408,6 +406,6 @@ final class Reports
 
     private static void setTime(final Message message, final int tag, final Instant time)
     {
-        message.setUtcTimeStamp(tag, LocalDateTime.ofInstant(time, ZoneOffset.UTC), true);
+        message.setString(tag, FixTime.text(time));
     }
 }

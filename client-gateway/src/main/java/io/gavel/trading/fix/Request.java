@@ -6,7 +6,6 @@ import io.gavel.schema.ExecType;
 import io.gavel.schema.Side;
 import io.gavel.trading.records.OrderRecord;
 import io.gavel.trading.service.OrderId;
-import quickfix.FieldException;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.Message;
@@ -23,12 +22,12 @@ import quickfix.field.TransactTime;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import quickfix.FieldConvertError;
 
 import static io.gavel.trading.fix.SessionDefinition.expect;
 
@@ -164,9 +163,9 @@ record Request(long id, Message message, boolean isInDoubt)
     {
         try
         {
-            return fields.isSetField(tag) ? fields.getUtcTimeStamp(tag).toInstant(ZoneOffset.UTC) : null;
+            return fields.isSetField(tag) ? FixTime.parse(fields.getString(tag)) : null;
         }
-        catch (final FieldNotFound | FieldException e)
+        catch (final FieldNotFound | FieldConvertError e)
         {
             throw new IllegalArgumentException("tag " + tag + ": expected a time as 20260130-21:00:00", e);
         }
