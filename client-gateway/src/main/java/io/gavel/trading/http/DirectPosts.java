@@ -63,8 +63,9 @@ final class DirectPosts extends Handler.Wrapper
         }
         // The client is silent because it waits for the answer.
         request.addIdleTimeoutListener(timeout -> false);
+        // The write never blocks, and costs the thread that has the answer less than it would to wake another.
         requests.patiently(call(route, request))
-            .thenAcceptAsync(value -> answer(value, response, callback), request.getContext())
+            .thenAccept(value -> answer(value, response, callback))
             .exceptionally(failure -> refuse(failure, request, response, callback));
         return true;
     }
