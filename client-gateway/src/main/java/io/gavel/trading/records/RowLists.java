@@ -49,14 +49,20 @@ final class RowLists
         {
             return page(findOpen(), decoder);
         }
-        final Map<Long, Row> young = store.young(wanted.participantId, span).stream().map(OpenOrder::newest)
-            .collect(Collectors.toMap(Row::orderId, row -> row));
+        // Only a list that leaves the open ones out has to know them all. Else the index finds those of the page.
+        final Map<Long, Row> young = null == wanted.isOpen ? Map.of() :
+            young().map(OpenOrder::newest).collect(Collectors.toMap(Row::orderId, row -> row));
         final Function<Row, Row> ofOpen = first -> young.containsKey(first.orderId()) ?
             young.get(first.orderId()) : RowStore.newestOfOpen(store.sql, first.orderId()).orElse(null);
         final List<Row> firstRows =
             find(Blocks.ANY, row -> row.isFirst() && (null == wanted.isOpen || null == ofOpen.apply(row)));
         final Map<Long, Row> newest = newest(firstRows, ofOpen);
         return page(firstRows, row -> decoder.apply(newest.get(row.orderId())));
+    }
+
+    private Stream<OpenOrder> young()
+    {
+        return store.young(wanted.participantId, span, wanted.orderId).stream();
     }
 
     private <T> Page<T> page(final List<Row> rows, final Function<Row, T> decoder)
@@ -109,7 +115,7 @@ final class RowLists
     /** Each has the id and the time of its order's first row, and the body of its newest. */
     private List<Row> findOpen()
     {
-        final Stream<Row> young = store.young(wanted.participantId, span).stream()
+        final Stream<Row> young = young()
             .filter(order -> order.first().id() >= span.fromId() && order.first().id() <= span.toId() &&
             0 == wanted.fromMatchId && isWanted(order.first()))
             .map(order -> new Row(order.first().id(), wanted.participantId, order.first().timeNs(),
@@ -133,7 +139,7 @@ final class RowLists
             wanted.orderId, wanted.limit + 1);
     }
 
-    /** An ended order's newest row is the one that ended it, unless a bust or a correction came later. */
+    /** An order's newest row is its last up to its end, unless a bust or a correction came later. */
     private Map<Long, Row> newest(final List<Row> firstRows, final Function<Row, Row> ofOpen)
     {
         final Map<Long, Row> newest = new HashMap<>();

@@ -68,14 +68,27 @@ final class RowStore
         sql.update("UPDATE record_young SET first_id = ? WHERE first_id <> ?", youngId, youngId);
     }
 
-    /** A participant's open orders that the table lacks, oldest first. It may leave out those behind a span. */
-    List<OpenOrder> young(final int participantId, final Span span)
+    /**
+     * A participant's open orders that the table lacks, oldest first. It may leave out those behind a span.
+     *
+     * @param orderId the only one that is wanted; 0 for all.
+     */
+    List<OpenOrder> young(final int participantId, final Span span, final long orderId)
     {
         final YoungOrders young = new YoungOrders();
         final long youngId = youngId();
-        if (0 != youngId && youngId <= span.toId())
+        if (0 == youngId || youngId > span.toId())
+        {
+            return List.of();
+        }
+        if (0 == orderId)
         {
             blocks.scan(participantId, Span.from(youngId), Choice.ALL, young::visit);
+        }
+        else
+        {
+            index.scan(participantId, Set.of(OrderIndex.ofOrder(orderId)), Span.from(youngId),
+                row -> orderId != row.orderId() || young.visit(row));
         }
         return young.takeAll();
     }
