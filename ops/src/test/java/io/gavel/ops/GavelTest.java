@@ -323,6 +323,20 @@ class GavelTest
     }
 
     @Test
+    void shouldShowTheGatewayOfEachGroup() throws Exception
+    {
+        final String venue = Files.writeString(temporary.resolve("venue.properties"), """
+            gavel.members=127.0.0.1:1024
+            gavel.client.gateway.url=http://127.0.0.1:1034/
+            gavel.client.gateway.other.urls=http://127.0.0.1:1035/
+            """).toString();
+        final String text = Run.of("status", "--venue", venue).out();
+        assertTrue(text.contains("client gateway UNAVAILABLE at http://127.0.0.1:1035"), text);
+        final JsonNode document = Output.JSON.readTree(Run.of("status", "--json", "--venue", venue).out());
+        assertEquals("UNAVAILABLE", document.at("/otherClientGateways/0/state").asText(), document::toString);
+    }
+
+    @Test
     void shouldSayThatTheDemoIsGoneWhosePointerWasLeft() throws Exception
     {
         Files.createDirectories(temporary.resolve(".gavel"));

@@ -1,18 +1,23 @@
 package io.gavel.benchmarks.reports;
 
+import io.gavel.gateway.projection.Sql;
+import io.gavel.gateway.projection.SqliteDatabase;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.venue.Patience;
 import io.gavel.reporter.Kind;
 import io.gavel.reporter.Reporter;
+import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
+import io.gavel.trading.records.Statements;
 
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -57,10 +62,22 @@ final class ReporterRun implements AutoCloseable
         return (System.nanoTime() - startNs) / 1e9;
     }
 
-    /** Of the ledger without its journal, or of the days' files. */
-    long diskBytes(final String name) throws IOException
+    /** With the pages that only its journal has so far. */
+    long ledgerBytes()
     {
-        try (Stream<Path> files = Files.walk(directory.resolve(name)))
+        return Sql.call("cannot measure the ledger", () ->
+        {
+            try (Connection connection = new SqliteDatabase(directory.resolve(Ledger.FILE_NAME)).connect())
+            {
+                return new Statements(connection)
+                    .number("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
+            }
+        });
+    }
+
+    long dayFilesBytes() throws IOException
+    {
+        try (Stream<Path> files = Files.walk(directory.resolve(Reporter.DAYS)))
         {
             return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
         }

@@ -5,8 +5,6 @@ import io.gavel.benchmarks.Benchmark;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
 import io.gavel.ops.cli.Table;
-import io.gavel.reporter.Reporter;
-import io.gavel.reporter.ledger.Ledger;
 import io.gavel.venue.ProcessDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -99,9 +97,9 @@ public final class ReportsCommand extends Benchmark
                 recording.orders() / (run.awaitFiles() - seconds));
             run.slowestStatement();
             add("ledgerBytesPerOrder", "bytes of ledger for an order", "%.0f",
-                (double)run.diskBytes(Ledger.FILE_NAME) / recording.orders());
+                (double)run.ledgerBytes() / recording.orders());
             add("filesBytesPerOrder", "bytes of files for an order", "%.0f",
-                (double)run.diskBytes(Reporter.DAYS) / recording.orders());
+                (double)run.dayFilesBytes() / recording.orders());
         }
     }
 
@@ -120,7 +118,7 @@ public final class ReportsCommand extends Benchmark
                 recording.executions() / run.await(lastSeq));
             add("heapMibAtTheEnd", "MiB of heap after all", "%.1f", usedHeapBytes() / MIB);
             add("ledgerBytesPerExecution", "bytes of ledger for an order that trades", "%.0f",
-                (double)run.diskBytes(Ledger.FILE_NAME) / recording.executions());
+                (double)run.ledgerBytes() / recording.executions());
             add("statementSeconds", String.format(Locale.ROOT, "seconds for the slowest statement, of %,d executions",
                 recording.executions()), "%.2f", run.slowestStatement());
         }

@@ -6,12 +6,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * A file that says where each group of gateways is. A line has a group's participants, and then the addresses of its
@@ -110,18 +110,27 @@ public final class GroupsFile
             throw new IllegalArgumentException(file + " names no group: expected lines such as " + example());
         }
         hiddenGroups(found).forEach(group -> LOGGER.log(System.Logger.Level.WARNING, file + ": nobody is sent to the " +
-            "group " + group.participants() + ", as an earlier line has all of its participants: take them out there"));
+            "group " + group.participants() + ", as earlier lines have all of its participants: take them out there"));
         groups = found;
         lines = now;
         return true;
     }
 
-    /** Those whose participants all belong to one earlier group. */
+    /** Those whose participants all belong to earlier groups. */
     static List<Group> hiddenGroups(final List<Group> all)
     {
-        return IntStream.range(0, all.size()).filter(i -> all.subList(0, i).stream()
-            .anyMatch(earlier -> earlier.participants().firstMissingOf(all.get(i).participants()) < 0))
-            .mapToObj(all::get).toList();
+        final BitSet taken = new BitSet();
+        final List<Group> hidden = new ArrayList<>();
+        for (final Group group : all)
+        {
+            final int before = taken.cardinality();
+            group.participants().addTo(taken);
+            if (before == taken.cardinality())
+            {
+                hidden.add(group);
+            }
+        }
+        return hidden;
     }
 
     private Group group(final String line)

@@ -108,6 +108,11 @@ public final class ParticipantSet
         return isAll;
     }
 
+    void addTo(final BitSet others)
+    {
+        others.or(ids);
+    }
+
     /** The lowest id that another set has and this one lacks; -1 where it has them all. */
     public int firstMissingOf(final ParticipantSet other)
     {

@@ -71,11 +71,11 @@ class GroupsFileTest
     }
 
     @Test
-    void shouldFindAGroupThatAnEarlierLineHides()
+    void shouldFindTheGroupsThatEarlierLinesHide()
     {
         final List<Group> groups = Stream.of("1/2,-7", "5", "7", "0/2", "all")
             .map(served -> new Group(ParticipantSet.parse(served), List.of(URI.create("http://a:1")))).toList();
-        assertEquals(List.of(groups.get(1)), GroupsFile.hiddenGroups(groups));
+        assertEquals(List.of(groups.get(1), groups.get(4)), GroupsFile.hiddenGroups(groups));
     }
 
     @Test

@@ -65,11 +65,13 @@ public final class StatusCommand extends VenueCommand
         final ObjectNode health = clientGateway == null ? null : Output.object();
         final StringBuilder lines =
             new StringBuilder(clientGateway == null ? "" : "\n" + askClientGateway(clientGateway, health));
+        final ObjectNode gateways = Output.object().set("clientGateway", health);
         for (final URI other : otherGroups)
         {
-            lines.append('\n').append(askClientGateway(other, Output.object()));
+            lines.append('\n')
+                .append(askClientGateway(other, gateways.withArrayProperty("otherClientGateways").addObject()));
         }
-        return new LiveScreen.Frame(output.json() ? sample.document().set("clientGateway", health) : null,
+        return new LiveScreen.Frame(output.json() ? sample.document().setAll(gateways) : null,
             text(sample.verdict(), output.caller()) + "\n\n" + sample.status().text() + lines +
             sample.status().retentionText());
     }
