@@ -9,7 +9,6 @@ import io.gavel.released.FrozenArchive;
 import io.gavel.reporter.ledger.Ledger;
 import io.gavel.reporter.report.Format;
 import io.gavel.reporter.report.Query;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +18,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,23 +29,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FrozenLedgerTest
 {
     private static final String RELEASE = "96832047";
-    private static final Query DAY = Query.of("from", "2026-12-28", "to", "2026-12-28");
     private static final List<Kind> KINDS = List.of(Kind.STATEMENT, Kind.TRADES, Kind.HOLDERS, Kind.FEES,
         Kind.SETTLEMENT, Kind.TAX, Kind.ORDERS, Kind.SURVEILLANCE, Kind.JOURNAL);
 
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException
+    @ParameterizedTest
+    @CsvSource({"96832047, 2026-12-28", "ed5787c2, 2026-12-29"})
+    void shouldOpenAReleasedFile(final String release, final String date) throws IOException
     {
-        FrozenArchive.unpack(RELEASE + "/reporter.tar.gz", directory);
-    }
-
-    @Test
-    void shouldOpenAReleasedFile() throws IOException
-    {
-        assertReportsAsTheRelease(new SqliteDatabase(directory.resolve("reporter").resolve(Ledger.FILE_NAME)));
+        assertReportsAsTheRelease(
+            release, date, new SqliteDatabase(directory.resolve("reporter").resolve(Ledger.FILE_NAME)));
     }
 
     @Test
@@ -53,17 +49,21 @@ class FrozenLedgerTest
     {
         try (PostgresServer server = new PostgresServer())
         {
-            assertReportsAsTheRelease(new PostgresDatabase(FrozenStores.load(RELEASE + "/ledger.sql", server)));
+            assertReportsAsTheRelease(
+                RELEASE, "2026-12-28", new PostgresDatabase(FrozenStores.load(RELEASE + "/ledger.sql", server)));
         }
     }
 
-    private void assertReportsAsTheRelease(final Database database) throws IOException
+    private void assertReportsAsTheRelease(final String release, final String date, final Database database)
+        throws IOException
     {
+        FrozenArchive.unpack(release + "/reporter.tar.gz", directory);
+        final Query day = Query.of("from", date, "to", date);
         Ledger.prepare(database);
         for (final Kind kind : KINDS)
         {
             final StringWriter text = new StringWriter();
-            new Reports(database, null).write(kind, DAY, Kind.JOURNAL == kind ? Format.TABLE : Format.CSV, text);
+            new Reports(database, null).write(kind, day, Kind.JOURNAL == kind ? Format.TABLE : Format.CSV, text);
 
             final List<String> released = Files.readAllLines(directory.resolve("reports/" + kind.label() + ".txt"));
             final List<String> lines = text.toString().lines().toList();

@@ -49,6 +49,7 @@ class FrozenFilesTest
         "ops/" + FROZEN + "/96832047",
         "ops/" + FROZEN + "/b0dbf227",
         "reporter/" + FROZEN + "/96832047",
+        "reporter/" + FROZEN + "/ed5787c2",
         "schema/" + FROZEN);
 
     @Test
