@@ -4,8 +4,6 @@ import io.gavel.engine.ArrayCopier;
 import io.gavel.engine.ClOrdId;
 import io.gavel.schema.Side;
 
-import java.util.Arrays;
-
 /**
  * A window on one trade of a {@link TradeHistory}: what it reads and sets is there, not here. It shows another trade
  * once the history is asked for one. Price, quantity and fees are as they are after corrections.
