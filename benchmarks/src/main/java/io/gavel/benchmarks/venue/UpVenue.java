@@ -63,6 +63,8 @@ final class UpVenue implements AutoCloseable
                 Files.readString(processes).replace("client-gateway serve", "client-gateway serve --requests 0"));
             file = VenueFile.read(folder.resolve(VenueFile.NAME));
             up.start();
+            // A signal to this process alone would leave the venue running.
+            Runtime.getRuntime().addShutdownHook(new Thread(this::close, "venue-end"));
             awaitOpen();
         }
         catch (final IOException | InterruptedException | RuntimeException e)
