@@ -38,7 +38,7 @@ public final class ReceiveBuffers
 
     /**
      * The window of a stream that has a socket of a widened driver to itself. A stream carries one window in the time
-     * that its receiver takes to answer. On a busy machine that is 30 ms, in which a day's average fills 128 KiB.
+     * that its receiver takes to answer, and on a busy machine the receiver first waits for a core.
      */
     public static int soleWindowLength(final MediaDriver.Context driver)
     {
