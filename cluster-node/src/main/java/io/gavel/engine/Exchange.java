@@ -119,12 +119,15 @@ public final class Exchange
     public void onMessage(
         final long sessionId, final DirectBuffer buffer, final int offset, final int length, final long nowNs)
     {
-        if (CommandBatch.isBatch(buffer, offset, length) && venue.behaviour().version() >= Behaviour.SEVENTH)
+        frame.wrap(buffer, offset, length, venue.behaviour().schema());
+        if (InboundMessage.Kind.UNKNOWN == frame.kind() && CommandBatch.isBatch(buffer, offset, length) &&
+            venue.behaviour().version() >= Behaviour.SEVENTH)
         {
             batch.wrap(buffer, offset, length);
             while (batch.next())
             {
                 events.flushIfHalfFull();
+                frame.wrap(buffer, batch.offset(), batch.length(), venue.behaviour().schema());
                 onFrame(sessionId, buffer, batch.offset(), batch.length(), nowNs);
             }
         }
@@ -144,12 +147,11 @@ public final class Exchange
             // The log's time says which phase it is, also where the timer is late.
             onTimer(venue.timers().id(Timers.CALENDAR), nowNs);
         }
-        frame.wrap(buffer, offset, length, venue.behaviour().schema());
         final boolean isOrderCommand = InboundMessage.Kind.ORDER == frame.kind();
         venue.advanceTime(nowNs, isOrderCommand);
         final Session session = venue.sessions().get(sessionId);
         if (isOrderCommand && RejectReason.NONE == frame.reason() && null != session &&
-            session.awaits(frame.firstField()))
+            session.awaits(frame.clientSeq()))
         {
             onNextCommand(session, buffer);
         }

@@ -2,11 +2,13 @@ package io.gavel.engine.event;
 
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Venue;
+import io.gavel.engine.Words;
 import io.gavel.engine.event.EventLayouts.Layout;
 import io.gavel.engine.instrument.Collar;
 import io.gavel.engine.instrument.DayStatistics;
 import io.gavel.engine.instrument.Instrument;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.UsualReport;
 import io.gavel.schema.*;
 import io.gavel.schema.CollarSetEncoder;
 import io.gavel.venue.EventStream;
@@ -17,9 +19,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.Objects;
-import org.agrona.BufferUtil;
-import org.agrona.UnsafeApi;
 
 /**
  * Encodes events into the batch of the log's entry that causes them, and numbers them. A batch goes out when the entry
@@ -31,7 +30,6 @@ import org.agrona.UnsafeApi;
  */
 public final class EventEncoder
 {
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
     // The last word of a client order id, and fields that are not in force, are written beyond an event's end.
@@ -74,7 +72,7 @@ public final class EventEncoder
             return;
         }
         array[length] = EventStream.BATCH_END;
-        final long firstEventSeq = (long)LONGS.get(array, HEADER + OrderAddedEncoder.eventSeqEncodingOffset());
+        final long firstEventSeq = Words.get(array, HEADER + OrderAddedEncoder.eventSeqEncodingOffset());
         output.onEventBatch(firstEventSeq, venue.eventSeq(), batch, 0, length + 1);
         // Most batches have one report, and the compiler makes a loop expensive to enter.
         if (reportCells > 0)
@@ -141,17 +139,34 @@ public final class EventEncoder
         return lastOffset + HEADER;
     }
 
-    /** As {@link #endReport(Connection)}, for a report that ends before the room that was made for it. */
-    void endReport(final Connection connection, final int end)
+    /**
+     * As {@link #endReport(Connection)}, for a report that ends before the room that was made for it.
+     *
+     * @param isUsual whether it is a {@link UsualReport}.
+     */
+    void endReport(final Connection connection, final int end, final boolean isUsual)
     {
         length = end;
-        endReport(connection);
+        if (isUsual)
+        {
+            connection.reports().addUsual(array, lastOffset, end - lastOffset);
+            tellOwner(connection);
+        }
+        else
+        {
+            endReport(connection);
+        }
     }
 
     /** The event begun last is a report: it goes into the connection's window, and to its owner. */
     void endReport(final Connection connection)
     {
         connection.reports().add(array, lastOffset, length - lastOffset);
+        tellOwner(connection);
+    }
+
+    private void tellOwner(final Connection connection)
+    {
         if (Connection.NO_SESSION != connection.ownerSessionId())
         {
             tell(connection.ownerSessionId());
@@ -178,16 +193,10 @@ public final class EventEncoder
         reportCells += 2;
     }
 
-    /**
-     * Writes within the room that was made for the last event, or its slack: nothing checks that here. Offsets that are
-     * added up as longs cost no instruction.
-     */
+    /** Writes within the room that was made for the last event, or its slack: nothing checks that here. */
     void putLong(final long at, final long value)
     {
-        assert at >= 0 && at + Long.BYTES <= array.length;
-        // The check tells the compiler that only this array changes.
-        UnsafeApi.putLong(Objects.requireNonNull(array), BufferUtil.ARRAY_BASE_OFFSET + at,
-            BufferUtil.NATIVE_BYTE_ORDER == ByteOrder.LITTLE_ENDIAN ? value : Long.reverseBytes(value));
+        Words.put(array, at, value);
     }
 
     // The last fields of an event about a book, as one word: zeros follow them.

@@ -6,6 +6,7 @@ import io.gavel.engine.event.EventLayouts.Layout;
 import io.gavel.engine.order.Order;
 import io.gavel.engine.order.Orders;
 import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.UsualReport;
 import io.gavel.engine.trade.Trade;
 import io.gavel.schema.*;
 import org.agrona.DirectBuffer;
@@ -35,6 +36,7 @@ public final class ReportEncoder
     // The client order ids begin here, and overwrite the fields that are not in force yet.
     private int fieldsEnd;
     private int end;
+    private boolean isUsual;
 
     public ReportEncoder(final Venue venue, final EventEncoder events)
     {
@@ -64,14 +66,16 @@ public final class ReportEncoder
         // Side, type, time in force and cancel reason.
         events.putLong(at + sideEncodingOffset(), order.reportedKind());
         events.putLong(at + feeMinorEncodingOffset(), 0);
-        events.putLong(at + stopPriceTicksEncodingOffset(), order.reportedStopTicks());
+        final long stopTicks = order.reportedStopTicks();
+        events.putLong(at + stopPriceTicksEncodingOffset(), stopTicks);
+        isUsual = 0 == stopTicks && body + UsualReport.BLOCK_LENGTH == fieldsEnd;
         final long word = order.clOrdIdWord();
         if (1 != ClOrdId.wordCount(word))
         {
             return clOrdId(order.clOrdId(clOrdId));
         }
         // The second id is empty, and its length comes behind the first one's characters.
-        events.putLong(fieldsEnd + 1L, 0);
+        events.putLong((long)fieldsEnd + Long.BYTES, 0);
         events.putLong(fieldsEnd, word);
         end = fieldsEnd + 2 + ((int)word & 0xFF);
         return this;
@@ -107,6 +111,7 @@ public final class ReportEncoder
     {
         begin(connection, participantId, clientSeq);
         end = fieldsEnd + 2;
+        isUsual = false;
         events.clear(body + accountIdEncodingOffset(), body + liquidityEncodingOffset());
         events.clear(fieldsEnd, end);
         return putByte(execTypeEncodingOffset(), execType.value()).putByte(ordStatusEncodingOffset(), ordStatus.value())
@@ -139,7 +144,7 @@ public final class ReportEncoder
     /** The report that was begun is whole. */
     public void end(final Connection connection)
     {
-        events.endReport(connection, end);
+        events.endReport(connection, end, isUsual);
     }
 
     /**

@@ -97,12 +97,12 @@ public final class OrderEntry
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
-            reject(participant, connection, command.firstField(), accountId, instrumentId, reason);
+            reject(participant, connection, command.clientSeq(), accountId, instrumentId, reason);
             return;
         }
         // After this point the order must be accepted.
         idUse.use(participant);
-        accept(participant, connection, command.firstField());
+        accept(participant, connection, command.clientSeq());
         answer.set(order.orderId, venue.eventSeq(), NONE);
         matcher.enter(order, risk.isWithinDayNotional());
     }
@@ -456,7 +456,7 @@ public final class OrderEntry
     public void onReplace(
         final InboundMessage command, final Participant participant, final Connection connection, final Answer answer)
     {
-        final long clientSeq = command.firstField();
+        final long clientSeq = command.clientSeq();
         final int newIdAt = command.readClOrdId(command.blockLength(), participant.hashSalt(), origClOrdId);
         command.readClOrdId(newIdAt, participant.hashSalt(), clOrdId);
         final long orderId = command.field(OrderCancelReplaceRequestDecoder.orderIdEncodingOffset());
@@ -619,13 +619,13 @@ public final class OrderEntry
         if (NONE != reason)
         {
             answer.set(0, venue.eventSeq() + 1, reason);
-            reports.rejected(connection, participant.participantId(), command.firstField(), ExecType.CANCEL_REJECTED,
+            reports.rejected(connection, participant.participantId(), command.clientSeq(), ExecType.CANCEL_REJECTED,
                 reason).orderId(orderId).clOrdId(origClOrdId);
             reports.end(connection);
             return;
         }
         answer.set(order.orderId, venue.eventSeq() + 1, NONE);
-        openOrders.end(order, connection, command.firstField(), ExecType.CANCELED, CancelReason.REQUESTED);
+        openOrders.end(order, connection, command.clientSeq(), ExecType.CANCELED, CancelReason.REQUESTED);
     }
 
     // Takes a participant's open order, by the venue's id, or the client's where that is 0. A cancel asks for no price.

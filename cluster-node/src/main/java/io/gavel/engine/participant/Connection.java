@@ -21,7 +21,7 @@ public record Connection(
 
     Connection(final int handle)
     {
-        this(handle, new OutcomeWindow(), new ReportWindow(), new ConnectionTimer(), new ConnectionTimer(),
+        this(handle, new OutcomeWindow(), new ReportWindow(handle), new ConnectionTimer(), new ConnectionTimer(),
             new MutableLong(NO_SESSION));
     }
 

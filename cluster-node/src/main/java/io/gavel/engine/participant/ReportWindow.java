@@ -3,94 +3,151 @@ package io.gavel.engine.participant;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.Words;
 import io.gavel.schema.ExecutionReportDecoder;
 import io.gavel.schema.MessageHeaderDecoder;
+import java.util.Arrays;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The last {@link Limits#REPORT_WINDOW} reports of a connection, as they were encoded, by report sequence. */
+/**
+ * The last {@link Limits#REPORT_WINDOW} reports of a connection, by report sequence. They are read as they were
+ * encoded.
+ *
+ * <p>A record has a {@link UsualReport} or the length of any other report, and then the report's other bytes as far as
+ * they fit. The bytes that do not fit lie in a second array, which most reports never touch.
+ */
 public final class ReportWindow extends Window
 {
     /** The longest report with its header, bytes. */
     public static final int REPORT_LENGTH_MAX =
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.BLOCK_LENGTH + 2 * ClOrdId.ENCODED_LENGTH_MAX;
 
-    // Before each report is its length.
-    private static final int PREFIX = Integer.BYTES;
-    private static final int LINE_BYTES = 64;
-    private static final int READ_AHEAD_REPORTS = 16;
+    private static final int SHORT_IDS_BYTES = 2 * Long.BYTES;
+    private static final int RECORD_BYTES = UsualReport.BYTES + SHORT_IDS_BYTES;
+    private static final int OVERFLOW_BYTES = REPORT_LENGTH_MAX - (RECORD_BYTES - Long.BYTES);
+    private static final int READ_AHEAD_REPORTS = 32;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(records);
-    // Keeps the compiler from leaving the reads out. It has no meaning.
-    private int readSum;
+    private final int connectionHandle;
+    // The report that was asked for last.
+    private final byte[] report = new byte[REPORT_LENGTH_MAX];
+    private final UnsafeBuffer buffer = new UnsafeBuffer(report);
+    private byte[] overflows = {};
 
-    ReportWindow()
+    ReportWindow(final int connectionHandle)
     {
-        super(Limits.REPORT_WINDOW, PREFIX + REPORT_LENGTH_MAX);
+        super(Limits.REPORT_WINDOW, RECORD_BYTES, READ_AHEAD_REPORTS);
+        this.connectionHandle = connectionHandle;
     }
 
     /** Keeps the next report, header and body. */
     public void add(final DirectBuffer source, final int offset, final int length)
     {
-        final int at = begin(length);
-        source.getBytes(offset, records, at, length);
+        requireFits(length);
+        source.getBytes(offset, report, 0, length);
+        add(report, 0, length);
     }
 
-    /** The same from an array, which is copied faster. */
+    /** The same from an array. */
     public void add(final byte[] source, final int offset, final int length)
     {
-        final int at = begin(length);
-        System.arraycopy(source, offset, records, at, length);
+        requireFits(length);
+        final int at = next();
+        Words.put(records, at, length);
+        keep(source, offset, length, at, Long.BYTES);
     }
 
-    private int begin(final int length)
+    /** The same for a {@link UsualReport} of this connection. The array must go on for 16 bytes behind it. */
+    public void addUsual(final byte[] source, final int offset, final int length)
     {
-        if (length > REPORT_LENGTH_MAX)
+        Objects.checkIndex(offset, source.length - UsualReport.IDS_AT - SHORT_IDS_BYTES);
+        final int at = next();
+        final byte[] target = records;
+        UsualReport.pack(source, offset, length, target, at);
+        if (length > UsualReport.IDS_AT + SHORT_IDS_BYTES)
+        {
+            requireFits(length);
+            keep(source, offset + UsualReport.IDS_AT, length - UsualReport.IDS_AT, at, UsualReport.BYTES);
+        }
+        else
+        {
+            final long from = (long)offset + UsualReport.IDS_AT;
+            final long to = (long)at + UsualReport.BYTES;
+            Words.put(target, to, Words.get(source, from));
+            Words.put(target, to + Long.BYTES, Words.get(source, from + Long.BYTES));
+        }
+        assert Arrays.equals(source, offset, offset + length, report, offset(last()), length) :
+            "report " + last() + " does not fit the short form from its byte " +
+            Arrays.mismatch(source, offset, offset + length, report, 0, length);
+    }
+
+    private static void requireFits(final int length)
+    {
+        if (length < 0 || length > REPORT_LENGTH_MAX)
         {
             throw new InvariantViolation("report: expected at most " + REPORT_LENGTH_MAX + " bytes, actual " + length);
         }
-        final int at = next();
-        if (1 == (last() & READ_AHEAD_REPORTS - 1))
-        {
-            readAhead(at);
-        }
-        // The upper half of the word is the report's to overwrite.
-        LONGS.set(records, at, (long)length);
-        return at + PREFIX;
     }
 
-    // Each report goes to memory that has left the caches. Waiting for it once in many reports costs less.
-    private void readAhead(final int from)
+    // Puts bytes into a record behind those that it has, and what is left of them into its overflow.
+    private void keep(final byte[] source, final int offset, final int length, final int at, final int usedBytes)
     {
-        final byte[] bytes = records;
-        final int end = Math.min(bytes.length, from + READ_AHEAD_REPORTS * (PREFIX + REPORT_LENGTH_MAX));
-        int sum = 0;
-        for (int at = from; at < end; at += LINE_BYTES)
+        final int inRecord = Math.min(length, RECORD_BYTES - usedBytes);
+        System.arraycopy(source, offset, records, at + usedBytes, inRecord);
+        if (length > inRecord)
         {
-            sum ^= bytes[at];
+            if (overflowAt(at) >= overflows.length)
+            {
+                overflows = Arrays.copyOf(overflows, overflowAt(records.length));
+            }
+            System.arraycopy(source, offset + inRecord, overflows, overflowAt(at), length - inRecord);
         }
-        readSum = sum;
     }
 
+    private static int overflowAt(final int at)
+    {
+        return at / RECORD_BYTES * OVERFLOW_BYTES;
+    }
+
+    // The first field of the short form lies where that of a whole report would without its header.
     @Override
     long eventSeq(final long reportSeq)
     {
-        return (long)LONGS.get(records, offset(reportSeq) + MessageHeaderDecoder.ENCODED_LENGTH);
+        final int at = at(reportSeq);
+        return Words.get(
+            records, at + Long.BYTES + (UsualReport.isAt(records, at) ? 0 : MessageHeaderDecoder.ENCODED_LENGTH));
     }
 
+    /** Has the report whose {@link #offset} was asked for last. */
     public DirectBuffer buffer()
     {
-        buffer.wrap(records);
         return buffer;
     }
 
+    /** Puts a report that is kept into {@link #buffer()}, and gives its offset there. */
     public int offset(final long reportSeq)
     {
-        return at(reportSeq) + PREFIX;
+        final int at = at(reportSeq);
+        final boolean isUsual = UsualReport.isAt(records, at);
+        if (isUsual)
+        {
+            UsualReport.unpack(records, at, reportSeq, connectionHandle, report);
+        }
+        final int usedBytes = isUsual ? UsualReport.BYTES : Long.BYTES;
+        final int from = isUsual ? UsualReport.IDS_AT : 0;
+        final int length = length(reportSeq) - from;
+        final int inRecord = Math.min(length, RECORD_BYTES - usedBytes);
+        System.arraycopy(records, at + usedBytes, report, from, inRecord);
+        if (length > inRecord)
+        {
+            System.arraycopy(overflows, overflowAt(at), report, from + inRecord, length - inRecord);
+        }
+        return 0;
     }
 
     public int length(final long reportSeq)
     {
-        return (int)(long)LONGS.get(records, at(reportSeq));
+        return records[at(reportSeq)] & 0xFF;
     }
 }

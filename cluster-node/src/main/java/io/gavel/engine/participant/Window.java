@@ -1,26 +1,31 @@
 package io.gavel.engine.participant;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.gavel.engine.Words;
 import java.util.Arrays;
 
 /** The last records of a sequence that begins with 1: as many as fit, each of the same length. */
 abstract class Window
 {
     private static final int CAPACITY_INITIAL = 16;
+    private static final int LINE_BYTES = 64;
 
-    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final int capacityMax;
     private final int recordLength;
+    private final int readAheadBytes;
     // Record n is at n less 1 modulo the capacity, which doubles up to its most before any is written over.
     byte[] records = {};
     private int capacity;
     private long last;
+    private int nextAt;
+    // Invariant: a whole number of records lies between nextAt and this, all of them in the array.
+    private int readEnd;
+    // Keeps the compiler from leaving the reads out. It has no meaning.
+    private long readSum;
 
-    Window(final int capacityMax, final int recordLength)
+    Window(final int capacityMax, final int recordLength, final int readAheadRecords)
     {
+        readAheadBytes = readAheadRecords * recordLength;
         this.capacityMax = capacityMax;
         this.recordLength = recordLength;
         resize(CAPACITY_INITIAL);
@@ -58,14 +63,35 @@ abstract class Window
         return ((int)seq - 1 & capacity - 1) * recordLength;
     }
 
-    /** Where the next record goes. */
+    /** Where the next record goes. The array has room for all of it there. */
     final int next()
+    {
+        if (nextAt == readEnd)
+        {
+            makeRoom();
+        }
+        final int at = nextAt;
+        nextAt = at + recordLength;
+        last++;
+        return at;
+    }
+
+    // Each record goes to memory that has left the caches. Waiting for that of many records at once costs less.
+    private void makeRoom()
     {
         if (last == capacity && capacity < capacityMax)
         {
             resize(capacity * 2);
         }
-        return at(++last);
+        nextAt = at(last + 1);
+        final byte[] bytes = records;
+        readEnd = Math.min(bytes.length, nextAt + readAheadBytes);
+        long sum = 0;
+        for (int at = readEnd - Long.BYTES; at >= nextAt; at -= LINE_BYTES)
+        {
+            sum ^= Words.get(bytes, at);
+        }
+        readSum = sum;
     }
 
     /** Starts behind a record, so that the next one is the first that a snapshot has. */
@@ -76,6 +102,8 @@ abstract class Window
             resize(capacityMax);
         }
         last = seq;
+        nextAt = at(seq + 1);
+        readEnd = nextAt;
     }
 
     private void resize(final int newCapacity)

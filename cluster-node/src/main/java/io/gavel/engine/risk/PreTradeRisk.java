@@ -103,10 +103,10 @@ public final class PreTradeRisk
             RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
     }
 
-    // No limit is -1, which the mask makes the highest.
+    // No limit is -1, which without its sign is the highest. No value is below 0.
     private static boolean exceeds(final long value, final long limit)
     {
-        return value > (limit & Long.MAX_VALUE);
+        return Long.compareUnsigned(value, limit) > 0;
     }
 
     private int openOrders(final boolean isOfAccount, final OrderRows rows)

@@ -1,17 +1,18 @@
 package io.gavel.engine.session;
 
 import io.gavel.engine.ClOrdId;
+import io.gavel.engine.Words;
 import io.gavel.schema.*;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Objects;
 import org.agrona.BufferUtil;
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
 public final class InboundMessage
@@ -22,26 +23,24 @@ public final class InboundMessage
         UNKNOWN, ORDER, ADMIN, RESUME, QUERY
     }
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
     // More than a replace with the longest ids that its two length bytes can claim.
     private static final int READ_BYTES = 640;
-    private static final int FORMS = 4;
+    private static final int FORMS = 64;
     private static final int PAGE_BYTES = 4_096;
     private static final int LINE_BYTES = 64;
 
-    // By the lowest bits of the template id, so that orders, cancels and replaces each keep theirs.
+    // By the lowest bits of the template id, so that orders, cancels, replaces and batches each keep theirs.
     private final MessageForm[] forms = new MessageForm[FORMS];
-    // Of a message outside of the heap, behind which READ_BYTES may be read; 0 for any other. A read by address takes a
-    // tenth of the instructions of one from a buffer.
-    private long address;
-    // The beginning of a message that has no address.
-    private final byte[] copy = new byte[READ_BYTES];
+    // Takes the beginning of a message that is on the heap, or too near to the end of its buffer.
+    private final UnsafeBuffer copy = new UnsafeBuffer(BufferUtil.allocateDirectAligned(READ_BYTES, LINE_BYTES));
+    // Of the message or its copy: READ_BYTES may be read from there. A read by address takes a tenth of the
+    // instructions of one from a buffer.
+    private long address = copy.addressOffset();
     private DirectBuffer buffer;
     private MessageForm form;
     private int bodyOffset;
-    private long firstField;
-    private boolean hasFirstField;
+    private int bodyLength;
     private boolean isLengthRight;
     // 0 where it names nobody.
     private int onBehalfOf;
@@ -66,7 +65,6 @@ public final class InboundMessage
     /** Looks at a message as a build does whose newest version is the one in force. */
     public void wrap(final DirectBuffer source, final int offset, final int length, final SchemaVersion inForce)
     {
-        final int bodyLength = length - HEADER;
         if (null == source.byteArray() && offset >= 0 && offset <= source.capacity() - READ_BYTES)
         {
             address = source.addressOffset() + offset;
@@ -74,18 +72,17 @@ public final class InboundMessage
         }
         else
         {
-            source.getBytes(offset, copy, 0, Math.max(0, Math.min(length, READ_BYTES)));
-            address = 0;
+            copy.putBytes(0, source, offset, Math.max(0, Math.min(length, READ_BYTES)));
+            address = copy.addressOffset();
         }
-        final long header = bodyLength < 0 ? 0 : field(-HEADER);
-        form = forms[(int)(header >>> 16) & FORMS - 1].of(header, inForce);
+        final long header = length < HEADER ? 0 : field(-HEADER);
+        form = forms[(int)(header >>> 16) & forms.length - 1].of(header, inForce);
         buffer = source;
         bodyOffset = offset + HEADER;
-        hasFirstField = Kind.UNKNOWN != form.kind && bodyLength >= form.firstFieldOffset + Long.BYTES;
-        firstField = hasFirstField ? field(form.firstFieldOffset) : 0;
+        bodyLength = length - HEADER;
         onBehalfOf = 0;
         deadlineNs = 0;
-        isLengthRight = RejectReason.NONE == form.reason && readTail(end(bodyLength), bodyLength);
+        isLengthRight = RejectReason.NONE == form.reason && readTail(end());
     }
 
     // The next messages follow in the log, and are not in the caches. A processor does not read ahead into another page
@@ -108,7 +105,7 @@ public final class InboundMessage
     }
 
     // Reads the deadline and the participant behind the message. Gives whether nothing else is there.
-    private boolean readTail(final int from, final int bodyLength)
+    private boolean readTail(final int from)
     {
         if (from >= bodyLength)
         {
@@ -124,36 +121,36 @@ public final class InboundMessage
     }
 
     // Where the body ends by what is in it, which may be beyond its length.
-    private int end(final int bodyLength)
+    private int end()
     {
         if (0 == form.clOrdIds)
         {
-            return Kind.ADMIN == form.kind ? endOfGroups(bodyLength) : form.blockLength;
+            return Kind.ADMIN == form.kind ? endOfGroups() : form.blockLength;
         }
-        final int first = idEnd(form.blockLength, bodyLength);
-        return 1 == form.clOrdIds ? first : idEnd(first, bodyLength);
+        final int first = idEnd(form.blockLength);
+        return 1 == form.clOrdIds ? first : idEnd(first);
     }
 
-    private int endOfGroups(final int bodyLength)
+    private int endOfGroups()
     {
         return switch (form.templateId)
         {
             case SetCalendarDecoder.TEMPLATE_ID -> groupEnd(
-                groupEnd(form.blockLength, bodyLength, 0, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength()),
-                bodyLength, 1, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
+                groupEnd(form.blockLength, 0, SetCalendarDecoder.TransitionsDecoder.sbeBlockLength()),
+                1, SetCalendarDecoder.DaysDecoder.sbeBlockLength());
             case SetDayRollDecoder.TEMPLATE_ID ->
-                groupEnd(form.blockLength, bodyLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
+                groupEnd(form.blockLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
             default -> form.blockLength;
         };
     }
 
-    private int idEnd(final int at, final int bodyLength)
+    private int idEnd(final int at)
     {
         return at + 1 + (at < bodyLength ? (int)field(at) & 0xFF : 0);
     }
 
     // Beyond the body where the group does not fit or its rows are of another length.
-    private int groupEnd(final int at, final int bodyLength, final int group, final int newestRowLength)
+    private int groupEnd(final int at, final int group, final int newestRowLength)
     {
         final int rowLength = form.version.rowLength(form.schemaId, form.templateId, group, newestRowLength);
         final int rowsAt = at + GroupSizeEncodingDecoder.ENCODED_LENGTH;
@@ -223,13 +220,8 @@ public final class InboundMessage
     /** Eight bytes of a whole command on orders, from a field's offset on. The caller masks a shorter field. */
     public long field(final int fieldOffset)
     {
-        if (0 == address)
-        {
-            return (long)LONGS.get(copy, HEADER + fieldOffset);
-        }
         assert fieldOffset >= -HEADER && HEADER + fieldOffset + Long.BYTES <= READ_BYTES;
-        final long bytes = UnsafeApi.getLong(address + HEADER + fieldOffset);
-        return BufferUtil.NATIVE_BYTE_ORDER == ByteOrder.LITTLE_ENDIAN ? bytes : Long.reverseBytes(bytes);
+        return Words.littleEndian(UnsafeApi.getLong(address + HEADER + fieldOffset));
     }
 
     /** Whether the fixed fields of a whole command end at an offset, or are those of a model from there on. */
@@ -240,15 +232,22 @@ public final class InboundMessage
             return true;
         }
         // Where fewer than eight bytes follow, this takes in bytes before them, and may say false.
-        final int last = form.blockLength - Long.BYTES;
-        for (int at = fieldOffset; at < last; at += Long.BYTES)
+        final int last = Objects.checkFromIndexSize(form.blockLength - Long.BYTES, Long.BYTES, model.length);
+        long differences = difference(last, model);
+        int at = fieldOffset;
+        for (; at + 2 * Long.BYTES < last; at += 3 * Long.BYTES)
         {
-            if (field(at) != (long)LONGS.get(model, at))
-            {
-                return false;
-            }
+            differences |=
+                difference(at, model) | difference(at + Long.BYTES, model) | difference(at + 2 * Long.BYTES, model);
         }
-        return field(last) == (long)LONGS.get(model, last);
+        differences |= at < last ? difference(at, model) : 0;
+        differences |= at + Long.BYTES < last ? difference(at + Long.BYTES, model) : 0;
+        return 0 == differences;
+    }
+
+    private long difference(final int fieldOffset, final byte[] model)
+    {
+        return field(fieldOffset) ^ Words.get(model, fieldOffset);
     }
 
     /** Takes the client order id at an offset in the body of a whole command, and gives the offset behind it. */
@@ -276,12 +275,18 @@ public final class InboundMessage
     /** The field by which an answer refers to the message: clientSeq, or correlationId. */
     public long firstField()
     {
-        return firstField;
+        return hasFirstField() ? field(form.firstFieldOffset) : 0;
+    }
+
+    /** The same of a whole command on orders, which is sure to begin with it. */
+    public long clientSeq()
+    {
+        return field(0);
     }
 
     /** Whether the message is long enough for {@link #firstField()}, and so can be answered. */
     public boolean hasFirstField()
     {
-        return hasFirstField;
+        return Kind.UNKNOWN != form.kind && bodyLength >= form.firstFieldOffset + Long.BYTES;
     }
 }

@@ -27,6 +27,11 @@ public final class Trade
     private static final int LENGTH = 12;
     private static final int MORE_WORDS = ClOrdId.WORDS_MAX - 1;
 
+    private static final int READ_AHEAD_TRADES = 32;
+    private static final int LINE_LONGS = 8;
+
+    // Keeps the compiler from leaving the reads out. It has no meaning.
+    private long readSum;
     private Chunk chunk;
     private long[] trades;
     private int index;
@@ -68,6 +73,16 @@ public final class Trade
 
     Trade clear()
     {
+        // Each trade goes to memory that has left the caches. Waiting for that of many at once costs less.
+        if (0 == (index & READ_AHEAD_TRADES - 1))
+        {
+            long sum = 0;
+            for (int cell = at + READ_AHEAD_TRADES * LENGTH - 1; cell >= at; cell -= LINE_LONGS)
+            {
+                sum ^= trades[cell];
+            }
+            readSum = sum;
+        }
         // The compiler unrolls a loop of a constant length, and not that of Arrays.fill.
         for (int field = LENGTH - 1; field >= 0; field--)
         {
