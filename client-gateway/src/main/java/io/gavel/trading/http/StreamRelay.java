@@ -27,6 +27,7 @@ import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.eclipse.jetty.websocket.core.Configuration;
 
 /**
  * Joins a client's WebSocket to one of the market data gateway. Frames that come together share a write. At most one
@@ -43,6 +44,9 @@ final class StreamRelay extends ContainerLifeCycle
     private static final int LOOKUPS_MAX = 4;
     // One of them only waits for the sockets.
     private static final int THREADS = 1 + Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    // A connection takes the size of its writes when it is made.
+    private static final Configuration.Customizer WIDE_WRITES = session -> session.setOutputBufferSize(BUFFER_BYTES);
 
     private final WebSocketCoreClient client = new WebSocketCoreClient();
     private final QueuedThreadPool lookups = new QueuedThreadPool(LOOKUPS_MAX, 0);
@@ -110,7 +114,7 @@ final class StreamRelay extends ContainerLifeCycle
         try
         {
             return handshaker.upgradeRequest(
-                negotiator, request, response, callback, client.getWebSocketComponents(), null);
+                negotiator, request, response, callback, client.getWebSocketComponents(), WIDE_WRITES);
         }
         catch (final RuntimeException e)
         {

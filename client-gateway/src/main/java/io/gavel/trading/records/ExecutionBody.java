@@ -28,16 +28,32 @@ record ExecutionBody(long firstId, long placedNs, long value, long feeMinor, lon
 
     static ExecutionBody of(final byte[] bytes)
     {
+        return of(bytes, true);
+    }
+
+    /** All that the order's next update takes over, unless that is a bust or a correction. Both reports are empty. */
+    static ExecutionBody withoutReports(final byte[] bytes)
+    {
+        return of(bytes, false);
+    }
+
+    private static ExecutionBody of(final byte[] bytes, final boolean hasReports)
+    {
         final ByteBuffer from = ByteBuffer.wrap(bytes);
         return new ExecutionBody(from.getLong(), from.getLong(), from.getLong(), from.getLong(), from.getLong(),
-            from.getLong(), event(from), event(from), event(from),
+            from.getLong(), event(from, true), event(from, hasReports), event(from, hasReports),
             from.hasRemaining() ? new Reversed(from.getLong(), from.getLong(), from.getLong()) : Reversed.NOTHING,
             !from.hasRemaining());
     }
 
-    private static byte[] event(final ByteBuffer from)
+    private static byte[] event(final ByteBuffer from, final boolean isWanted)
     {
         final int length = from.getShort();
+        if (!isWanted)
+        {
+            from.position(from.position() + length);
+            return EMPTY;
+        }
         final byte[] event = 0 == length ? EMPTY : new byte[length];
         from.get(event);
         return event;

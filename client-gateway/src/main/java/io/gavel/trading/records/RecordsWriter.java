@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Turns events into the rows of {@link Tables}. They go to the {@link LiveRows} at once, and to the database as one
@@ -71,6 +72,7 @@ final class RecordsWriter implements ProjectionWriter
     private final ParticipantSet participants;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
+    private final Int2ObjectHashMap<byte[]> copiesByLength = new Int2ObjectHashMap<>();
     // The newest update of some orders in the table of open orders.
     private final Long2ObjectHashMap<Row> cachedOrders = new Long2ObjectHashMap<>();
     // The newest event with a row of each participant, and the newest that may have changed anybody's holdings.
@@ -184,7 +186,7 @@ final class RecordsWriter implements ProjectionWriter
         }
         else if (ExecutionReportDecoder.TEMPLATE_ID == templateId)
         {
-            onReport(decoder, copy(buffer, offset, length));
+            onReport(decoder, borrowCopy(buffer, offset, length));
         }
         else if (OrderTermsDecoder.TEMPLATE_ID == templateId)
         {
@@ -353,6 +355,14 @@ final class RecordsWriter implements ProjectionWriter
         return bytes;
     }
 
+    /** A copy that holds until the next one. New memory for each report would have to be waited for. */
+    private byte[] borrowCopy(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] bytes = copiesByLength.computeIfAbsent(length, byte[]::new);
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+
     /** Notes where the stream has left out events, which the venue has purged. */
     private void skipTo(final long reachedSeq)
     {
@@ -415,8 +425,11 @@ final class RecordsWriter implements ProjectionWriter
             known = RowStore.newestOfOpen(tables.unchanged(), orderId).orElse(null);
         }
         final long tradedLots = report.cumQtyLots() - (ExecType.TRADE == execType ? report.lastQtyLots() : 0);
-        return null != known ? ExecutionBody.of(known.body()) :
-            new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
+        if (null != known)
+        {
+            return isReversal(execType) ? ExecutionBody.of(known.body()) : ExecutionBody.withoutReports(known.body());
+        }
+        return new ExecutionBody(Tables.id(eventSeq), report.timeNs(), 0, 0, 0, 0,
             ExecutionBody.EMPTY, ExecutionBody.EMPTY, event, Reversed.NOTHING, tradedLots <= 0);
     }
 
