@@ -30,7 +30,10 @@ final class Fanout implements StreamLoop
 
     // A hand-over takes well below a millisecond, unless the machine is busy or the clients are many.
     private static final int REST_PER_HAND_OVER = 4;
-    private static final long REST_NS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
+    // A hand-over that takes a multiple of these has waited for a core. That multiple is added to the factor above.
+    private static final long QUICK_HAND_OVER_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long QUICK_WRITE_NS = TimeUnit.MICROSECONDS.toNanos(5);
+    private static final long REST_NS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
     // Well within what a client may have unread.
     private static final int PATIENT_ITEMS_MAX = 1_024;
 
@@ -51,6 +54,8 @@ final class Fanout implements StreamLoop
     private final Queue<IntSupplier> turns = new ArrayDeque<>();
     private final List<StreamHandler> written = new ArrayList<>();
     private boolean isWriteScheduled;
+    // Since the last hand-over was written.
+    private long clientWrites;
 
     /** A frame of a topic, or for all clients of a format; or a task. */
     private record Item(Topic topic, StreamFormat format, byte[] frame, Runnable task)
@@ -185,7 +190,10 @@ final class Fanout implements StreamLoop
     private void onWritten(final long handedOverNs)
     {
         final long nowNs = clock.nanoTime();
-        restedNs = nowNs + Math.min(REST_NS_MAX, REST_PER_HAND_OVER * (nowNs - handedOverNs));
+        final long tookNs = Math.min(REST_NS_MAX, nowNs - handedOverNs);
+        final long slowness = tookNs / Math.max(QUICK_HAND_OVER_NS, clientWrites * QUICK_WRITE_NS);
+        restedNs = nowNs + Math.min(REST_NS_MAX, tookNs * (REST_PER_HAND_OVER + slowness));
+        clientWrites = 0;
         batchesWaiting.decrementAndGet();
     }
 
@@ -194,7 +202,9 @@ final class Fanout implements StreamLoop
         isWriteScheduled = false;
         for (int writes = 0; writes < WRITES_AT_ONCE && !turns.isEmpty(); )
         {
-            writes += turns.remove().getAsInt();
+            final int clients = turns.remove().getAsInt();
+            writes += clients;
+            clientWrites += clients;
         }
         flushClients();
         if (!turns.isEmpty())

@@ -219,7 +219,7 @@ class StreamHandlerTest
         assertEquals(List.of("trade"), afterTrade(client, 1, 0));
         assertEquals(List.of("trade"), afterTrade(client, 2, 5));
         assertEquals(List.of(), afterTrade(client, 3, 0));
-        clock.advance(TimeUnit.MILLISECONDS.toNanos(19));
+        clock.advance(TimeUnit.MILLISECONDS.toNanos(69));
         assertEquals(List.of(), afterTrade(client, 4, 0));
         clock.advance(TimeUnit.MILLISECONDS.toNanos(1));
         assertEquals(List.of("trade", "trade", "trade"), afterTrade(client, 5, 0));
