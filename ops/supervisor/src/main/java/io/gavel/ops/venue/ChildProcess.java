@@ -71,6 +71,11 @@ final class ChildProcess
             // As the launcher gives them: what a node allocates lives long, and is not to be copied in one pause.
             jvm.flags("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1");
         }
+        else
+        {
+            // The JVM never widens a young generation by itself, and each collection copies all rows that wait there.
+            jvm.flags("-XX:InitialRAMPercentage=5");
+        }
         if (HugePages.areThere())
         {
             jvm.flags(HugePages.FLAG);
