@@ -44,7 +44,11 @@ public final class ReportEncoder
         this.events = events;
     }
 
-    /** Begins a report on an order, with price, quantities and status as it stands; clientSeq 0 answers nothing. */
+    /**
+     * Begins a report on an order, with price, quantities and status as it stands; clientSeq 0 answers nothing. It has
+     * to stay a {@link UsualReport}: the caller sets no stop price, no quantity beyond 32 bits, and a fill only where
+     * clientSeq is 0.
+     */
     public ReportEncoder order(
         final Connection connection, final long clientSeq, final Order order, final ExecType execType,
         final OrdStatus ordStatus, final int leavesLots)

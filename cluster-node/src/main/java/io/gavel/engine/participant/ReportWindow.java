@@ -16,7 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * encoded.
  *
  * <p>A record has a {@link UsualReport} or the length of any other report, and then the report's other bytes as far as
- * they fit. The bytes that do not fit lie in a second array, which most reports never touch.
+ * they fit. The bytes that do not fit lie in a second array, which only long client order ids and rare reports
+ * need.
  */
 public final class ReportWindow extends Window
 {
@@ -24,9 +25,10 @@ public final class ReportWindow extends Window
     public static final int REPORT_LENGTH_MAX =
         MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.BLOCK_LENGTH + 2 * ClOrdId.ENCODED_LENGTH_MAX;
 
-    private static final int SHORT_IDS_BYTES = 2 * Long.BYTES;
-    private static final int RECORD_BYTES = UsualReport.BYTES + SHORT_IDS_BYTES;
-    private static final int OVERFLOW_BYTES = REPORT_LENGTH_MAX - (RECORD_BYTES - Long.BYTES);
+    // Two ids as the SDK makes them, each with its length.
+    private static final int SHORT_IDS_BYTES = 3 * Long.BYTES;
+    static final int RECORD_BYTES = UsualReport.BYTES + SHORT_IDS_BYTES;
+    static final int OVERFLOW_BYTES = REPORT_LENGTH_MAX - (RECORD_BYTES - Long.BYTES);
     private static final int READ_AHEAD_REPORTS = 32;
 
     private final int connectionHandle;
@@ -58,7 +60,7 @@ public final class ReportWindow extends Window
         keep(source, offset, length, at, Long.BYTES);
     }
 
-    /** The same for a {@link UsualReport} of this connection. The array must go on for 16 bytes behind it. */
+    /** The same for a {@link UsualReport} of this connection. The array must go on for 24 bytes behind it. */
     public void addUsual(final byte[] source, final int offset, final int length)
     {
         Objects.checkIndex(offset, source.length - UsualReport.IDS_AT - SHORT_IDS_BYTES);
@@ -76,6 +78,7 @@ public final class ReportWindow extends Window
             final long to = (long)at + UsualReport.BYTES;
             Words.put(target, to, Words.get(source, from));
             Words.put(target, to + Long.BYTES, Words.get(source, from + Long.BYTES));
+            Words.put(target, to + 2 * Long.BYTES, Words.get(source, from + 2 * Long.BYTES));
         }
         assert Arrays.equals(source, offset, offset + length, report, offset(last()), length) :
             "report " + last() + " does not fit the short form from its byte " +

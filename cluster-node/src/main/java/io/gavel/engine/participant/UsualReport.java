@@ -29,8 +29,8 @@ import io.gavel.schema.MessageHeaderEncoder;
 
 /**
  * The short form in which a window keeps an ExecutionReport on an order that has no stop price. It has only what the
- * window does not know by itself, and each quantity in 32 bits. The engine waits for the memory that a report takes,
- * so this halves what a window costs. The form is in memory only: snapshots and clients get the report as it was.
+ * window does not know by itself, and each quantity in 32 bits. So the engine writes fewer lines of the cache for a
+ * report. The form is in memory only: snapshots and clients get the report as it was.
  */
 public final class UsualReport
 {

@@ -9,7 +9,6 @@ abstract class Window
     private static final int CAPACITY_INITIAL = 16;
     private static final int LINE_BYTES = 64;
 
-
     private final int capacityMax;
     private final int recordLength;
     private final int readAheadBytes;

@@ -103,7 +103,7 @@ public final class PreTradeRisk
             RejectReason.OPEN_ORDERS_LIMIT : RejectReason.NONE;
     }
 
-    // No limit is -1, which without its sign is the highest. No value is below 0.
+    // No limit is -1, which is the highest when it is read as unsigned. No value is below 0.
     private static boolean exceeds(final long value, final long limit)
     {
         return Long.compareUnsigned(value, limit) > 0;

@@ -3,10 +3,12 @@ package io.gavel.engine.participant;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.Limits;
+import io.gavel.engine.capacity.Table;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportEncoder;
@@ -68,6 +70,17 @@ class ReportWindowTest
 
         assertThrows(InvariantViolation.class, () -> window.add(bytes, 0, ReportWindow.REPORT_LENGTH_MAX + 1));
         assertEquals(0, window.last());
+    }
+
+    @Test
+    void knowsTheSchemasReportAndKeepsWithinWhatCapacityCounts()
+    {
+        final int outcomeBytes = Limits.COMMAND_WINDOW * 2 * Long.BYTES;
+        final int reportBytes = Limits.REPORT_WINDOW * (ReportWindow.RECORD_BYTES + ReportWindow.OVERFLOW_BYTES);
+
+        assertEquals(ExecutionReportEncoder.BLOCK_LENGTH, UsualReport.BLOCK_LENGTH, "add the new field to the form");
+        assertTrue(ReportWindow.REPORT_LENGTH_MAX <= 255, "a record has one byte for the length");
+        assertTrue(outcomeBytes + reportBytes < Table.CONNECTION_BYTES);
     }
 
     private byte[] report(final long seq)
