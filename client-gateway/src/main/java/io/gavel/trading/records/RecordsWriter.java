@@ -355,7 +355,7 @@ final class RecordsWriter implements ProjectionWriter
         return bytes;
     }
 
-    /** A copy that holds until the next one. New memory for each report would have to be waited for. */
+    /** A copy that is valid until the next call. It saves an allocation for each report. */
     private byte[] borrowCopy(final DirectBuffer buffer, final int offset, final int length)
     {
         final byte[] bytes = copiesByLength.computeIfAbsent(length, byte[]::new);

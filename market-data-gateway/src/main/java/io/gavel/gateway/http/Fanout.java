@@ -30,7 +30,8 @@ final class Fanout implements StreamLoop
 
     // A hand-over takes well below a millisecond, unless the machine is busy or the clients are many.
     private static final int REST_PER_HAND_OVER = 4;
-    // A hand-over that takes a multiple of these has waited for a core. That multiple is added to the factor above.
+    // A hand-over should take the first time, or the second for each client if that is more. One that takes a multiple
+    // of this has waited for a core, and the multiple is added to the factor above.
     private static final long QUICK_HAND_OVER_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long QUICK_WRITE_NS = TimeUnit.MICROSECONDS.toNanos(5);
     private static final long REST_NS_MAX = TimeUnit.MILLISECONDS.toNanos(100);

@@ -71,9 +71,10 @@ final class ChildProcess
             // As the launcher gives them: what a node allocates lives long, and is not to be copied in one pause.
             jvm.flags("-Xmn4m", "-XX:PretenureSizeThreshold=64k", "-XX:MaxTenuringThreshold=1");
         }
-        else
+        else if (name.startsWith("client"))
         {
-            // The JVM never widens a young generation by itself, and each collection copies all rows that wait there.
+            // As the launcher gives it a client gateway: each collection copies all rows that wait for their commit,
+            // and a wider young generation is collected less often.
             jvm.flags("-XX:InitialRAMPercentage=5");
         }
         if (HugePages.areThere())
