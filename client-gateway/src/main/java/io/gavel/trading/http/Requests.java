@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -43,6 +44,7 @@ public final class Requests
     /** Of a request's body, and of a message on a WebSocket. */
     public static final int BODY_BYTES_MAX = 8 * 1024;
 
+    private static final long NOT_SERVED_TOLD_NS = TimeUnit.MINUTES.toNanos(5);
     private static final String FORWARDED_FOR = ForwardedFor.HEADER;
 
     private final WebServer.Settings settings;
@@ -57,6 +59,7 @@ public final class Requests
     private final LongAdder badMessages = new LongAdder();
     private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private final long startedMs;
+    private volatile long notServedUntilNs = System.nanoTime();
 
     private record Awaited(CompletableFuture<?> answer, long untilNs)
     {
@@ -185,6 +188,7 @@ public final class Requests
         limits.requestOf(keyId);
         if (!settings.serves.has(key.participantId()))
         {
+            notServedUntilNs = System.nanoTime() + NOT_SERVED_TOLD_NS;
             throw Errors.of(new NotServedException(key.participantId()));
         }
         if (needed == KeyRights.TRADE && key.rights() != KeyRights.TRADE)
@@ -192,6 +196,12 @@ public final class Requests
             throw new ApiException(403, "NOT_PERMITTED", "the key may only read: use one that may trade");
         }
         return key;
+    }
+
+    /** Whether a valid key was refused in the last five minutes, because this gateway does not serve its owner. */
+    public boolean hasRefusedUnservedKey()
+    {
+        return System.nanoTime() - notServedUntilNs < 0;
     }
 
     /**

@@ -284,7 +284,8 @@ public final class TradingRoutes implements Dialect
     {
         return service.lookups().read(reader -> Documents.of(
             "eventSeq", eventSeq, "recordsEventSeq", service.lookups().recordsEventSeq(),
-            "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened()));
+            "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened(),
+            "refusedUnservedKey", requests.hasRefusedUnservedKey()));
     }
 
     private CompletableFuture<?> place(final int participantId, final byte[] body)

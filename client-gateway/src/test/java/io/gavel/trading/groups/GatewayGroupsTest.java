@@ -302,6 +302,7 @@ class GatewayGroupsTest
             assertTrue(421 == answer.status() && answer.body().toString().contains("is not served"), answer::toString);
         }
         follow(client, "").next("NOT_SERVED");
+        assertEquals("true", client.v1("GET", "/v1/health", "").text("refusedUnservedKey"));
         final SessionDefinition session = new SessionDefinition();
         session.compId = "OUT";
         session.participantId = leftOut.participantId();

@@ -189,6 +189,13 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldNameAClientGatewayThatGetsClientsOfAnotherGroup()
+    {
+        clientGateway.put("refusedUnservedKey", true);
+        assertVerdict(0, Level.WARNING, "The client gateway has turned away a client whom it does not serve.");
+    }
+
+    @Test
     void shouldTellAClientGatewayWithoutHealthFromADeadOne() throws IOException, InterruptedException
     {
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);

@@ -60,7 +60,9 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
      * @param state LIVE, UNREACHABLE, STALLED, or what else it says of itself.
      * @param lagMs for how long, at least, a node has had an event that it lacks.
      */
-    public record Gateway(String name, String state, long eventSeq, long lagEvents, long lagMs, long unopenedKeys)
+    public record Gateway(
+        String name, String state, long eventSeq, long lagEvents, long lagMs, long unopenedKeys,
+        boolean refusedUnservedKey)
     {
         /** The state of one that follows the events. */
         public static final String LIVE = "LIVE";
@@ -70,6 +72,13 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
 
         /** The state of a client gateway that runs, but waits for the venue or for its own records. */
         public static final String STALLED = "STALLED";
+
+        /** One that has turned no client of another group away. */
+        public Gateway(final String name, final String state, final long eventSeq, final long lagEvents,
+            final long lagMs, final long unopenedKeys)
+        {
+            this(name, state, eventSeq, lagEvents, lagMs, unopenedKeys, false);
+        }
 
         /** Whether it told its newest event. Otherwise its figures are 0. */
         public boolean isLagKnown()

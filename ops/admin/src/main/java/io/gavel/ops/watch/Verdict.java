@@ -49,7 +49,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         final List<Verdict> findings = Stream.of(members(sample), divergence(sample), leadership(sample),
             CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
-            consumers(sample), gateways(sample), masterKey(sample), errors(sample), builds(sample), strictness(sample))
+            consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
+            builds(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
@@ -215,6 +216,14 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             "The " + gateway.name() + " refuses API keys that its master key does not open.",
             "Its master key does not open " + gateway.unopenedKeys() + " HMAC keys; its log names them.",
             MASTER_KEY_MEND));
+    }
+
+    private static Stream<Verdict> groups(final Sample sample)
+    {
+        return sample.gateways().stream().filter(Sample.Gateway::refusedUnservedKey).map(gateway -> warning(
+            "The " + gateway.name() + " has turned away a client whom it does not serve.",
+            "The " + gateway.name() + " answered NOT_SERVED to a valid API key in the last five minutes.",
+            "Check that the file of groups has each participant, in the line of the gateways whose --serves has him."));
     }
 
     private static Stream<Verdict> strictness(final Sample sample)
