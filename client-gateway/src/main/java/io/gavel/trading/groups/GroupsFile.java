@@ -31,7 +31,7 @@ public final class GroupsFile
     private volatile List<Group> groups;
     private volatile long lookedNs = System.nanoTime();
     private List<String> lines;
-    private String toldFailure;
+    private volatile String toldFailure;
 
     /**
      * Reads it.
@@ -51,12 +51,24 @@ public final class GroupsFile
     /** The first group that has a participant. */
     public Optional<Group> of(final int participantId)
     {
+        lookWhereDue();
+        return groups.stream().filter(group -> group.participants().has(participantId)).findFirst();
+    }
+
+    /** Whether the file is wrong now, so that the groups are those of an earlier one. */
+    public boolean isWrong()
+    {
+        lookWhereDue();
+        return null != toldFailure;
+    }
+
+    private void lookWhereDue()
+    {
         if (System.nanoTime() - lookedNs > LOOK_INTERVAL_NS)
         {
             lookedNs = System.nanoTime();
             readAgain();
         }
-        return groups.stream().filter(group -> group.participants().has(participantId)).findFirst();
     }
 
     private synchronized void readAgain()

@@ -109,6 +109,11 @@ final class OtherGroups extends ContainerLifeCycle
         return file != null;
     }
 
+    boolean isFileWrong()
+    {
+        return file != null && file.isWrong();
+    }
+
     HttpClient httpClient()
     {
         return http;

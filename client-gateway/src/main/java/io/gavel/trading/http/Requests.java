@@ -34,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,6 +45,7 @@ public final class Requests
     /** Of a request's body, and of a message on a WebSocket. */
     public static final int BODY_BYTES_MAX = 8 * 1024;
 
+    private static final System.Logger LOGGER = System.getLogger(Requests.class.getName());
     private static final long NOT_SERVED_TOLD_NS = TimeUnit.MINUTES.toNanos(5);
     private static final String FORWARDED_FOR = ForwardedFor.HEADER;
 
@@ -59,6 +61,7 @@ public final class Requests
     private final LongAdder badMessages = new LongAdder();
     private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
     private final long startedMs;
+    private final BooleanSupplier isGroupsFileWrong;
     private volatile long notServedUntilNs = System.nanoTime();
 
     private record Awaited(CompletableFuture<?> answer, long untilNs)
@@ -66,8 +69,10 @@ public final class Requests
     }
 
     Requests(final WebServer.Settings settings, final Function<String, Key> keys, final ClientLimits limits,
-        final Executor executor, final BiFunction<Peer, Consumer<String>, Consumer<String>> forwarding)
+        final Executor executor, final BiFunction<Peer, Consumer<String>, Consumer<String>> forwarding,
+        final BooleanSupplier isGroupsFileWrong)
     {
+        this.isGroupsFileWrong = isGroupsFileWrong;
         this.forwarding = forwarding;
         this.settings = settings;
         this.keys = keys;
@@ -188,7 +193,7 @@ public final class Requests
         limits.requestOf(keyId);
         if (!settings.serves.has(key.participantId()))
         {
-            notServedUntilNs = System.nanoTime() + NOT_SERVED_TOLD_NS;
+            onNotServed(key.participantId());
             throw Errors.of(new NotServedException(key.participantId()));
         }
         if (needed == KeyRights.TRADE && key.rights() != KeyRights.TRADE)
@@ -198,10 +203,21 @@ public final class Requests
         return key;
     }
 
-    /** Whether a valid key was refused in the last five minutes, because this gateway does not serve its owner. */
-    public boolean hasRefusedUnservedKey()
+    private void onNotServed(final int participantId)
     {
-        return System.nanoTime() - notServedUntilNs < 0;
+        if (System.nanoTime() - notServedUntilNs >= 0)
+        {
+            notServedUntilNs = System.nanoTime() + NOT_SERVED_TOLD_NS;
+            LOGGER.log(System.Logger.Level.WARNING,
+                "turned participant " + participantId + " away, as this gateway serves only " + settings.serves);
+        }
+    }
+
+    /** WRONG_FILE while the file of groups is wrong, NOT_SERVED for five minutes after that answer, and else NONE. */
+    public String groupsProblem()
+    {
+        return isGroupsFileWrong.getAsBoolean() ? "WRONG_FILE" :
+            System.nanoTime() - notServedUntilNs < 0 ? NotServedException.CODE : "NONE";
     }
 
     /**

@@ -132,7 +132,7 @@ public final class WebServer implements AutoCloseable
         limits = new ClientLimits(new HttpSettings.Limits(
             settings.connections, settings.requestsPerSecond, settings.requestsPerSecond, 0, 0));
         groups = new OtherGroups(settings, keys);
-        requests = new Requests(settings, keys, limits, server.threads(), this::withGroups);
+        requests = new Requests(settings, keys, limits, server.threads(), this::withGroups, groups::isFileWrong);
         this.dialects = dialects.apply(requests);
         try
         {

@@ -302,7 +302,7 @@ class GatewayGroupsTest
             assertTrue(421 == answer.status() && answer.body().toString().contains("is not served"), answer::toString);
         }
         follow(client, "").next("NOT_SERVED");
-        assertEquals("true", client.v1("GET", "/v1/health", "").text("refusedUnservedKey"));
+        assertEquals("NOT_SERVED", client.v1("GET", "/v1/health", "").text("groupsProblem"));
         final SessionDefinition session = new SessionDefinition();
         session.compId = "OUT";
         session.participantId = leftOut.participantId();

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -85,8 +86,10 @@ class GroupsFileTest
 
         Files.writeString(directory.resolve("groups"), "all http://c:1\n1/2");
         await().during(Duration.ofMillis(1_200)).until(() -> hosts(file, 2), List.of("a", "b")::equals);
+        assertTrue(file.isWrong());
         Files.writeString(directory.resolve("groups"), "all http://c:1");
         await().until(() -> hosts(file, 2), List.of("c")::equals);
+        assertFalse(file.isWrong());
     }
 
     @ParameterizedTest

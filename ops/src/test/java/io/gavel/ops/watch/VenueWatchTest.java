@@ -189,10 +189,12 @@ class VenueWatchTest
     }
 
     @Test
-    void shouldNameAClientGatewayThatGetsClientsOfAnotherGroup()
+    void shouldNameAClientGatewayWhoseGroupsAreWrong()
     {
-        clientGateway.put("refusedUnservedKey", true);
+        clientGateway.put("groupsProblem", "NOT_SERVED");
         assertVerdict(0, Level.WARNING, "The client gateway has turned away a client whom it does not serve.");
+        clientGateway.put("groupsProblem", "WRONG_FILE");
+        assertVerdict(1, Level.WARNING, "The file of groups is wrong.");
     }
 
     @Test

@@ -62,7 +62,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
      */
     public record Gateway(
         String name, String state, long eventSeq, long lagEvents, long lagMs, long unopenedKeys,
-        boolean refusedUnservedKey)
+        String groupsProblem)
     {
         /** The state of one that follows the events. */
         public static final String LIVE = "LIVE";
@@ -73,11 +73,11 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
         /** The state of a client gateway that runs, but waits for the venue or for its own records. */
         public static final String STALLED = "STALLED";
 
-        /** One that has turned no client of another group away. */
+        /** One that has no problem with its group. */
         public Gateway(final String name, final String state, final long eventSeq, final long lagEvents,
             final long lagMs, final long unopenedKeys)
         {
-            this(name, state, eventSeq, lagEvents, lagMs, unopenedKeys, false);
+            this(name, state, eventSeq, lagEvents, lagMs, unopenedKeys, "NONE");
         }
 
         /** Whether it told its newest event. Otherwise its figures are 0. */

@@ -220,10 +220,17 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
 
     private static Stream<Verdict> groups(final Sample sample)
     {
-        return sample.gateways().stream().filter(Sample.Gateway::refusedUnservedKey).map(gateway -> warning(
-            "The " + gateway.name() + " has turned away a client whom it does not serve.",
-            "The " + gateway.name() + " answered NOT_SERVED to a valid API key in the last five minutes.",
-            "Check that the file of groups has each participant, in the line of the gateways whose --serves has him."));
+        return sample.gateways().stream().flatMap(gateway -> switch (gateway.groupsProblem())
+        {
+            case "WRONG_FILE" -> Stream.of(warning("The file of groups is wrong.",
+                "The " + gateway.name() + " keeps the groups that it had, and would not start again.",
+                "Mend the line that its log names."));
+            case "NOT_SERVED" -> Stream.of(warning(
+                "The " + gateway.name() + " has turned away a client whom it does not serve.",
+                "The " + gateway.name() + " answered NOT_SERVED lately; its log names the participant.",
+                "Put the participant into the line of the file of groups whose gateways serve him."));
+            default -> Stream.empty();
+        });
     }
 
     private static Stream<Verdict> strictness(final Sample sample)
