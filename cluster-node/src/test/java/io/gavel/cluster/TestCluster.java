@@ -44,8 +44,9 @@ public final class TestCluster implements AutoCloseable
     static final NodeBuild BUILD = NodeBuild.read();
 
     // Each of three test JVMs has a third of them, as it can't see the ports of another's node that is down.
-    private static final int BASE_PORT_MIN = 20_000 + 4_000 * (Integer.getInteger("tests.fork", 0) % 3);
-    private static final int BASE_PORT_MAX = BASE_PORT_MIN + 4_000;
+    // They lie below those of FreePorts, which a test may have been given and not have bound yet.
+    private static final int BASE_PORT_MIN = 11_000 + 3_000 * (Integer.getInteger("tests.fork", 0) % 3);
+    private static final int BASE_PORT_MAX = BASE_PORT_MIN + 3_000;
     private static final int PORT_BLOCK_TRIES = 1_000;
     // Blocks follow each other, so that tests which run side by side never get the same one.
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 16));

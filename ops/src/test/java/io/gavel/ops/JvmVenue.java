@@ -18,6 +18,7 @@ import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,8 +27,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /**
@@ -42,6 +45,7 @@ public final class JvmVenue implements Supervisor, AutoCloseable
     private final Map<NodeSetting, String> settings;
     // The newest first.
     private final Deque<AutoCloseable> servers = new ArrayDeque<>();
+    private final List<String> failures = new CopyOnWriteArrayList<>();
     private URI gateway;
     private URI clientGateway;
 
@@ -121,7 +125,8 @@ public final class JvmVenue implements Supervisor, AutoCloseable
             "--tls-self-signed", "--sdk-port=" + sdkPort, "--metrics-port=" + metricsPort);
         clientGateway = URI.create("http://127.0.0.1:" + port);
         writeVenueFile();
-        await().atMost(PATIENCE).until(() -> NodeStatus.json(clientGateway.resolve("/v1/health")).isPresent());
+        await().atMost(PATIENCE).failFast(() -> assertEquals(List.of(), failures))
+            .until(() -> NodeStatus.json(clientGateway.resolve("/v1/health")).isPresent());
         return clientGateway;
     }
 
@@ -137,7 +142,16 @@ public final class JvmVenue implements Supervisor, AutoCloseable
     public void run(final String... words)
     {
         final PrintWriter log = new PrintWriter(System.err, true);
-        final Thread thread = new Thread(() -> Gavel.execute(Caller.PROGRAM, log, log, words), words[0]);
+        final Thread thread = new Thread(() ->
+        {
+            final StringWriter errors = new StringWriter();
+            if (0 != Gavel.execute(Caller.PROGRAM, log, new PrintWriter(errors, true), words))
+            {
+                failures.add(words[0] + " has ended: " + errors);
+            }
+            log.print(errors);
+            log.flush();
+        }, words[0]);
         thread.start();
         servers.push(() ->
         {
