@@ -59,6 +59,7 @@
     <!-- The one that Javalin brings. -->
     <jetty.version>12.1.15</jetty.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -362,6 +363,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>com.bucket4j</groupId>

@@ -54,6 +54,12 @@
       <artifactId>javalin</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only for Authority: the JDK reads certificates, and cannot write them. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

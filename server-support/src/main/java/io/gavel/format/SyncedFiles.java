@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -19,10 +21,22 @@ public final class SyncedFiles
     /** Replaces a small file in one step. After a power cut it has the old content or the new one. */
     public static void replace(final Path file, final byte[] content) throws IOException
     {
+        replace(file, content, new FileAttribute<?>[0]);
+    }
+
+    /** The same for a file that only its owner may read. */
+    public static void replaceSecret(final Path file, final byte[] content) throws IOException
+    {
+        replace(file, content, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    private static void replace(final Path file, final byte[] content, final FileAttribute<?>... attributes)
+        throws IOException
+    {
         final Path draft = file.resolveSibling(UUID.randomUUID() + ".tmp");
         try
         {
-            Files.write(draft, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.write(Files.createFile(draft, attributes), content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         }
         finally

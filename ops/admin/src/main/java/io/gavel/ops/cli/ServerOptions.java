@@ -31,6 +31,9 @@ public final class ServerOptions
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key: PEM, PKCS #8, without a password.")
     private Path key;
 
+    @Option(names = "--plain-too", description = "With --tls-certificate, take HTTP and FIX without TLS as well.")
+    private boolean isPlainToo;
+
     @Option(names = "--tls-self-signed", description = "Serve https beside http, with a self-signed certificate.")
     private boolean isSelfSigned;
 
@@ -71,11 +74,15 @@ public final class ServerOptions
         {
             throw output.wrongArgument("expected --tls-dir together with --tls-self-signed");
         }
+        if (isPlainToo && key == null && !isSelfSigned)
+        {
+            throw output.wrongArgument("expected --plain-too together with --tls-certificate");
+        }
         settings.host = host;
         settings.port = port;
         settings.requestsPerSecond = requests;
         settings.connections = connections;
-        settings.isPlainToo = isSelfSigned;
+        settings.isPlainToo = isPlainToo || isSelfSigned;
         try
         {
             settings.trustedProxies = new Networks(trustedProxies);
@@ -113,7 +120,7 @@ public final class ServerOptions
     {
         final FixAcceptor.Settings fix = new FixAcceptor.Settings();
         fix.host = host;
-        fix.isPlainToo = isSelfSigned;
+        fix.isPlainToo = isPlainToo || isSelfSigned;
         fix.tls = key == null ? web.tls : FixAcceptor.tls(certificate, key);
         return fix;
     }

@@ -94,10 +94,21 @@ record FolderProcess(String name, String heap, List<String> command, List<String
         {
             return null;
         }
-        // With a self-signed certificate a client gateway serves both, and a browser warns of the certificate.
-        final boolean isPlainEnough = is(CLIENT_GATEWAY) && address.startsWith("127.");
-        final boolean hasTls =
-            option("--tls-certificate") != null || command.contains("--tls-self-signed") && !isPlainEnough;
+        // Where a client gateway serves both, plain HTTP spares a browser on this machine the certificate's warning.
+        final boolean isPlainEnough = servesPlain() && address.startsWith("127.");
+        final boolean hasTls = hasCertificate() && !isPlainEnough;
         return URI.create((hasTls ? "https://" : "http://") + address + "/");
+    }
+
+    /** Whether its port takes requests without TLS. A console with a certificate never does. */
+    boolean servesPlain()
+    {
+        return !hasCertificate() ||
+            is(CLIENT_GATEWAY) && (command.contains("--tls-self-signed") || command.contains("--plain-too"));
+    }
+
+    private boolean hasCertificate()
+    {
+        return option("--tls-certificate") != null || command.contains("--tls-self-signed");
     }
 }

@@ -245,7 +245,7 @@ final class FolderVenue implements AutoCloseable
         {
             return true;
         }
-        if (service.is(FolderProcess.CLIENT_GATEWAY) && service.option("--tls-certificate") == null)
+        if (service.is(FolderProcess.CLIENT_GATEWAY) && service.servesPlain())
         {
             return NodeStatus.json(URI.create("http://" + service.address("--port") + "/v1/health")).isPresent();
         }
