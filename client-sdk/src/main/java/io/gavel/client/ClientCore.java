@@ -142,7 +142,7 @@ final class ClientCore implements AutoCloseable
     }
 
     /** A core over TLS or UDP, as the settings say. */
-    static ClientCore of(final ClientSettings settings)
+    static ClientCore of(final ClientSettings settings, final int mtuLength)
     {
         final Listeners listeners = new Listeners(settings);
         final SessionJournal journal = openJournal(settings);
@@ -152,7 +152,7 @@ final class ClientCore implements AutoCloseable
             new AeronTransport(settings.members(), logon, settings.egressHost(), settings.aeronDirectory(),
             settings.ipcDirectories(),
             connectTimeout.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? connectTimeout : ATTEMPT_TIMEOUT_MAX,
-            listeners::onError);
+            listeners::onError).mtuLength(mtuLength);
         final ClientCore core = new ClientCore(settings, transport, listeners, journal);
         core.logon = logon;
         return core;

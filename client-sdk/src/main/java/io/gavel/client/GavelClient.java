@@ -8,6 +8,7 @@ import io.gavel.client.session.Listeners;
 import io.gavel.client.transport.Gateways;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
+import io.gavel.packet.Packets;
 import io.gavel.schema.*;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Asset;
@@ -87,7 +88,8 @@ public final class GavelClient implements AutoCloseable
         checkJvm();
         final ClientSettings settings = context.conclude();
         final InProcessVenue venue = context instanceof InProcessVenue.Source source ? source.venue() : null;
-        final ClientCore core = venue == null ? ClientCore.of(settings) : ClientCore.of(settings, venue);
+        final ClientCore core =
+            venue == null ? ClientCore.of(settings, context.mtuLength) : ClientCore.of(settings, venue);
         core.start();
         final long firstIdMs = venue == null ? System.currentTimeMillis() : venue.firstIdMs(settings.participant());
         return new GavelClient(core, new ClOrdIds(firstIdMs, settings.connectionId()), Message.ONESELF, 0, false);
@@ -658,6 +660,7 @@ public final class GavelClient implements AutoCloseable
         private char[] password;
         private int connectionId;
         private String egressHost;
+        private int mtuLength;
         private String aeronDirectory;
         private List<Path> ipcDirectories = List.of();
         private long lastReportSeq = FROM_NOW;
@@ -757,6 +760,20 @@ public final class GavelClient implements AutoCloseable
         public Context egressHost(final String egressHost)
         {
             this.egressHost = egressHost;
+            return this;
+        }
+
+        /**
+         * The longest UDP payload that this client sends to the nodes.
+         *
+         * @param bytes 1,024 to 32,768, a multiple of 32; default: 8,192 on loopback, else 1,216 or what the interface
+         *              allows.
+         */
+        public Context mtuLength(final int bytes)
+        {
+            ClientSettings.check(bytes >= Packets.LENGTH_MIN && bytes <= Packets.LENGTH_MAX && bytes % 32 == 0,
+                "mtuLength " + bytes + ": expected a multiple of 32 from 1024 to 32768");
+            this.mtuLength = bytes;
             return this;
         }
 
@@ -942,6 +959,7 @@ public final class GavelClient implements AutoCloseable
             final Gateways gateways = Gateways.areIn(members) ? Gateways.parse(members, tls) : null;
             ClientSettings.check(gateways != null || tls == null,
                 "members '" + members + "' would be reached without TLS: expected tls://host:port of a gateway");
+            ClientSettings.check(gateways == null || mtuLength == 0, "mtuLength has no use over TLS: leave it out");
             return new ClientSettings(gateways == null ? Members.parse(members) : gateways.names(), gateways,
                 participant, password, connectionId, egressHost, aeronDirectory,
                 ipcDirectories, lastReportSeq, queueCapacity, backPressure, backPressureTimeout, connectTimeout,

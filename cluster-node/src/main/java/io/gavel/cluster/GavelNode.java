@@ -2,14 +2,17 @@ package io.gavel.cluster;
 
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
+import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.config.Membership;
+import io.gavel.cluster.config.MovedNodes;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeContexts;
+import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.logon.CredentialDirectory;
@@ -99,7 +102,8 @@ public final class GavelNode implements AutoCloseable
     static GavelNode launch(
         final NodeContext context, final NodeBuild build, final long processMs, final PrintStream out)
     {
-        return launch(context, build, MatchingService::new, processMs, out);
+        final Seat seat = Seat.of(context);
+        return launch(context, build, MatchingService::new, () -> seat, processMs, out);
     }
 
     /**
@@ -113,13 +117,14 @@ public final class GavelNode implements AutoCloseable
         final NodeContext context,
         final NodeBuild build,
         final Function<ServiceParts, NodeService> services,
+        final NodeHost host,
         final long processMs,
         final PrintStream out)
     {
         final GavelNode node = new GavelNode(context, build, services, processMs, out);
         try
         {
-            node.start(out);
+            node.start(host, out);
             return node;
         }
         catch (final RuntimeException | Error e)
@@ -129,7 +134,7 @@ public final class GavelNode implements AutoCloseable
         }
     }
 
-    private void start(final PrintStream out)
+    private void start(final NodeHost host, final PrintStream out)
     {
         ConsensusModulePatch.install();
         final NodeFormat format = new NodeFormat(context.dataDir().toPath(), build.behaviourVersionMax());
@@ -171,7 +176,8 @@ public final class GavelNode implements AutoCloseable
             credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
-        contexts.setUpModuleBy(powerCuts::install);
+        contexts.setUpModuleBy((module) -> powerCuts.install(module, host.seat().logFloor()));
+        contexts.resolveBy(new MovedNodes(context.members(), () -> host.seat().members()));
         powerCuts.begin();
         retention = openRetention(format);
         driver = recovery.launch(() -> contexts.launch(authenticator, credentials, strictness, figures.hops(),
@@ -180,12 +186,13 @@ public final class GavelNode implements AutoCloseable
         figures.timeCommandsBy(contexts.clock());
         status = new NodeStatus(context, directory, build, driver, figures, sessions, strictness, errors);
         status.retention(retention);
+        status.network(host, contexts::stalledHosts);
         status.logInDoubt(powerCuts::isInDoubt);
         retention.start(new Retention.Node(driver.mediaDriver().context(), driver.consensusModule().context(),
             status::isElected, figures::eventRecordedPosition, status::onSnapshotsDropped));
         figures.hops().start(contexts.clock()::timeNs,
             driver.consensusModule().context().commitPositionCounter()::get, status::logRecording);
-        statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors).serve();
+        statusServer = new NodeMonitor(context, status, figures, sessions, strictness, errors, host).serve();
         awaitWarmUp(warmUp, out);
         snapshots = new SnapshotTaker(SnapshotListing.of(driver.consensusModule().context()), figures.snapshotTimes(),
             errors, room.capacityMaxBytes());
@@ -295,6 +302,22 @@ public final class GavelNode implements AutoCloseable
     public Throwable failure()
     {
         return errors.failure();
+    }
+
+    NodeStats figures()
+    {
+        return figures;
+    }
+
+    boolean isElected()
+    {
+        return status.isElected();
+    }
+
+    /** False where it does not lead, or where a snapshot is under way. */
+    boolean requestSnapshot()
+    {
+        return ClusterControl.ToggleState.SNAPSHOT.toggle(driver.consensusModule().context().controlToggleCounter());
     }
 
     /** The code that it runs. */

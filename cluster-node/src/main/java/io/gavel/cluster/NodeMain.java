@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -77,18 +78,23 @@ public final class NodeMain
         final PrintStream out = new NodeLog(err);
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier())
         {
-            final GavelNode node = GavelNode.launch(context, NodeBuild.read(), services,
-                ManagementFactory.getRuntimeMXBean().getUptime(), out);
+            final AtomicBoolean isFirst = new AtomicBoolean(context.copiesFrom().nodes().isEmpty());
+            final NodeRunner runner = new NodeRunner(context, (settings, host) -> introduce(GavelNode.launch(
+                settings, NodeBuild.read(), services, host,
+                isFirst.getAndSet(false) ? ManagementFactory.getRuntimeMXBean().getUptime() : 0, out), out), out);
+            Threads.daemons("node-signal").newThread(() ->
+            {
+                barrier.await();
+                runner.end();
+            }).start();
             try
             {
-                pinThreads(context, out);
-                awaitEnd(node, barrier, out);
+                return runner.run() ? 0 : STATUS_FAILED;
             }
             finally
             {
-                closeInTime(node, out);
+                barrier.signal();
             }
-            return null == node.failure() ? 0 : STATUS_FAILED;
         }
         catch (final ConfigurationException e)
         {
@@ -108,7 +114,7 @@ public final class NodeMain
      * Closes the node, and ends the process where that hangs: a thread that waits for what has failed would keep a
      * process that serves nobody, and no supervisor would start another one. Nothing is lost by it, as by any kill.
      */
-    private static void closeInTime(final GavelNode node, final PrintStream out)
+    static void closeInTime(final GavelNode node, final PrintStream out)
     {
         final CountDownLatch closed = new CountDownLatch(1);
         Threads.daemons("node-close-bound").newThread(() ->
@@ -143,18 +149,14 @@ public final class NodeMain
         }
     }
 
-    private static void awaitEnd(final GavelNode node, final ShutdownSignalBarrier barrier, final PrintStream out)
+    private static GavelNode introduce(final GavelNode node, final PrintStream out)
     {
+        pinThreads(node.context(), out);
         final Members.Node address = node.context().node();
-        Threads.daemons("node-termination").newThread(() ->
-        {
-            node.awaitTermination();
-            barrier.signalAll();
-        }).start();
-        out.println("node " + address.nodeId() + " is up on " + address.host() + ":" + address.basePort() +
+        out.println("node " + address.nodeId() + " is up on " + address.address() +
             ", status at http://" + address.host() + ":" + address.statusPort() + "/status; build " + node.build() +
             ", durability " + node.context().sizes().durability().text());
-        barrier.await();
+        return node;
     }
 
     private static String firstLine(final Throwable e)

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /** A node's status, health and metrics over HTTP. Reads only, and never waits for the service. */
 record NodeMonitor(
     NodeContext context, NodeStatus status, NodeStats figures, OpenSessions sessions, Strictness strictness,
-    NodeErrors errors)
+    NodeErrors errors, NodeHost host)
     implements Monitored
 {
     MonitorServer serve()
@@ -32,7 +32,7 @@ record NodeMonitor(
             return new MonitorServer(new InetSocketAddress(node.host(), node.statusPort()), "node", this, Map.of(
                 "/status", this::statusPage,
                 "/health", this::healthPage,
-                "/health/leader", () -> Page.health(isReady() && "LEADER".equals(status.role()))));
+                "/health/leader", () -> Page.health(isReady() && "LEADER".equals(status.role()))), host.pages());
         }
         catch (final IOException e)
         {
@@ -100,6 +100,10 @@ record NodeMonitor(
             counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID));
         meters.flag("gavel_cluster_log_in_doubt", "1 while a power cut may have taken entries from the node's log.",
             status::isLogInDoubt);
+        meters.gauge("gavel_network_stalled_hosts", "Hosts with which a stream makes no progress.",
+            () -> status.stalledHosts().size());
+        meters.gauge("gavel_standby_lag_seconds", "For how long the standby region has lacked what the node has.",
+            () -> seconds(host.standbyLagMs()));
         meters.gauge("gavel_cluster_log_position_bytes", "Log that the node has.", status::logPosition);
         meters.gauge("gavel_cluster_commit_position_bytes", "Log that a majority has.",
             counter(AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID));

@@ -13,6 +13,7 @@ import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.config.Membership;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeHeap;
+import io.gavel.cluster.config.Seat;
 import io.gavel.cluster.logon.FailedLogons;
 import io.gavel.cluster.logon.OpenSessions;
 import io.gavel.cluster.logon.Strictness;
@@ -23,8 +24,10 @@ import io.gavel.monitoring.LogFormat;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.io.File;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Reads a node's status from the driver's counters, the recording log and the service's figures. Has to be closed
@@ -44,6 +47,7 @@ final class NodeStatus implements AutoCloseable
     private final NodeErrors errors;
     private final CountersReader counters;
     private final long archiveId;
+    private final int mtuLength;
     private final SnapshotStats snapshots;
     private long snapshotLogPosition = Aeron.NULL_VALUE;
     private long snapshotCountSeen = Aeron.NULL_VALUE;
@@ -51,6 +55,8 @@ final class NodeStatus implements AutoCloseable
     private boolean closed;
     private Retention retention;
     private BooleanSupplier logInDoubt;
+    private NodeHost host;
+    private Supplier<List<String>> stalledHosts;
 
     NodeStatus(
         final NodeContext context,
@@ -71,6 +77,7 @@ final class NodeStatus implements AutoCloseable
         this.errors = errors;
         final MediaDriver.Context driverContext = driver.mediaDriver().context();
         counters = new CountersReader(driverContext.countersMetaDataBuffer(), driverContext.countersValuesBuffer());
+        mtuLength = driverContext.mtuLength();
         archiveId = driver.archive().context().archiveId();
         snapshots = new SnapshotStats(context.dataDir().toPath());
     }
@@ -85,6 +92,26 @@ final class NodeStatus implements AutoCloseable
     void logInDoubt(final BooleanSupplier source)
     {
         logInDoubt = source;
+    }
+
+    /** Once, before anybody asks. */
+    void network(final NodeHost ofNode, final Supplier<List<String>> stalled)
+    {
+        host = ofNode;
+        stalledHosts = stalled;
+    }
+
+    List<String> stalledHosts()
+    {
+        return stalledHosts.get();
+    }
+
+    /** The fields of a seat, each after a comma. */
+    static String json(final Seat seat)
+    {
+        return ",\"members\":" + LogFormat.quote(new Membership(0, seat.members()).members().toString()) +
+            ",\"earlierMembers\":" + seat.earlier().stream().map((list) -> LogFormat.quote(list.toString())).toList() +
+            ",\"standby\":" + LogFormat.quote(seat.standby().toString());
     }
 
     boolean isLogInDoubt()
@@ -116,7 +143,10 @@ final class NodeStatus implements AutoCloseable
         final long logPosition = Math.max(logRecorded(), commitPosition);
         final StringBuilder json = new StringBuilder(768)
             .append("{\"nodeId\":").append(context.node().nodeId())
-            .append(",\"members\":").append(LogFormat.quote(Membership.of(context).members().toString()))
+            .append(json(host.seat()))
+            .append(",\"standbyLagMs\":").append(host.standbyLagMs())
+            .append(",\"mtu\":").append(mtuLength)
+            .append(",\"stalledHosts\":").append(stalledHosts().stream().map(LogFormat::quote).toList())
             .append(",\"role\":\"").append(role()).append('"')
             .append(",\"leadershipTermId\":").append(counter(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, -1))
             .append(",\"logPosition\":").append(logPosition)

@@ -86,14 +86,14 @@ final class PowerCutRecovery implements AutoCloseable
     }
 
     /** Before the consensus module is launched. */
-    void install(final ConsensusModule.Context module)
+    void install(final ConsensusModule.Context module, final long logFloor)
     {
         final DoubtedLogs.Timeouts timeouts = new DoubtedLogs.Timeouts(
             context.timeouts().leaderHeartbeatNs() + 2 * context.timeouts().electionNs(),
             context.timeouts().powerCutWaitNs());
         final DoubtedLogs doubts = new DoubtedLogs(
             mark, context.node().nodeId(), context.members().nodes().size(), timeouts, System::nanoTime, errors::tell);
-        PowerCutHooks.install(module, doubts, sync, this::goBack);
+        PowerCutHooks.install(module, doubts.logFloor(logFloor), sync, this::goBack);
     }
 
     /** Before the node takes part in an election: puts the names of the files that Aeron has made on the disk. */

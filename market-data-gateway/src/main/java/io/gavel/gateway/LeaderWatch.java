@@ -1,5 +1,6 @@
 package io.gavel.gateway;
 
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -26,13 +27,13 @@ final class LeaderWatch implements AutoCloseable
 
     private final ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("leader-watch", true));
-    private final Members members;
+    private final KnownMembers members;
     // Invariant: from 0 to ROUNDS_MAX.
     private volatile int roundsWithoutLeader;
 
     LeaderWatch(final Members members)
     {
-        this.members = members;
+        this.members = new KnownMembers(members);
     }
 
     void start()
@@ -50,7 +51,7 @@ final class LeaderWatch implements AutoCloseable
     void ask()
     {
         boolean isAnyUnready = false;
-        for (final Members.Node node : members.nodes())
+        for (final Members.Node node : members.get().nodes())
         {
             final int status = readiness(node);
             if (HttpURLConnection.HTTP_OK == status)

@@ -48,6 +48,8 @@ import io.gavel.ops.market.HaltCommand;
 import io.gavel.ops.market.PhaseCommand;
 import io.gavel.ops.market.ResumeCommand;
 import io.gavel.ops.match.MatchCommand;
+import io.gavel.ops.members.MembersCommand;
+import io.gavel.ops.members.PromoteCommand;
 import io.gavel.ops.replay.ReplayItchCommand;
 import io.gavel.ops.report.ReportCommand;
 import io.gavel.ops.report.ReporterCommand;
@@ -148,6 +150,8 @@ import java.util.function.Function;
         UpgradeCommand.class,
         RestoreCommand.class,
         RebuildNodeCommand.class,
+        MembersCommand.class,
+        PromoteCommand.class,
         PurgeCommand.class,
         ConsumerCommand.class,
         BookCommand.class,

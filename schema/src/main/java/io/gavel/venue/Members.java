@@ -16,6 +16,8 @@ public record Members(List<Node> nodes)
 {
     /** Ports that a node reserves from its base on. */
     public static final int PORTS_PER_NODE = 10;
+    /** No nodes. Its text is empty. */
+    public static final Members NONE = new Members(List.of());
 
     /**
      * One node's address.
@@ -99,6 +101,12 @@ public record Members(List<Node> nodes)
             return basePort + 6;
         }
 
+        /** {@code host:base}, by which people name it. */
+        public String address()
+        {
+            return endpoint(0);
+        }
+
         private String endpoint(final int offset)
         {
             return host + ":" + (basePort + offset);
@@ -177,6 +185,25 @@ public record Members(List<Node> nodes)
                 }
             }
         }
+    }
+
+    /** Whether both have the same nodes under the same ids. Their addresses for ingress may differ. */
+    public boolean hasSameNodes(final Members other)
+    {
+        return nodes.size() == other.nodes.size() && nodes.stream().allMatch(node -> node.nodeId == other.idOf(node));
+    }
+
+    /** The id that a node's address has in this list; -1 where it is not in it. */
+    public int idOf(final Node node)
+    {
+        return nodes.stream().filter(own -> own.address().equals(node.address())).mapToInt(Node::nodeId).findAny()
+            .orElse(-1);
+    }
+
+    /** How many of the nodes are more than half. */
+    public int majority()
+    {
+        return nodes.size() / 2 + 1;
     }
 
     /**

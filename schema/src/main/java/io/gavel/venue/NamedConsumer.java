@@ -24,11 +24,12 @@ public final class NamedConsumer implements AutoCloseable
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Aeron aeron;
-    private final Members members;
+    private final KnownMembers knownMembers;
+    private Members members = Members.NONE;
     private final ArchiveCredentials credentials;
     private final Supplier<ConsumerPlace> stored;
-    private final AeronArchive[] archives;
-    private final String[] refusals;
+    private AeronArchive[] archives = {};
+    private String[] refusals;
     private final Thread thread = new Thread(this::run, "named-consumer");
     private boolean hasPlace;
     private volatile boolean isRunning = true;
@@ -45,11 +46,9 @@ public final class NamedConsumer implements AutoCloseable
         final Supplier<ConsumerPlace> stored)
     {
         this.aeron = aeron;
-        this.members = members;
+        knownMembers = new KnownMembers(members);
         this.credentials = credentials;
         this.stored = stored;
-        archives = new AeronArchive[members.nodes().size()];
-        refusals = new String[archives.length];
         thread.setDaemon(true);
     }
 
@@ -86,6 +85,13 @@ public final class NamedConsumer implements AutoCloseable
     {
         while (isRunning && !aeron.isClosed())
         {
+            if (!members.equals(knownMembers.get()))
+            {
+                CloseHelper.quietCloseAll(archives);
+                members = knownMembers.get();
+                archives = new AeronArchive[members.nodes().size()];
+                refusals = new String[archives.length];
+            }
             members.nodes().forEach(this::tell);
             if (isRunning)
             {

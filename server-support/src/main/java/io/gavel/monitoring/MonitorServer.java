@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -21,9 +22,11 @@ public final class MonitorServer implements AutoCloseable
 {
     private static final int BACKLOG = 16;
     private static final int THREADS = 8;
+    private static final int BODY_BYTES_MAX = 64 * 1024;
     private static final String REQUEST_SECONDS_MAX = "5";
 
     private final Map<String, Supplier<Page>> pages;
+    private final Map<String, Function<String, Page>> postedPages;
     private final String process;
     private final Monitored monitored;
     private final HttpServer server;
@@ -61,6 +64,16 @@ public final class MonitorServer implements AutoCloseable
         final InetSocketAddress address, final String process, final Monitored monitored,
         final Map<String, Supplier<Page>> morePages) throws IOException
     {
+        this(address, process, monitored, morePages, Map.of());
+    }
+
+    /** The same with pages that also answer POST, and are given up to 64 KiB of the body. They check who calls. */
+    public MonitorServer(
+        final InetSocketAddress address, final String process, final Monitored monitored,
+        final Map<String, Supplier<Page>> morePages, final Map<String, Function<String, Page>> postedPages)
+        throws IOException
+    {
+        this.postedPages = postedPages;
         this.process = process;
         this.monitored = monitored;
         pages = new TreeMap<>(morePages);
@@ -89,7 +102,12 @@ public final class MonitorServer implements AutoCloseable
     {
         try (exchange)
         {
-            final Page page = answer(exchange.getRequestMethod(), pages.get(exchange.getRequestURI().getPath()));
+            final String path = exchange.getRequestURI().getPath();
+            final boolean isPosted = postedPages.containsKey(path);
+            final String body = !isPosted ? "" :
+                new String(exchange.getRequestBody().readNBytes(BODY_BYTES_MAX), StandardCharsets.UTF_8);
+            final Page page = isPosted ? answer("GET", () -> postedPages.get(path).apply(body)) :
+                answer(exchange.getRequestMethod(), pages.get(path));
             final byte[] bytes = page.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", page.contentType());
             exchange.sendResponseHeaders(page.status(), bytes.length);

@@ -6,6 +6,7 @@ import io.aeron.driver.ThreadingMode;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
+import io.gavel.packet.Packets;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream.EventConsumer;
 import io.gavel.venue.Members;
@@ -38,7 +39,7 @@ final class NodeRecordings implements AutoCloseable
         this.credentials = credentials;
         // That a check follows a node's stream is no news to a person.
         FEED_LOG.setLevel(Level.WARNING);
-        driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
+        driver = MediaDriver.launchEmbedded(Packets.ofReader(new MediaDriver.Context())
             .aeronDirectoryName(directory.resolve("recordings-driver").toString())
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new BackoffIdleStrategy())

@@ -46,15 +46,14 @@ public final class PacketFaults implements AutoCloseable
     public void place(final int nodeId, final NodePlacement placement, final long seed)
     {
         placement.jvmFlag("-Daeron.SendChannelEndpoint.supplier=" + PACKAGE + ".SwitchedSendEndpoint$Supplier")
-            .jvmFlag("-Daeron.ReceiveChannelEndpoint.supplier=" + PACKAGE + ".SwitchedReceiveEndpoint$Supplier")
             .jvmFlag("-D" + PacketSwitch.FILE + "=" + files.get(nodeId))
             .jvmFlag("-D" + PacketSwitch.SEED + "=" + seed);
     }
 
     /**
-     * Loses packets of a node, of what it sends and of what is sent to it.
+     * Loses packets of a node, of what it sends and of its receivers' answers.
      *
-     * @param rate 0..1 at each end: between two nodes that both lose, twice as much.
+     * @param rate 0..1.
      */
     public void lose(final int nodeId, final double rate)
     {

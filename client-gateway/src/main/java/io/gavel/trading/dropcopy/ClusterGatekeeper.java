@@ -10,6 +10,7 @@ import io.aeron.security.CredentialsSupplier;
 import io.gavel.proof.ProvedSession;
 import io.gavel.proof.SessionKeys;
 import io.gavel.schema.*;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -33,7 +34,7 @@ final class ClusterGatekeeper implements Gatekeeper
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Aeron aeron;
-    private final Members members;
+    private final KnownMembers members;
 
     /**
      * A gatekeeper.
@@ -43,7 +44,7 @@ final class ClusterGatekeeper implements Gatekeeper
     ClusterGatekeeper(final Aeron aeron, final Members members)
     {
         this.aeron = aeron;
-        this.members = members;
+        this.members = new KnownMembers(members);
     }
 
     @Override
@@ -58,7 +59,7 @@ final class ClusterGatekeeper implements Gatekeeper
                 .ownsAeronClient(false)
                 .messageTimeoutNs(LOGON_TIMEOUT_NS)
                 .ingressChannel("aeron:udp?term-length=64k")
-                .ingressEndpoints(members.ingressEndpoints())
+                .ingressEndpoints(members.get().ingressEndpoints())
                 .egressChannel("aeron:udp?endpoint=" + localHost() + ":0")
                 .egressListener(session)
                 .credentialsSupplier(relay));
@@ -80,7 +81,7 @@ final class ClusterGatekeeper implements Gatekeeper
     {
         try
         {
-            return members.localAddress();
+            return members.get().localAddress();
         }
         catch (final IOException e)
         {

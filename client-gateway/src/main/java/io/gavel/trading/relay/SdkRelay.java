@@ -9,6 +9,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.proof.RelayFrame;
 import io.gavel.trading.http.WebServer;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -60,7 +61,7 @@ public final class SdkRelay implements AutoCloseable
     private final LongAdder badInput = new LongAdder();
     private final RelayAgent agent = new RelayAgent();
     private final WebServer.Settings settings;
-    private final Members members;
+    private final KnownMembers members;
     private final FeedDriver driver;
     private final AgentRunner runner;
     private final Channel server;
@@ -78,7 +79,7 @@ public final class SdkRelay implements AutoCloseable
             throw new IllegalArgumentException("the SDK's port needs a certificate");
         }
         this.settings = settings;
-        this.members = members;
+        this.members = new KnownMembers(members);
         logons.allowCoreThreadTimeOut(true);
         driver = new FeedDriver(DriverDirectory.create(), "gavel-sdk-relay");
         runner = new AgentRunner(
@@ -105,7 +106,7 @@ public final class SdkRelay implements AutoCloseable
         // A load balancer that passes TCP on speaks for many.
         final boolean hasRoom = strangers.connect(client) || settings.trustedProxies.test(address);
         final RelayedSession session = new RelayedSession(channel, agent,
-            (pending) -> logons.execute(() -> pending.logOn(driver.aeron(), members)), badInput);
+            (pending) -> logons.execute(() -> pending.logOn(driver.aeron(), this.members.get())), badInput);
         session.logonOver().thenRun(() -> strangers.onDisconnect(client));
         if (!hasRoom || connections.size() >= CONNECTIONS_MAX)
         {

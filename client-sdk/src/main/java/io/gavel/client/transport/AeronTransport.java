@@ -1,5 +1,7 @@
 package io.gavel.client.transport;
 
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
@@ -8,8 +10,10 @@ import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.gavel.client.DisconnectCause;
 import io.gavel.client.NodeAttempt;
+import io.gavel.packet.Packets;
 import io.gavel.proof.PasswordLogon;
 import io.gavel.proof.ProvedSession;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -47,13 +51,17 @@ public final class AeronTransport implements Transport, EgressListener
     private static final String LOOPBACK = "127.0.0.1";
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Members members;
+    private final KnownMembers knownMembers;
+    private Members members;
+    // The same nodes for Aeron, which has to know the leader by its true id.
+    private String ingressEndpoints;
+    private int mtuLength;
     private final PasswordLogon logon;
     private final String egressHost;
     private final String aeronDirectory;
     private final long attemptTimeoutNs;
     private final Consumer<Throwable> errorHandler;
-    private final NodeProbes probes;
+    private NodeProbes probes;
     private final IpcLink ipc;
     private volatile boolean isOverIpc;
     private LocalDriver driver;
@@ -80,6 +88,9 @@ public final class AeronTransport implements Transport, EgressListener
         final Consumer<Throwable> errorHandler)
     {
         this.members = members;
+        knownMembers = new KnownMembers(members);
+        ingressEndpoints = members.ingressEndpoints();
+        mtuLength = mtuLength(egressHost);
         this.logon = logon;
         this.egressHost = egressHost;
         this.aeronDirectory = aeronDirectory;
@@ -88,6 +99,19 @@ public final class AeronTransport implements Transport, EgressListener
         probes = new NodeProbes(members);
         ipc = new IpcLink(ipcDirectories, logon, attemptTimeoutNs, this, errorHandler);
         nextAttemptNs = System.nanoTime();
+    }
+
+    private static int mtuLength(final String egressHost)
+    {
+        return LOOPBACK.equals(egressHost) ?
+            LocalDriver.LOOPBACK_MTU_LENGTH : Packets.fitting(Packets.NETWORK_LENGTH, egressHost);
+    }
+
+    /** Before the first poll: the longest UDP payload that it sends, in bytes; 0 for the default. */
+    public AeronTransport mtuLength(final int length)
+    {
+        mtuLength = length > 0 ? length : mtuLength;
+        return this;
     }
 
     @Override
@@ -102,8 +126,7 @@ public final class AeronTransport implements Transport, EgressListener
                 {
                     return 0;
                 }
-                driver = new LocalDriver(aeronDirectory, LOOPBACK.equals(egressHost) ?
-                    LocalDriver.LOOPBACK_MTU_LENGTH : LocalDriver.NETWORK_MTU_LENGTH, errorHandler);
+                driver = new LocalDriver(aeronDirectory, mtuLength, errorHandler);
             }
             final int work = pollDrivers(nowNs);
             if (driver.aeron().isClosed())
@@ -240,12 +263,27 @@ public final class AeronTransport implements Transport, EgressListener
             {
                 return 0;
             }
+            if (!members.equals(knownMembers.get()))
+            {
+                members = knownMembers.get();
+                ingressEndpoints = members.ingressEndpoints();
+                probes.close();
+                probes = new NodeProbes(members);
+            }
             session = new ProvedSession(this);
             attempt = AeronCluster.asyncConnect(clusterContext());
             probes.begin(driver.aeron(), nowNs);
         }
         final int step = attempt.step();
         final AeronCluster connected = attempt.poll();
+        if (connected != null && connected.ingressPublication().isClosed())
+        {
+            // Aeron closes the way to a leader that the list has under another id, as a list of two regions does.
+            renumber(connected.leaderMemberId(), ChannelUri.parse(connected.ingressPublication().channel()));
+            CloseHelper.quietClose(connected);
+            attempt = null;
+            return 1;
+        }
         if (connected != null)
         {
             attempt = null;
@@ -259,15 +297,31 @@ public final class AeronTransport implements Transport, EgressListener
         return step == attempt.step() ? 0 : 1;
     }
 
+    private void renumber(final int leaderId, final ChannelUri toLeader)
+    {
+        final String leader = toLeader.get(CommonContext.ENDPOINT_PARAM_NAME);
+        ingressEndpoints = members.nodes().stream().filter(node -> !node.ingressEndpoint().equals(leader))
+            .map(node -> "," + (leaderId + 1 + node.nodeId()) + "=" + node.ingressEndpoint())
+            .collect(Collectors.joining("", leaderId + "=" + leader, ""));
+    }
+
     private AeronCluster.Context clusterContext()
     {
         return context(members, egressHost, attemptTimeoutNs)
+            .ingressChannel(ingressChannel(mtuLength))
+            .ingressEndpoints(ingressEndpoints)
             .aeron(driver.aeron())
             .agentInvoker(driver.invoker())
             .errorHandler(errorHandler::accept)
             .idleStrategy(NoOpIdleStrategy.INSTANCE)
             .egressListener(session)
             .credentialsSupplier(logon);
+    }
+
+    // Nodes refuse longer terms, which somebody else's driver may have by default.
+    private static String ingressChannel(final int mtuLength)
+    {
+        return "aeron:udp?term-length=" + LocalDriver.TERM_LENGTH + "|mtu=" + mtuLength;
     }
 
     /** The channels and timeouts of a session, for an Aeron client that the caller owns. */
@@ -277,8 +331,7 @@ public final class AeronTransport implements Transport, EgressListener
             .ownsAeronClient(false)
             .messageTimeoutNs(timeoutNs)
             .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
-            // Nodes refuse longer terms, which somebody else's driver may have by default.
-            .ingressChannel("aeron:udp?term-length=" + LocalDriver.TERM_LENGTH)
+            .ingressChannel(ingressChannel(mtuLength(egressHost)))
             .ingressEndpoints(members.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + egressHost + ":0");
     }
@@ -351,6 +404,8 @@ public final class AeronTransport implements Transport, EgressListener
         final int leaderMemberId,
         final String ingressEndpoints)
     {
+        // A change of members ends with an election. The answer is there by the time that a new session needs it.
+        knownMembers.get();
         listener.onNewLeader(leaderMemberId);
         probes.begin(driver.aeron(), System.nanoTime());
     }

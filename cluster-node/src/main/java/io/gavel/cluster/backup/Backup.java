@@ -23,7 +23,10 @@ import io.gavel.cluster.storage.NodeFormat;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Behaviour;
+import io.gavel.packet.Packets;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.KnownMembers;
+import io.gavel.venue.Members;
 import java.io.File;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +66,7 @@ public final class Backup implements AutoCloseable
         "aeron:udp?alias=log|cc=cubic|so-sndbuf=512k|so-rcvbuf=512k|rcv-wnd=512k";
 
     private final BackupContext context;
+    private final KnownMembers knownMembers;
     private final NodeFiles files;
     private final SetAsideCopies setAside;
     private final AtomicLong refusedFrames = new AtomicLong();
@@ -86,6 +90,7 @@ public final class Backup implements AutoCloseable
     private Backup(final BackupContext context)
     {
         this.context = context;
+        knownMembers = new KnownMembers(context.members());
         files = NodeFiles.ofLocked(context.dir().toPath());
         setAside = new SetAsideCopies(files.dir());
     }
@@ -216,9 +221,10 @@ public final class Backup implements AutoCloseable
         public int doWork() throws IOException
         {
             final boolean isLost = null == failure && guard.hasVenueGoneBack();
-            if (isLost || null == failure && guard.hasUnprovenSnapshot())
+            final Members members = knownMembers.get();
+            if (isLost || null == failure && (guard.hasUnprovenSnapshot() || !members.equals(context.members())))
             {
-                restart(isLost);
+                restart(isLost, members);
             }
             return 0;
         }
@@ -230,10 +236,11 @@ public final class Backup implements AutoCloseable
         }
     }
 
-    private synchronized void restart(final boolean isLost) throws IOException
+    private synchronized void restart(final boolean isLost, final Members members) throws IOException
     {
         lastStatus = copied();
         stop();
+        context.members(members);
         if (isLost)
         {
             context.out().println("the venue has gone back: a new copy begins, and the old one is " + setAside.add());
@@ -249,7 +256,7 @@ public final class Backup implements AutoCloseable
     /** A driver of one thread, as a backup and the tools for copies have it. */
     static MediaDriver.Context driver(final String aeronDir, final IdleStrategy idle)
     {
-        return new MediaDriver.Context()
+        return Packets.ofReader(new MediaDriver.Context())
             .aeronDirectoryName(aeronDir)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
@@ -318,7 +325,7 @@ public final class Backup implements AutoCloseable
             .clusterBackupCoolDownIntervalNs(COOL_DOWN_NS)
             .clusterBackupResponseTimeoutNs(RESPONSE_TIMEOUT_NS)
             .clusterBackupProgressTimeoutNs(PROGRESS_TIMEOUT_NS)
-            .credentialsSupplier(new OperatorLogon(context.operator(), context.operatorPassword()))
+            .credentialsSupplier(context.logon())
             .eventsListener(progress)
             .idleStrategySupplier(Backup::idle)
             .terminationHook(() -> onEnd(null))

@@ -1,10 +1,12 @@
 package io.gavel.cluster.backup;
 
+import io.aeron.security.CredentialsSupplier;
 import io.gavel.cluster.config.RetentionLimits;
 import io.gavel.engine.Limits;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
+import io.gavel.venue.ScramSha256;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,10 +17,11 @@ import java.time.Duration;
 /** What a {@link Backup} needs to know. */
 public final class BackupContext
 {
-    private Members members;
+    private volatile Members members;
     private File dir;
     private String operator = Limits.FIRST_OPERATOR_NAME;
     private char[] operatorPassword;
+    private ArchiveCredentials nodeKey;
     private String host;
     private int port;
     private boolean followsAnyNode;
@@ -52,6 +55,13 @@ public final class BackupContext
     public BackupContext operatorPassword(final char[] password)
     {
         operatorPassword = password.clone();
+        return this;
+    }
+
+    /** Proves instead that this process has the nodes' {@code gavel.operator.verifier}. */
+    public BackupContext nodeKey(final ScramSha256.Verifier verifier)
+    {
+        nodeKey = ArchiveCredentials.ofNode(verifier);
         return this;
     }
 
@@ -151,19 +161,14 @@ public final class BackupContext
         return dir;
     }
 
-    String operator()
-    {
-        return operator;
-    }
-
     ArchiveCredentials credentials()
     {
-        return ArchiveCredentials.ofParticipant(operator, operatorPassword);
+        return null != nodeKey ? nodeKey : ArchiveCredentials.ofParticipant(operator, operatorPassword);
     }
 
-    char[] operatorPassword()
+    CredentialsSupplier logon()
     {
-        return operatorPassword;
+        return null != nodeKey ? nodeKey : new OperatorLogon(operator, operatorPassword);
     }
 
     String host()

@@ -71,7 +71,15 @@ public final class RebuiltDirectory implements AutoCloseable
     public Optional<Path> publish() throws IOException
     {
         // A copy may be older than what the node had acknowledged, and so may a peer that was behind.
-        BootMark.doubt(rebuilt());
+        return publish(true);
+    }
+
+    Optional<Path> publish(final boolean isInDoubt) throws IOException
+    {
+        if (isInDoubt)
+        {
+            BootMark.doubt(rebuilt());
+        }
         Path kept = null;
         if (Files.isDirectory(dir))
         {

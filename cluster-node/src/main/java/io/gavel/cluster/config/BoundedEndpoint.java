@@ -4,13 +4,14 @@ import io.aeron.ChannelUri;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.gavel.cluster.logon.Datagrams;
 import io.gavel.cluster.logon.Strictness;
+import io.gavel.packet.JoiningEndpoint;
+import io.gavel.packet.Stalls;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -21,7 +22,7 @@ import java.util.function.IntSupplier;
  * A port that drops malformed datagrams, and takes no stream with longer terms than it allows. Aeron makes three of
  * the sender's length.
  */
-public final class BoundedEndpoint extends ReceiveChannelEndpoint
+public final class BoundedEndpoint extends JoiningEndpoint
 {
     static final int SDK_TERM_LENGTH = 1 << 20;
     // An SDK of release 113992e2 on a driver that it shares has Aeron's default.
@@ -33,15 +34,18 @@ public final class BoundedEndpoint extends ReceiveChannelEndpoint
     private final IntSupplier termLengthMax;
     private final Runnable onRefused;
 
+    private record Bounds(Datagrams datagrams, IntSupplier termLengthMax, Runnable onRefused)
+    {
+    }
+
     private BoundedEndpoint(
         final UdpChannel channel, final DataPacketDispatcher dispatcher, final AtomicCounter status,
-        final MediaDriver.Context driver, final Datagrams datagrams, final IntSupplier termLengthMax,
-        final Runnable onRefused)
+        final MediaDriver.Context driver, final Stalls stalls, final Bounds bounds)
     {
-        super(channel, dispatcher, status, driver);
-        this.datagrams = datagrams;
-        this.termLengthMax = termLengthMax;
-        this.onRefused = onRefused;
+        super(channel, dispatcher, status, driver, stalls);
+        datagrams = bounds.datagrams;
+        termLengthMax = bounds.termLengthMax;
+        onRefused = bounds.onRefused;
     }
 
     static int termLengthMax(final NodeContext context)
@@ -50,17 +54,19 @@ public final class BoundedEndpoint extends ReceiveChannelEndpoint
     }
 
     /** The ports of a node. */
-    static ReceiveChannelEndpointSupplier supplier(final NodeContext context, final Strictness strictness)
+    static ReceiveChannelEndpointSupplier supplier(
+        final NodeContext context, final Strictness strictness, final Stalls stalls)
     {
-        return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver,
-            Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context, strictness), strictness::onRefusedFrame);
+        return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver, stalls,
+            new Bounds(Datagrams.OF_NODE, termLengthMax(channel.channelUri(), context, strictness),
+            strictness::onRefusedFrame));
     }
 
     /** The ports of a backup. */
     public static ReceiveChannelEndpointSupplier ofBackup(final Runnable onRefused)
     {
         return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver,
-            Datagrams.OF_BACKUP, () -> LogBufferDescriptor.TERM_MAX_LENGTH, onRefused);
+            new Stalls(), new Bounds(Datagrams.OF_BACKUP, () -> LogBufferDescriptor.TERM_MAX_LENGTH, onRefused));
     }
 
     private static IntSupplier termLengthMax(
@@ -75,6 +81,12 @@ public final class BoundedEndpoint extends ReceiveChannelEndpoint
         return context.node().consensusEndpoint().equals(endpoint) ?
             () -> Math.max(PEER_TERM_LENGTH, context.sizes().egressTermLength()) :
             () -> LogBufferDescriptor.TERM_MAX_LENGTH;
+    }
+
+    @Override
+    protected void onMalformed()
+    {
+        onRefused.run();
     }
 
     @Override

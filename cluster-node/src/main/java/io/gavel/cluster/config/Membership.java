@@ -55,8 +55,19 @@ public record Membership(int nodeId, Members members)
     {
         check(context);
         final Path file = context.dataDir().toPath().resolve(FILE_NAME);
+        final Optional<Seat> seat = Seat.stored(context.dataDir().toPath(), context.members());
+        if (seat.isPresent() && (seat.get().isHeld() || seat.get().nodeId() != context.node().nodeId() ||
+            !seat.get().members().hasSameNodes(context.members())))
+        {
+            throw new ConfigurationException(
+                "./gavel members has changed the members of " + context.dataDir() + ": start it by ./gavel node");
+        }
         try
         {
+            if (seat.isEmpty())
+            {
+                Files.deleteIfExists(file.resolveSibling(Seat.FILE_NAME));
+            }
             SyncedFiles.replace(file, (of(context) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         catch (final IOException e)
@@ -81,6 +92,12 @@ public record Membership(int nodeId, Members members)
         final Path dir = workingDir.resolve(context.text(NodeSetting.DATA_DIR).text()).toAbsolutePath();
         final Path file = dir.resolve(FILE_NAME);
         final boolean hasLog = NodeFiles.ofLocked(dir).recordingLog().toFile().length() > 0;
+        final Optional<Seat> seat = Seat.stored(dir, context.members());
+        if (seat.isPresent() || !hasLog && !context.copiesFrom().nodes().isEmpty())
+        {
+            // A command has given it its list, or is going to.
+            return;
+        }
         if (!hasLog)
         {
             // It has agreed to nothing yet, so a slip in its first list can still be corrected.
@@ -117,7 +134,7 @@ public record Membership(int nodeId, Members members)
         if (size != stored.members.nodes().size())
         {
             throw new ConfigurationException(both + "put the stored list back into " + NodeSetting.MEMBERS.key() +
-                ". For another number of nodes, stop all nodes and make new directories by ./gavel restore");
+                ". For another number of nodes, run ./gavel members set");
         }
         if (nodeId != stored.nodeId)
         {

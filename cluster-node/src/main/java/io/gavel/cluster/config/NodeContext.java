@@ -28,6 +28,8 @@ public final class NodeContext
     private final Map<NodeSetting, String> given = new EnumMap<>(NodeSetting.class);
     private NodeProfile profile;
     private Members members;
+    private Members copiesFrom;
+    private Members standby;
     private int nodeId;
     private File dataDir;
     private long dataSpaceMinBytes;
@@ -173,12 +175,27 @@ public final class NodeContext
             throw new ConfigurationException(
                 NodeSetting.MEMBERS.key() + "=" + text + ": " + e.getMessage(), e);
         }
+        copiesFrom = optionalMembers(NodeSetting.COPIES_FROM);
+        standby = optionalMembers(NodeSetting.STANDBY);
         nodeId = text(NodeSetting.NODE_ID).integer(0, Integer.MAX_VALUE);
         if (nodeId >= members.nodes().size())
         {
             throw new ConfigurationException(NodeSetting.NODE_ID.key() + "=" + nodeId + " is not among the " +
                 members.nodes().size() + " members: expected 0 to " + (members.nodes().size() - 1) +
                 ", or add the node to " + NodeSetting.MEMBERS.key());
+        }
+    }
+
+    private Members optionalMembers(final NodeSetting setting)
+    {
+        final String text = text(setting).text();
+        try
+        {
+            return text.isEmpty() ? Members.NONE : Members.parse(text);
+        }
+        catch (final IllegalArgumentException e)
+        {
+            throw new ConfigurationException(setting.key() + "=" + text + ": " + e.getMessage(), e);
         }
     }
 
@@ -259,6 +276,18 @@ public final class NodeContext
     public Members members()
     {
         return members;
+    }
+
+    /** The venue that this node copies until it is a member; no nodes where it is a member from the start. */
+    public Members copiesFrom()
+    {
+        return copiesFrom;
+    }
+
+    /** The nodes of the standby region; none where there is no such region. */
+    public Members standby()
+    {
+        return standby;
     }
 
     /** This node's address: one of the members. */

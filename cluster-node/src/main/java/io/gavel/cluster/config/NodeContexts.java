@@ -16,7 +16,9 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
+import io.aeron.driver.DefaultNameResolver;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NameResolverAgent;
 import io.aeron.security.AuthorisationService;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.cluster.NodeErrors;
@@ -32,6 +34,8 @@ import io.gavel.cluster.logon.Strictness;
 import io.gavel.cluster.logon.VenueAuthenticator;
 import io.gavel.cluster.metrics.Hops;
 import io.gavel.engine.Behaviour;
+import io.gavel.packet.Packets;
+import io.gavel.packet.Stalls;
 import io.gavel.schema.Role;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.DriverSignals;
@@ -51,6 +55,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The contexts of the driver, the archive, the consensus module and the service container, from a node's settings. */
 public final class NodeContexts
@@ -75,6 +80,9 @@ public final class NodeContexts
     private final NodeErrors errors;
     private final Runnable onTermination;
     private final SteadyClock clock;
+    private final Stalls sendStalls = new Stalls();
+    private final Stalls receiveStalls = new Stalls();
+    private NameResolverAgent addresses = DefaultNameResolver.INSTANCE;
     private final Aeron.Context serviceClient = new Aeron.Context().awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE);
     private Consumer<ConsensusModule.Context> moduleSetUp = Objects::requireNonNull;
     private Supplier<IdleStrategy> archiveIdle;
@@ -107,6 +115,19 @@ public final class NodeContexts
         return clock;
     }
 
+    /** The addresses of the hosts with which a stream makes no progress. For any thread. */
+    public List<String> stalledHosts()
+    {
+        final long nowNs = System.nanoTime();
+        return Stream.concat(sendStalls.hosts(nowNs).stream(), receiveStalls.hosts(nowNs).stream()).distinct().toList();
+    }
+
+    /** Has the driver find the addresses of endpoints by this. */
+    public void resolveBy(final NameResolverAgent resolver)
+    {
+        addresses = resolver;
+    }
+
     /** Lets the caller add to the consensus module's context right before its launch. */
     public void setUpModuleBy(final Consumer<ConsensusModule.Context> setUp)
     {
@@ -135,8 +156,8 @@ public final class NodeContexts
         final Hops hops, final Supplier<DirectBuffer> notices, final ArchiveAdditions additions,
         final IntSupplier behaviour)
     {
-        final MediaDriver.Context driver = ReceiveBuffers.widen(driver())
-            .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness));
+        final MediaDriver.Context driver = Packets.cutting(ReceiveBuffers.widen(driver()), sendStalls)
+            .receiveChannelEndpointSupplier(BoundedEndpoint.supplier(context, strictness, receiveStalls));
         final Archive.Context archive = archive();
         final ConsensusModule.Context consensus = consensusModule(authenticator);
         consensus.logChannel(consensus.logChannel() + "|rcv-wnd=" + ReceiveBuffers.soleWindowLength(driver));
@@ -203,7 +224,8 @@ public final class NodeContexts
             .senderIdleStrategy(context.threads().idleSupplier().get())
             .receiverIdleStrategy(context.threads().idleSupplier().get())
             .termBufferSparseFile(context.sizes().sparseFiles())
-            .mtuLength(context.network().mtuLength())
+            .mtuLength(Packets.fitting(context.network().mtuLength(), context.node().host()))
+            .nameResolver(addresses)
             // What names no length of its own: the egress of each session, and the little that nodes tell each other.
             .publicationTermBufferLength(context.sizes().egressTermLength())
             .streamSessionLimit(context.sizes().sessionsMax() + 4 * VenueAuthenticator.LOGONS_MAX)
@@ -308,7 +330,7 @@ public final class NodeContexts
     }
 
     /**
-     * Who may ask the cluster itself for something: an operator, where a backup finds log and snapshots. Nobody
+     * Who may ask the cluster itself for something: an operator or a node, where a copy finds the log. Nobody
      * may ask for anything else: a leader does not know who the sessions are that logged on at the leader before it, so
      * what depends on who asks is a command of the venue's own.
      */
@@ -316,7 +338,8 @@ public final class NodeContexts
     {
         return (protocolId, actionId, type, encodedPrincipal) ->
             MessageHeaderDecoder.SCHEMA_ID == protocolId && BackupQueryDecoder.TEMPLATE_ID == actionId &&
-            Role.OPERATOR == credentials.roleOf(VenueAuthenticator.participantId(encodedPrincipal));
+            (VenueAuthenticator.isNode(encodedPrincipal) ||
+            Role.OPERATOR == credentials.roleOf(VenueAuthenticator.participantId(encodedPrincipal)));
     }
 
     // A request without a type does nothing but get an answer. IngressGuard lets it through with a right proof only.

@@ -1,6 +1,7 @@
 package io.gavel.cluster.config;
 
 import io.aeron.logbuffer.FrameDescriptor;
+import io.gavel.packet.Packets;
 
 /**
  * What a node gives to the network.
@@ -10,17 +11,16 @@ import io.aeron.logbuffer.FrameDescriptor;
  */
 public record NodeNetwork(int mtuLength, int socketBufferLength)
 {
-    // Aeron's own default: fits the Ethernet's 1,500 with every header.
-    private static final int MTU_MIN = 1_408;
-    // More packets than two have to fit a socket's buffer.
-    private static final int MTU_MAX = 32 * 1024;
     private static final int SOCKET_BUFFER_MIN = 64 * 1024;
     private static final int SOCKET_BUFFER_MAX = 1 << 30;
 
     static NodeNetwork conclude(final NodeContext context)
     {
         final SettingText mtu = context.text(NodeSetting.MTU);
-        return new NodeNetwork(mtu.multipleOf(FrameDescriptor.FRAME_ALIGNMENT, MTU_MIN, MTU_MAX),
+        final boolean isOnLoopback = context.node().host().matches("localhost|127\\.[\\d.]+");
+        return new NodeNetwork(
+            !context.isGiven(NodeSetting.MTU) && !isOnLoopback ? Packets.NETWORK_LENGTH :
+            mtu.multipleOf(FrameDescriptor.FRAME_ALIGNMENT, Packets.LENGTH_MIN, Packets.LENGTH_MAX),
             (int)context.text(NodeSetting.SOCKET_BUFFER_LENGTH).bytes(SOCKET_BUFFER_MIN, SOCKET_BUFFER_MAX));
     }
 }

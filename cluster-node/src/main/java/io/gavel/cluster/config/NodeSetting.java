@@ -18,6 +18,10 @@ public enum NodeSetting
     /** Confirms that nodes have moved to other addresses: the list that the data directory has stored. */
     MEMBERS_PREVIOUS("gavel.members.previous", "host:port[,host:port...]", "", ""),
 
+    /** Has a node without a log copy the venue of these members, until it is made a member or is promoted. */
+    COPIES_FROM("gavel.copies.from", "host:port[,host:port...]", "", ""),
+    /** The nodes of the standby region. Once they are promoted, this node stops for good. */
+    STANDBY("gavel.standby", "host:port[,host:port...]", "", ""),
     /** Where the log, the snapshots and the events are kept. */
     DATA_DIR("gavel.data.dir", "a directory", null, null),
 
@@ -96,8 +100,8 @@ public enum NodeSetting
     /** Whether files of the driver are sparse until they are used. Those of sessions always are. */
     SPARSE_FILES("gavel.sparse.files", "true or false", "true", "false"),
 
-    /** Bytes of a packet between nodes and to clients; a log that exists keeps those that it was begun with. */
-    MTU("gavel.mtu", "a number of bytes from 1408 to 32k, a multiple of 32", "8k", "1408"),
+    /** The longest UDP payload that the node sends; less if its interface needs that. Off loopback, 1216 by default. */
+    MTU("gavel.mtu", "a number of bytes from 1024 to 32k, a multiple of 32", "8k", "1408"),
 
     /**
      * Socket buffers and windows, bytes. Where the system allows it, receive buffers have up to 8 MiB, and the log's

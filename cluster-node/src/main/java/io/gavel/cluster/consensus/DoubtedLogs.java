@@ -31,6 +31,7 @@ public final class DoubtedLogs
     private final boolean[] isMemberInDoubt;
     private long waitingSinceNs = NEVER;
     private boolean isPromising;
+    private long logFloor;
 
     /**
      * How long to wait.
@@ -61,6 +62,16 @@ public final class DoubtedLogs
         Arrays.fill(heardNs, NEVER);
     }
 
+    /**
+     * Keeps this member from standing while its log is shorter than what the venue had executed when its members last
+     * changed. New members may be a majority by themselves, and their copies lack the last entries.
+     */
+    public DoubtedLogs logFloor(final long logPosition)
+    {
+        logFloor = logPosition;
+        return this;
+    }
+
     boolean isInDoubt()
     {
         return mark.isInDoubt();
@@ -83,7 +94,8 @@ public final class DoubtedLogs
 
     boolean mayStand(final ClusterMember[] members)
     {
-        return Candidacy.NONE != candidacy(members);
+        return Candidacy.NONE != candidacy(members) &&
+            ClusterMember.findMember(members, memberId).logPosition() >= logFloor;
     }
 
     void onOwnBallot(final ClusterMember[] members)

@@ -3,6 +3,7 @@ package io.gavel.cluster.logon;
 import io.gavel.engine.Limits;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.schema.Role;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +19,7 @@ public final class CredentialDirectory
     private final Map<Integer, Entry> byId = new ConcurrentHashMap<>();
     private final ParticipantCredential operator;
     private final FollowerKeys followerKeys;
+    private final ArchiveCredentials nodeKey;
     private volatile boolean isComplete;
 
     private record Entry(ParticipantCredential credential, Role role)
@@ -38,6 +40,7 @@ public final class CredentialDirectory
     public CredentialDirectory(final ScramSha256.Verifier verifier, final FollowerKeys followerKeys)
     {
         this.followerKeys = followerKeys;
+        nodeKey = ArchiveCredentials.ofNode(verifier);
         operator = new ParticipantCredential(Limits.FIRST_OPERATOR_ID, Limits.FIRST_OPERATOR_NAME,
             verifier.iterations(), verifier.salt(), verifier.storedKey(), verifier.serverKey());
         put(operator, Role.OPERATOR);
@@ -106,6 +109,11 @@ public final class CredentialDirectory
     {
         final Entry entry = byId.get(participantId);
         return null == entry ? null : entry.role;
+    }
+
+    ArchiveCredentials nodeKey()
+    {
+        return nodeKey;
     }
 
     FollowerKeys followerKeys()

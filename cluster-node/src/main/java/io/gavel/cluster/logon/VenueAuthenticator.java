@@ -4,12 +4,14 @@ import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.gavel.engine.ParticipantCredential;
 import io.gavel.proof.SessionKeys;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ScramSha256;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -32,6 +34,7 @@ public final class VenueAuthenticator implements Authenticator
     private static final int LOGON_BYTES_MAX = 1_024;
     private static final int NONCE_BYTES = 18;
     private static final int KEY_BYTES = 32;
+    private static final byte[] NODE_PRINCIPAL = {'n'};
     private static final Pattern RELAY_KEY = Pattern.compile(SessionKeys.RELAY_MARK + "([A-Za-z0-9+/]{43}=)$");
 
     /** Logons under way at one time: beyond it, the oldest one that did not answer its challenge is refused. */
@@ -77,6 +80,12 @@ public final class VenueAuthenticator implements Authenticator
             this.leadershipTermId = leadershipTermId;
             this.clientFirst = clientFirst;
             this.lastMs = lastMs;
+        }
+
+        /** A node that is to join asks where the log is. It gets no session, so it never comes by the ingress. */
+        private boolean isOfNode()
+        {
+            return Senders.NO_IMAGE == imageId && ArchiveCredentials.NODE.equals(clientFirst);
         }
     }
 
@@ -192,6 +201,12 @@ public final class VenueAuthenticator implements Authenticator
 
     private void challenge(final Logon logon)
     {
+        if (logon.isOfNode())
+        {
+            logon.slot = failedLogons.slot(ArchiveCredentials.NODE);
+            logon.serverFirst = ArchiveCredentials.nonce();
+            return;
+        }
         final String name = ScramSha256.attribute(logon.clientFirst, 'n');
         final String clientNonce = ScramSha256.attribute(logon.clientFirst, 'r');
         if (clientNonce.isEmpty())
@@ -228,9 +243,14 @@ public final class VenueAuthenticator implements Authenticator
         logon.lastMs = nowMs;
         logon.answerMs = nowMs + Math.min(timeoutMs / 2, failedLogons.delayMs(logon.slot, nowMs));
         final String clientFinal = text(encodedCredentials);
-        final byte[] clientKey = null == clientFinal ? null :
+        final byte[] clientKey = null == clientFinal || logon.isOfNode() ? null :
             ScramSha256.provedKey(logon.credential.storedKey(), logon.clientFirst, logon.serverFirst, clientFinal);
-        if (null != clientKey && logon.credential.participantId() >= 0)
+        if (logon.isOfNode() && MessageDigest.isEqual(
+            directory.nodeKey().onChallenge(logon.serverFirst.getBytes(StandardCharsets.UTF_8)), encodedCredentials))
+        {
+            logon.principal = NODE_PRINCIPAL;
+        }
+        else if (null != clientKey && logon.credential.participantId() >= 0)
         {
             takeSessionKey(logon, clientKey, clientFinal);
             logon.principal = principal(logon.credential.participantId());
@@ -261,13 +281,18 @@ public final class VenueAuthenticator implements Authenticator
     public void onChallengedSession(final SessionProxy sessionProxy, final long nowMs)
     {
         final Logon logon = logons.get(sessionProxy.sessionId());
-        if (null == logon || logon.pushedOut)
+        final boolean isDue = null != logon && logon.answered && nowMs >= logon.answerMs;
+        if (null == logon || logon.pushedOut || isDue && logon.isOfNode() && null == logon.principal)
         {
             reject(sessionProxy, null);
         }
-        else if (logon.answered && nowMs >= logon.answerMs)
+        else if (isDue && !logon.isOfNode())
         {
             answer(logon, sessionProxy, nowMs);
+        }
+        else if (isDue && sessionProxy.authenticate(logon.principal))
+        {
+            logons.remove(sessionProxy.sessionId());
         }
     }
 
@@ -342,6 +367,12 @@ public final class VenueAuthenticator implements Authenticator
     static byte[] principal(final int participantId)
     {
         return ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(participantId).array();
+    }
+
+    /** Whether the caller has proved that it has the nodes' key. */
+    public static boolean isNode(final byte[] principal)
+    {
+        return Arrays.equals(NODE_PRINCIPAL, principal);
     }
 
     /** The participant that the log names: -1 where it is none of ours. */

@@ -97,7 +97,7 @@ class NodeContextTest
         "gavel.session.timeout=10 | gavel.session.timeout=10 is no duration: expected a duration such as 10s",
         "gavel.session.timeout=1ns | is out of range: expected a duration such as 10s, from 10ms to 60m",
         "gavel.socket.buffer.length=1 | is out of range: expected a number of bytes such as 2m, from 64k to 1g",
-        "gavel.mtu=1500 | gavel.mtu=1500 is no multiple of 32: expected a number of bytes from 1408 to 32k",
+        "gavel.mtu=1500 | gavel.mtu=1500 is no multiple of 32: expected a number of bytes from 1024 to 32k",
         "gavel.mtu=64k | gavel.mtu=64k is out of range",
         "gavel.egress.term.length=3m | gavel.egress.term.length=3m is no power of two",
         "gavel.data.space.min=17179869184g | gavel.data.space.min=17179869184g is out of range",

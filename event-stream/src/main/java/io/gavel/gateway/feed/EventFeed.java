@@ -44,7 +44,7 @@ public final class EventFeed implements Agent
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int SILENT_TIMEOUTS = 5;
 
-    private final Members members;
+    private Members members;
     private final int nodesMax;
     private final EventListener listener;
     private final FeedCounters counters = new FeedCounters();
@@ -271,7 +271,7 @@ public final class EventFeed implements Agent
     {
         Objects.requireNonNull(context.aeron, "aeron");
         this.members = Objects.requireNonNull(context.members, "members");
-        this.nodesMax = Math.min(context.nodesMax, members.nodes().size() / 2 + 1);
+        this.nodesMax = context.nodesMax;
         this.listener = Objects.requireNonNull(context.listener, "listener");
         this.missing = context.missing;
         this.restorePolicy = context.restorePolicy;
@@ -444,9 +444,28 @@ public final class EventFeed implements Agent
         }
     }
 
+    private void followMembers(final Members now)
+    {
+        final Members before = members;
+        members = now;
+        for (final ReplaySource source : List.copyOf(sources))
+        {
+            final int id = source.nodeId();
+            if (id < before.nodes().size() && now.idOf(before.nodes().get(id)) != id)
+            {
+                leave(source, "the members have changed");
+            }
+        }
+        wish(-1);
+    }
+
     /** Nothing came: is that as it should be? */
     private void check()
     {
+        if (members != selector.members())
+        {
+            followMembers(selector.members());
+        }
         final long nowNs = System.nanoTime();
         for (int i = sources.size() - 1; i >= 0; i--)
         {
@@ -487,9 +506,9 @@ public final class EventFeed implements Agent
         }
         else if (nowNs == currentNs)
         {
-            if (sourcesMax < nodesMax)
+            if (sourcesMax != Math.min(nodesMax, members.majority()))
             {
-                sourcesMax = nodesMax;
+                sourcesMax = Math.min(nodesMax, members.majority());
                 wish(-1);
             }
             state(FeedState.LIVE);

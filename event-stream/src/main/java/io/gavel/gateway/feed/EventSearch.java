@@ -6,6 +6,7 @@ import io.aeron.exceptions.AeronException;
 import io.gavel.gateway.feed.ReplayConnector.FirstEvent;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.EventStream;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import org.agrona.DirectBuffer;
 
@@ -23,7 +24,7 @@ public final class EventSearch
 {
     private static final Logger LOGGER = System.getLogger(EventSearch.class.getName());
 
-    private final Members members;
+    private final KnownMembers knownMembers;
     private final ReplayConnector connector;
     // The node that answered last: one that is dead costs a timeout.
     private int firstNode;
@@ -39,7 +40,7 @@ public final class EventSearch
     public EventSearch(final Aeron aeron, final Members members, final ArchiveCredentials credentials,
         final long timeoutNs, final BooleanSupplier running)
     {
-        this.members = members;
+        knownMembers = new KnownMembers(members);
         firstNode = Math.floorMod(SourceSelector.NEXT_FIRST_NODE.getAndIncrement(), members.nodes().size());
         connector = new ReplayConnector(aeron, credentials, timeoutNs, running);
     }
@@ -70,6 +71,7 @@ public final class EventSearch
 
     private Checkpoint find(final Predicate<FirstEvent> isEarly)
     {
+        final Members members = knownMembers.get();
         final int size = members.nodes().size();
         final int begin = firstNode;
         Checkpoint earliest = null;

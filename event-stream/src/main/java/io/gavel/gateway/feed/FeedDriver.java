@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.gavel.packet.Packets;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.DriverSignals;
 import io.gavel.venue.ReceiveBuffers;
@@ -27,7 +28,7 @@ public final class FeedDriver implements AutoCloseable
     public FeedDriver(final DriverDirectory directory, final String clientName)
     {
         this.directory = directory;
-        final MediaDriver.Context context = ReceiveBuffers.widen(new MediaDriver.Context());
+        final MediaDriver.Context context = Packets.ofReader(ReceiveBuffers.widen(new MediaDriver.Context()));
         final Sleeper conductor = new Sleeper();
         final DriverSignals signals = new DriverSignals(context);
         sleeper = signals.share().wakes(conductor.alertedBy(signals::commands), signals::commands);

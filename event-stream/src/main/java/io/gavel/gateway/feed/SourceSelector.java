@@ -5,6 +5,7 @@ import io.gavel.events.LostEvents;
 import io.gavel.events.LostEventsException;
 import io.gavel.events.PurgedEventsException;
 import io.gavel.process.Threads;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import org.agrona.CloseHelper;
 
@@ -37,7 +38,9 @@ final class SourceSelector implements Runnable, AutoCloseable
     /** The next feed or search begins at this node, modulo their number: by chance in a process, and then in turn. */
     static final AtomicInteger NEXT_FIRST_NODE = new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
-    private final Members members;
+    private final KnownMembers knownMembers;
+    // Only this thread changes it.
+    private volatile Members members;
     private final int firstNode;
     private final FeedCounters counters;
     private final ReplayConnector connector;
@@ -80,16 +83,24 @@ final class SourceSelector implements Runnable, AutoCloseable
     SourceSelector(final EventFeed.Context context, final FeedCounters counters)
     {
         this.members = context.members();
+        this.knownMembers = new KnownMembers(members);
         this.counters = counters;
         this.connector =
             new ReplayConnector(context.aeron(), context.credentials(), context.messageTimeoutNs(), () -> running);
-        final int size = members.nodes().size();
-        this.firstNode = Math.floorMod(NEXT_FIRST_NODE.getAndIncrement(), size);
+        this.firstNode = Math.floorMod(NEXT_FIRST_NODE.getAndIncrement(), members.nodes().size());
+        // As many as the sets of nodes have bits, for the members may become more.
+        final int size = Long.SIZE;
         this.lastComplaint = new String[size];
         this.firstPositions = new long[size];
         this.avoidUntilNs = new long[size];
         Arrays.fill(avoidUntilNs, System.nanoTime());
         this.thread = Threads.daemons("event-feed-selector").newThread(this);
+    }
+
+    /** The members as the venue has them now. */
+    Members members()
+    {
+        return members;
     }
 
     void start()
@@ -180,6 +191,13 @@ final class SourceSelector implements Runnable, AutoCloseable
         while (running)
         {
             closeReleased();
+            if (!members.equals(knownMembers.get()))
+            {
+                others.set(0);
+                unexplained.set(0);
+                members = knownMembers.get();
+                LOGGER.log(Level.INFO, "event feed: the members are now " + members);
+            }
             final Wish wanted = wish;
             if (wanted != known)
             {

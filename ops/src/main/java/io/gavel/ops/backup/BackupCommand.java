@@ -2,6 +2,7 @@ package io.gavel.ops.backup;
 
 import io.gavel.cluster.backup.Backup;
 import io.gavel.cluster.backup.BackupContext;
+import io.gavel.cluster.config.NodeContext;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.ConsumerOption;
 import io.gavel.ops.cli.Errors;
@@ -47,6 +48,10 @@ public final class BackupCommand extends ServerCommand
         description = "Where the copy is kept: a blank directory, or that of an older backup of the same venue.")
     private Path dir;
 
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "A node's configuration, whose members and key are used instead of an operator's password.")
+    private Path config;
+
     @Option(names = "--host", paramLabel = "ADDRESS",
         description = "This machine's address, as the nodes reach it (default: found out).")
     private String host;
@@ -77,12 +82,13 @@ public final class BackupCommand extends ServerCommand
         {
             throw output.wrongArgument("--dir " + dir + " is no directory");
         }
-        final Members members = venue.members(output);
-        final BackupContext context = new BackupContext()
+        final NodeContext node = config == null ? null : NodeConfiguration.settings(config, output);
+        final Members members = node == null ? venue.members(output) : node.members();
+        final BackupContext context = (node != null ? new BackupContext().nodeKey(node.operatorVerifier()) :
+            new BackupContext().operator(venue.operatorName(output))
+            .operatorPassword(venue.password(output, venue.operatorName(output))))
             .members(members)
             .dir(dir.toFile())
-            .operator(venue.operatorName(output))
-            .operatorPassword(venue.password(output, venue.operatorName(output)))
             .host(host)
             .port(port)
             .followsAnyNode(followsAnyNode)
@@ -93,7 +99,7 @@ public final class BackupCommand extends ServerCommand
         {
             final Thread hook = new Thread(backup::close, "backup-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            report = new BackupReport(backup.status(), -1, -1, Instant.now());
+            report = BackupReport.first(backup.status(), Instant.now());
             metrics.addStatus(() -> report.document().toString());
             metrics.serveDuring("backup", new BackupMonitor(dir, () -> report, backup::refusedFrames), output,
                 () -> follow(backup, members));
@@ -132,7 +138,7 @@ public final class BackupCommand extends ServerCommand
             }
             final VenueStatus status = VenueStatus.ask(members, null);
             final List<Path> setAsideBefore = report.backup().setAside();
-            report = BackupReport.of(backup.status(), status);
+            report = report.next(backup.status(), status, Instant.now());
             report.backup().setAside().stream().filter(copy -> !setAsideBefore.contains(copy)).forEach(copy ->
                 output.progress("gavel backup: the venue has gone back, so a new copy begins. The old one has what " +
                 "the venue has lost, and is now " + copy));

@@ -13,7 +13,7 @@ record BackupMonitor(Path dir, Supplier<BackupReport> newest, LongSupplier refus
     @Override
     public boolean isReady()
     {
-        return newest.get().backup().followedNode() >= 0;
+        return newest.get().backup().followedNode() >= 0 && !newest.get().isStalled();
     }
 
     @Override
@@ -22,6 +22,8 @@ record BackupMonitor(Path dir, Supplier<BackupReport> newest, LongSupplier refus
         final String help = "What the venue has and the backup lacks.";
         meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().lagBytes()), "stream", "log");
         meters.gauge("gavel_backup_lag_bytes", help, () -> known(newest.get().eventLagBytes()), "stream", "events");
+        meters.gauge("gavel_backup_stalled_seconds", "For how long the backup has been behind without progress.",
+            () -> newest.get().stalledSeconds());
         meters.gauge("gavel_backup_snapshots", "Snapshots held.",
             () -> newest.get().backup().snapshotPositions().size());
         meters.gauge("gavel_backup_copies_set_aside", "Copies of histories that the venue has given up.",

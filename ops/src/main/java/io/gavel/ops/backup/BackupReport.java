@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -19,18 +20,44 @@ import java.util.List;
  *
  * @param commitPosition up to which the venue's log is committed, -1 where no node answers.
  * @param eventPosition  up to which the venue's events are recorded, -1 where no node answers.
+ * @param logMoved       when the copy of the log last grew, or lacked nothing.
+ * @param eventsMoved    the same of the events.
  */
-record BackupReport(BackupStatus backup, long commitPosition, long eventPosition, Instant time)
+record BackupReport(BackupStatus backup, long commitPosition, long eventPosition, Instant time, Instant logMoved,
+    Instant eventsMoved)
 {
     /** The file in a backup's directory that tells how far it is: {@code ./gavel purge} reads it. */
     static final String FILE = "backup.json";
 
+    private static final long STALLED_SECONDS = 15;
     private static final String UNKNOWN = "unknown";
 
-    static BackupReport of(final BackupStatus backup, final VenueStatus venue)
+    /** Of a backup that has just started. */
+    static BackupReport first(final BackupStatus backup, final Instant now)
     {
-        return new BackupReport(backup, venue.highest(NodeStatus::commitPosition),
-            venue.highest(node -> node.document().path("eventRecordedPosition").asLong(-1)), Instant.now());
+        return new BackupReport(backup, -1, -1, now, now, now);
+    }
+
+    /** The report that follows this one. */
+    BackupReport next(final BackupStatus copied, final VenueStatus venue, final Instant now)
+    {
+        final long committed = venue.highest(NodeStatus::commitPosition);
+        final long recorded = venue.highest(node -> node.document().path("eventRecordedPosition").asLong(-1));
+        return new BackupReport(copied, committed, recorded, now,
+            copied.logPosition() != backup.logPosition() || copied.logPosition() >= committed ? now : logMoved,
+            copied.eventPosition() != backup.eventPosition() || copied.eventPosition() >= recorded ? now : eventsMoved);
+    }
+
+    /** For how long the log or the events have been behind without moving, in seconds. */
+    long stalledSeconds()
+    {
+        return Duration.between(logMoved.isBefore(eventsMoved) ? logMoved : eventsMoved, time).toSeconds();
+    }
+
+    /** A backup that fetches a snapshot, or looks for a node, says so itself. */
+    boolean isStalled()
+    {
+        return "BACKING_UP".equals(backup.state()) && stalledSeconds() >= STALLED_SECONDS;
     }
 
     /** How many bytes of the log are not copied yet: -1 where no node tells how far the venue is. */
@@ -61,7 +88,8 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
     {
         final ObjectNode document = Output.object()
             .put("time", time.toString())
-            .put("state", backup.state())
+            .put("state", isStalled() ? "STALLED" : backup.state())
+            .put("stalledSeconds", stalledSeconds())
             .put("followedNode", backup.followedNode())
             .put("logPosition", backup.logPosition())
             .put("commitPosition", commitPosition)
@@ -81,7 +109,8 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
     String line()
     {
         final int held = backup.snapshotPositions().size();
-        return (backup.followedNode() < 0 ? "looking for a node" : "following node " + backup.followedNode()) +
+        return (isStalled() ? "STALLED for " + stalledSeconds() + " s, see ./gavel doctor; " : "") +
+            (backup.followedNode() < 0 ? "looking for a node" : "following node " + backup.followedNode()) +
             ": log " + backup.logPosition() + ", behind by " + bytes(lagBytes()) +
             "; events " + backup.eventPosition() + ", behind by " + bytes(eventLagBytes()) +
             "; snapshots " + held + (held == 0 ? "" : ", newest at " + backup.snapshotPositions().get(held - 1)) +

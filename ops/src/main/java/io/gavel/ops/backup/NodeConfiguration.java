@@ -1,6 +1,7 @@
 package io.gavel.ops.backup;
 
 import io.gavel.cluster.config.ConfigurationException;
+import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.Output;
@@ -39,6 +40,19 @@ record NodeConfiguration(Path file, Path dataDir, Members members, int nodeId)
             throw output.wrongArgument("--config " + file + " cannot be read: " + Errors.describe(e));
         }
         catch (final IllegalArgumentException | ConfigurationException e)
+        {
+            throw output.wrongArgument("--config " + file + ": " + e.getMessage());
+        }
+    }
+
+    /** All of a configuration, checked as a node checks it. */
+    static NodeContext settings(final Path file, final Output output)
+    {
+        try
+        {
+            return NodeContext.load(file).concludeSettings();
+        }
+        catch (final ConfigurationException e)
         {
             throw output.wrongArgument("--config " + file + ": " + e.getMessage());
         }

@@ -114,11 +114,14 @@ public final class RebuildNodeCommand extends VenueCommand
     {
         final List<NodeStatus> before = ask(peers);
         final String operator = venue.participantOr(VenueFile.OPERATOR);
-        final BackupContext context = new BackupContext()
+        // A host has no operator's password. Nodes that tell their MTU also take the key in its configuration.
+        final boolean usesKey =
+            !venue.namesCaller() && before.stream().allMatch(peer -> peer.document().has("mtu"));
+        final BackupContext context = (usesKey ?
+            new BackupContext().nodeKey(NodeConfiguration.settings(config, output).operatorVerifier()) :
+            new BackupContext().operator(operator).operatorPassword(venue.password(output, operator)))
             .members(peers)
             .dir(dir.toFile())
-            .operator(operator)
-            .operatorPassword(venue.password(output, operator))
             .host(host)
             .followsAnyNode(true)
             .out(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
@@ -159,8 +162,9 @@ public final class RebuildNodeCommand extends VenueCommand
         while (!isComplete(backup.status(), log, events, hasSnapshot))
         {
             final BackupStatus now = backup.status();
-            final long copied = now.logPosition() + now.eventPosition();
-            if (copied != lastCopied)
+            // The venue's log goes on growing while the events, or a snapshot, may not come at all.
+            final long copied = Math.min(log, now.logPosition()) + Math.min(events, now.eventPosition());
+            if (copied > lastCopied)
             {
                 lastCopied = copied;
                 patience.renew();
@@ -169,7 +173,7 @@ public final class RebuildNodeCommand extends VenueCommand
             {
                 throw new CommandFailure("nothing came from the peers for " + timeout.toSeconds() + " s (" +
                     (now.lastFailure().isEmpty() ? now.state() : now.lastFailure()) +
-                    "): see ./gavel status, and call again, it goes on where it was");
+                    "): see ./gavel doctor, and call again, it goes on where it was");
             }
             progress.onProgress("copying from the peers", Math.min(copied, log + events), log + events);
             patience.pause();

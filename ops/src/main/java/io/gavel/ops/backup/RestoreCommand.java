@@ -7,6 +7,8 @@ import io.gavel.cluster.backup.Restore;
 import io.gavel.cluster.backup.RestoreResult;
 import io.gavel.cluster.config.DataDirectory;
 import io.gavel.cluster.storage.BootMark;
+import io.gavel.cluster.storage.LogEnd;
+import io.gavel.cluster.storage.NodeFiles;
 import io.gavel.cluster.storage.NodeInUseException;
 import io.gavel.cluster.storage.StorageException;
 import io.gavel.ops.cli.CommandFailure;
@@ -14,13 +16,20 @@ import io.gavel.ops.cli.Errors;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.cli.Progress;
+import io.gavel.ops.venue.VenueFolder;
+import io.gavel.ops.venue.VenueHosts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,6 +45,15 @@ public final class RestoreCommand extends GavelCommand
     @Option(names = "--from", required = true, paramLabel = "DIR",
         description = "The directory of a backup, or the data directory of a node; neither may be running.")
     private Path from;
+
+    @Option(names = "--also", split = ",", paramLabel = "DIR,...",
+        description = "Further copies of the venue, such as a surviving node's directory. The newest of all is taken.")
+    private List<Path> others = new ArrayList<>();
+
+    @Option(names = "--gateway", split = ",", paramLabel = "URL",
+        description = "Gateways that still run. What they have seen shows what is lost (default: those of the " +
+        "folders that --config or --to is in).")
+    private List<URI> gateways = new ArrayList<>();
 
     @Option(names = "--to", split = ",", paramLabel = "DIR,...",
         description = "The data directories to make, one for each node: blank, or not there yet.")
@@ -59,15 +77,58 @@ public final class RestoreCommand extends GavelCommand
     public Integer call() throws IOException
     {
         final List<Path> targets = targets();
+        final String choice = takeNewest();
+        final Witnesses witnesses = new Witnesses();
+        witnesses.ask(gateways.isEmpty() ? gatewaysAround(targets.get(0)) : gateways);
         final RestoreResult result =
             restore(output, targets, progress -> Restore.run(from, targets, position, snapshot, progress));
         final boolean beginsEpoch = DataDirectory.restoresFile(targets.get(0)).check() > 0;
-        output.print(document(result, from).put("beginsEpoch", beginsEpoch), text(result) + powerCut(from) +
+        output.print(document(result, from).put("beginsEpoch", beginsEpoch).put("from", from.toString())
+            .setAll(witnesses.document(result.eventSeq())),
+            choice + text(result) + powerCut(from) + "\n" + witnesses.text(result.eventSeq()) +
             "\nstart the nodes on them, then compare by ./gavel hash\n" + (beginsEpoch ?
             "the venue begins a new epoch: its gateways go back by themselves, and tell their users what was lost" :
             "the venue begins no epoch, which takes behaviour 4: lost ids will come again. Start its client gateways " +
             "on blank directories, and tell the participants"));
         return 0;
+    }
+
+    /** Makes the newest copy the source, and returns lines about each. A later term counts before length. */
+    private String takeNewest() throws IOException
+    {
+        if (others.isEmpty())
+        {
+            return "";
+        }
+        final Map<Path, LogEnd> ends = new LinkedHashMap<>();
+        for (final Path copy : Stream.concat(Stream.of(from), others.stream()).toList())
+        {
+            try (NodeFiles files = NodeFiles.open(copy))
+            {
+                ends.put(copy, LogEnd.of(files));
+            }
+            catch (final StorageException e)
+            {
+                throw new CommandFailure(Errors.describe(e) + "; or leave that copy out", e);
+            }
+        }
+        from = Collections.max(ends.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return ends.entrySet().stream().map(copy -> copy.getKey() + " ends in term " + copy.getValue().term() +
+            " at log position " + copy.getValue().position() + (copy.getKey().equals(from) ? ": the newest\n" : "\n"))
+            .collect(Collectors.joining());
+    }
+
+    // A node's directory is in the folder "data" of a machine's folder, and that may be in the operator's.
+    private static List<URI> gatewaysAround(final Path target) throws IOException
+    {
+        final Path data = target.toAbsolutePath().normalize().getParent();
+        final Path folder = data == null ? null : data.getParent();
+        if (folder == null || !new VenueFolder(folder).exists())
+        {
+            return List.of();
+        }
+        final boolean hasOperators = Files.isDirectory(folder.resolveSibling("authority"));
+        return new VenueHosts(hasOperators ? folder.getParent() : folder).clientGateways();
     }
 
     private List<Path> targets() throws IOException
@@ -90,9 +151,20 @@ public final class RestoreCommand extends GavelCommand
         {
             throw output.wrongArgument("each node needs a directory of its own: one is named twice");
         }
-        if (absolute.stream().anyMatch(path -> path.startsWith(from.toAbsolutePath().normalize())))
+        for (final Path copy : Stream.concat(Stream.of(from), others.stream()).toList())
         {
-            throw output.wrongArgument("--from " + from + " cannot hold what is made from it: name other directories");
+            if (absolute.stream().anyMatch(path -> path.startsWith(copy.toAbsolutePath().normalize())))
+            {
+                throw output.wrongArgument((copy == from ? "--from " : "--also ") + copy +
+                    " cannot hold what is made from it: name other directories");
+            }
+        }
+        for (final URI gateway : gateways)
+        {
+            if (!"http".equals(gateway.getScheme()) || gateway.getHost() == null)
+            {
+                throw output.wrongArgument("--gateway " + gateway + ": expected http://host:port/");
+            }
         }
         return targets;
     }

@@ -19,9 +19,10 @@ public final class Examples
         sandbox market.yaml --speed 0 --seed 7
         sandbox --replay morning.itch --speed 60 --for 60s
         init venue
-        init venue --hosts 10.0.0.1,10.0.0.2,10.0.0.3
+        init venue --hosts host1,host2,host3
+        init venue --hosts host1,host2,host3 --standby far1,far2,far3 --wireguard
         up venue
-        up venue/10.0.0.1 --for 60s
+        up venue/host1 --for 60s
         apply venue/market.yaml --dry-run
         apply listings.csv --why "new listings"
         apply brokers.csv --list participants --secrets passwords
@@ -75,7 +76,14 @@ public final class Examples
         strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2
+        restore --from /var/backups/gavel --also survivor --to node0,node1,node2 --gateway http://host1:8091/
         rebuild-node --config node1.properties
+        members list --venue venue
+        members set host1,host2,host3,host4,host5 --venue venue
+        members replace host3 host4 --venue venue
+        members standby far1,far2,far3 --venue venue
+        members resume --config node0.properties
+        promote --venue venue --yes
         purge --backup /var/backups/gavel --dry-run
         consumer list
         consumer forget reports

@@ -21,6 +21,7 @@ public final class Tasks
         Watch: status top doctor capacity hash explain
         Run one process: node gateway client-gateway drop-copy kafka-export console reporter
         Back up and repair: snapshot snapshots backup restore rebuild-node purge consumer
+        Change the machines: members promote
         Look into stored data: verify audit describe diff log
         Upgrade: upgrade activate strict
         Test and measure: test drill bench match replay-itch dist

@@ -50,7 +50,7 @@ record NodeChecks(MachineChecks machine, Path file)
             machine.socketBuffers("receive buffers", "rmem_max", bufferBytes),
             machine.socketBuffers("send buffers", "wmem_max", bufferBytes), cpus(node), pinning(node.pinning())));
         findings.add(membership(node));
-        findings.addAll(VenueChecks.nodes(node.members()));
+        findings.addAll(VenueChecks.nodes(node.copiesFrom().nodes().isEmpty() ? node.members() : node.copiesFrom()));
         final boolean isRandom = node.followerKeys().isRandom();
         findings.add(Finding.ok("follower key", isRandom ? "is random" : "is derived from the operator's password")
             .warnIf(!isRandom, "whoever has it can try passwords offline",

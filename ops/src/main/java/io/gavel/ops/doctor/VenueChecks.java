@@ -4,7 +4,12 @@ import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.OldCallers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.ops.watch.Verdict;
+import io.gavel.packet.Packets;
+import io.gavel.packet.PathProbe;
+import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 
 import java.net.URI;
 import java.util.ArrayList;
@@ -14,6 +19,8 @@ import java.util.Optional;
 /** Checks the parts of a venue that run. One that does not answer gives no finding: the status command tells of it. */
 final class VenueChecks
 {
+    private static final int ARCHIVE_PORT_OFFSET = 4;
+
     private VenueChecks()
     {
     }
@@ -26,7 +33,58 @@ final class VenueChecks
             lists + ": two leaders could be elected", Verdict.MEMBERS_MEND)));
         status.refusedFollowers().ifPresent(seen -> findings.add(new Finding("followers", Finding.Level.WARNING,
             seen + " in the last minute", Verdict.FOLLOWER_KEY_MEND)));
+        status.stalls().ifPresent(paths -> findings.add(new Finding("stalls", Finding.Level.PROBLEM,
+            "data makes no progress between " + paths, Verdict.PACKETS_MEND)));
+        for (final Members.Node node : status.members().nodes())
+        {
+            status.nodes().get(node.nodeId()).filter(NodeStatus::isRunning)
+                .ifPresent(answer -> findings.add(path(node, answer.document().path("mtu").asInt())));
+        }
         return findings;
+    }
+
+    /** Tries the way to a node and back: with a small packet, with its longest, and with one that needs fragments. */
+    private static Finding path(final Members.Node node, final int mtu)
+    {
+        final String check = "path to node " + node.nodeId();
+        final InetSocketAddress port = new InetSocketAddress(node.host(), node.basePort() + ARCHIVE_PORT_OFFSET);
+        try
+        {
+            if (mtu == 0)
+            {
+                return Finding.unknown(check, node.host() + " runs an earlier release, which answers no probe");
+            }
+            if (!PathProbe.passes(port, PathProbe.SMALL_LENGTH))
+            {
+                return new Finding(check, Finding.Level.PROBLEM, node.host() + " answers by TCP, but not by UDP",
+                    "open UDP port " + port.getPort() + " in the firewalls, in both directions");
+            }
+            if (!PathProbe.passes(port, mtu))
+            {
+                return new Finding(check, Finding.Level.PROBLEM, "small packets reach " + node.host() + ", but not " +
+                    "those of its " + mtu + " bytes", mendOfPath(port, mtu));
+            }
+            return Finding.ok(check, "packets of " + mtu + " bytes pass to " + node.host() + " and back" +
+                (PathProbe.passes(port, EventStream.MTU_LENGTH) ? ", and so do fragments" :
+                "; fragments don't, which only readers and clients of earlier releases need"));
+        }
+        catch (final IOException e)
+        {
+            return new Finding(check, Finding.Level.PROBLEM, "no packet can be sent to " + node.host() + ": " + e,
+                "check this machine's routes and firewall");
+        }
+    }
+
+    private static String mendOfPath(final InetSocketAddress port, final int mtu) throws IOException
+    {
+        for (final int length : List.of(1_408, 1_376, Packets.NETWORK_LENGTH, 1_152, Packets.LENGTH_MIN))
+        {
+            if (length < mtu && PathProbe.passes(port, length))
+            {
+                return "set gavel.mtu=" + length + " on all nodes, and restart them one by one";
+            }
+        }
+        return "mend the network: not even packets of " + Packets.LENGTH_MIN + " bytes pass";
     }
 
     private static List<Finding> strictness(final VenueStatus status)

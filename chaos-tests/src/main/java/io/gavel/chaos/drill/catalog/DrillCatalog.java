@@ -114,7 +114,7 @@ public final class DrillCatalog
         partition("partition-majority",
             "cut all nodes off from each other for 4 s: no command is answered; when they are back, all are",
             NetworkDrills::cutMajority),
-        new Drill("packet-loss", "every node loses 5 % of what it sends, and 5 % of what it gets; trading goes on",
+        new Drill("packet-loss", "every node loses 5 % of what it sends, and of the answers to it; trading goes on",
             MAJORITY_GOES_ON, NetworkDrills::losePackets).withFaultMakers(),
         new Drill("packet-delay", "every node sends 10 to 15 ms late, and out of order; trading goes on",
             MAJORITY_GOES_ON, NetworkDrills::delayPackets).withFaultMakers(),

@@ -126,7 +126,7 @@ final class NetworkDrills
     /** Five in a hundred packets are lost where they are sent, and as many where they arrive. */
     static void losePackets(final DrillStage stage) throws Exception
     {
-        spoilPackets(stage, "every node loses 5 % of what it sends and gets",
+        spoilPackets(stage, "every node loses 5 % of its packets",
             node -> stage.faults().packets().lose(node, 0.05));
     }
 

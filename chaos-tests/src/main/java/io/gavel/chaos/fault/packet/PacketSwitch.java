@@ -1,9 +1,7 @@
 package io.gavel.chaos.fault.packet;
 
-import io.aeron.driver.ext.LossGenerator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -84,13 +82,8 @@ public final class PacketSwitch
         }
     }
 
-    /** Which packets are lost: for any thread. */
-    LossGenerator loss()
-    {
-        return this::isLost;
-    }
-
-    private boolean isLost(final InetSocketAddress address, final UnsafeBuffer frame, final int length)
+    /** For any thread. */
+    boolean isNextLost()
     {
         final int lossPerMillion = buffer.getIntVolatile(LOSS_OFFSET);
         if (lossPerMillion <= 0)

@@ -1,16 +1,22 @@
 package io.gavel.chaos.fault.packet;
 
+import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.SendChannelEndpointSupplier;
-import io.aeron.driver.ext.DebugSendChannelEndpoint;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
+import io.gavel.packet.CuttingEndpoint;
+import io.gavel.packet.Stalls;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Aeron's debug endpoint for sending, whose losses are switched while it runs, and which can send late. */
-final class SwitchedSendEndpoint extends DebugSendChannelEndpoint
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
+/** A node's endpoint for sending, which can lose or delay its packets, and lose its receivers' answers. */
+final class SwitchedSendEndpoint extends CuttingEndpoint
 {
     private final PacketSwitch packets;
 
@@ -18,23 +24,39 @@ final class SwitchedSendEndpoint extends DebugSendChannelEndpoint
         final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context,
         final PacketSwitch packets)
     {
-        super(channel, status, context, packets.loss(), packets.loss());
+        super(channel, status, context, new Stalls());
         this.packets = packets;
     }
 
     @Override
-    public int send(final ByteBuffer buffer)
+    protected int sendPacket(final ByteBuffer packet)
     {
+        if (packets.isNextLost())
+        {
+            return packet.remaining();
+        }
         final long delayNs = packets.nextDelayNs();
-        return delayNs == 0 ? super.send(buffer) : DelayLine.put(buffer, delayNs, late -> super.send(late));
+        return delayNs == 0 ? super.sendPacket(packet) : DelayLine.put(packet, delayNs, late -> super.sendPacket(late));
     }
 
     @Override
-    public int send(final ByteBuffer buffer, final InetSocketAddress address)
+    public void onStatusMessage(final StatusMessageFlyweight status, final UnsafeBuffer buffer, final int length,
+        final InetSocketAddress source, final DriverConductorProxy conductor)
     {
-        final long delayNs = packets.nextDelayNs();
-        return delayNs == 0 ?
-            super.send(buffer, address) : DelayLine.put(buffer, delayNs, late -> super.send(late, address));
+        if (!packets.isNextLost())
+        {
+            super.onStatusMessage(status, buffer, length, source, conductor);
+        }
+    }
+
+    @Override
+    public void onNakMessage(
+        final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source)
+    {
+        if (!packets.isNextLost())
+        {
+            super.onNakMessage(nak, buffer, length, source);
+        }
     }
 
     /** Named by the system property by which Aeron finds its endpoints. */

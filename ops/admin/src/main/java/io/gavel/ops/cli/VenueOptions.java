@@ -145,6 +145,12 @@ public final class VenueOptions
             known.otherGroups());
     }
 
+    /** Whether the call itself names a participant or a password. */
+    public boolean namesCaller()
+    {
+        return participant != null || isPasswordGiven();
+    }
+
     private boolean isPasswordGiven()
     {
         return passwordFile != null || !System.getenv().getOrDefault("GAVEL_PASSWORD", "").isEmpty();

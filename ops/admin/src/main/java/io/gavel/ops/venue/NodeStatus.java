@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.cluster.NodeState;
 import io.gavel.ops.cli.Output;
 import io.gavel.venue.Members;
 
@@ -8,6 +9,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * What a node tells about itself.
@@ -48,6 +51,26 @@ public record NodeStatus(JsonNode document)
     public String role()
     {
         return document.path("role").asText("");
+    }
+
+    /** Whether it runs, or what it does instead. */
+    public NodeState state()
+    {
+        return Stream.of(NodeState.values()).filter(state -> state.name().equals(role())).findAny()
+            .orElse(NodeState.RUNNING);
+    }
+
+    public boolean isRunning()
+    {
+        return NodeState.RUNNING == state();
+    }
+
+    /** The node's list of members, if that has replaced the given one. */
+    public Optional<Members> successorOf(final Members members)
+    {
+        return StreamSupport.stream(document.path("earlierMembers").spliterator(), false)
+            .anyMatch(list -> Members.parse(list.asText()).hasSameNodes(members)) ?
+            Optional.of(Members.parse(document.path("members").asText())) : Optional.empty();
     }
 
     /** Whether the node leads: true for the role LEADER. */

@@ -30,11 +30,25 @@ public record VenueStatus(
     Members members, List<Optional<NodeStatus>> nodes, Optional<JsonNode> gateway, boolean hasGateway)
 {
     /**
-     * Asks every node and the gateway.
+     * Asks every node and the gateway. If the members have changed, it asks the new ones, and has their list.
      *
      * @param gateway address, or null.
      */
     public static VenueStatus ask(final Members members, final URI gateway) throws InterruptedException
+    {
+        final VenueStatus status = askOnce(members, gateway);
+        final Optional<Members> next = status.answers().stream().flatMap(node -> node.successorOf(members).stream())
+            .findFirst();
+        return next.isEmpty() ? status : askOnce(next.get(), gateway);
+    }
+
+    /** Asks just these nodes, even if they tell of newer members. */
+    public static VenueStatus askOnly(final Members members) throws InterruptedException
+    {
+        return askOnce(members, null);
+    }
+
+    private static VenueStatus askOnce(final Members members, final URI gateway) throws InterruptedException
     {
         final Question ofGateway = new Question(gateway, "/v1/status");
         final List<Question> ofNodes = members.nodes().stream()
@@ -113,6 +127,15 @@ public record VenueStatus(
             Optional.of("a wrong follower key came from " + String.join(", ", hosts));
     }
 
+    /** Says which nodes have a stream that makes no progress, and with which hosts. */
+    public Optional<String> stalls()
+    {
+        final List<String> found = new ArrayList<>();
+        answers().forEach(node -> node.document().path("stalledHosts").forEach(
+            host -> found.add("node " + node.document().path("nodeId").asText() + " and " + host.asText())));
+        return found.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", found));
+    }
+
     /** The nodes that do not answer. */
     public List<String> unreachable()
     {
@@ -171,6 +194,12 @@ public record VenueStatus(
                 continue;
             }
             final NodeStatus status = nodes.get(i).get();
+            if (!status.isRunning())
+            {
+                table.row(i, status.pid(), address, status.role(), null, null, null, null, null, null, null, null, null,
+                    null);
+                continue;
+            }
             table.row(i, status.pid(), address, status.role(), status.leadershipTermId(), status.logPosition(),
                 status.commitPosition(), status.snapshotLogPosition() < 0 ? null : status.snapshotLogPosition(),
                 status.eventSeq(), status.sessions(), status.stateHash().isEmpty() ? null :

@@ -28,7 +28,7 @@ public final class VenueWatch
     private static final long DISK_TREND_MS_MIN = TimeUnit.MINUTES.toMillis(2);
 
     private final VenueFile venue;
-    private final Members members;
+    private Members members;
     private final Deque<Sample> past = new ArrayDeque<>();
     private final long startMs = System.currentTimeMillis();
     private final long startNs = System.nanoTime();
@@ -72,6 +72,11 @@ public final class VenueWatch
 
     private Sample see(final long timeMs, final VenueStatus status, final List<Optional<JsonNode>> clientGateways)
     {
+        if (!status.members().equals(members))
+        {
+            members = status.members();
+            past.clear();
+        }
         while (past.size() > 1 && past.getFirst().timeMs() < timeMs - MEMORY_MS)
         {
             past.removeFirst();

@@ -29,6 +29,10 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     public static final String FOLLOWER_KEY_MEND = "Restart the process there with the key that ./gavel credential " +
         "follower --config FILE prints. Each node's file must have that key.";
 
+    /** What to do about a path that drops long packets. */
+    public static final String PACKETS_MEND = "Run ./gavel doctor on both machines. Lower gavel.mtu on the nodes, " +
+        "and upgrade readers and clients of an earlier release, whose packets need fragments.";
+
     private static final double DISK_FREE_SHARE_MIN = 0.05;
     private static final long DISK_FULL_IN_MS_MIN = TimeUnit.HOURS.toMillis(2);
 
@@ -46,10 +50,13 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     static Verdict of(final Sample sample)
     {
         // In the order of their urgency.
-        final List<Verdict> findings = Stream.of(members(sample), divergence(sample), leadership(sample),
+        final List<Verdict> findings = Stream.of(
+            NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
+            leadership(sample),
             CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
+            NetworkFindings.standby(sample),
             builds(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
@@ -95,8 +102,9 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         if (answering < sample.quorum())
         {
             return Stream.of(critical("The venue has lost its quorum and does not trade.", count,
-                "Start " + dead(sample) + ", or mend the network. Delete and restore nothing: " +
-                "the venue then goes on by itself."));
+                "Start " + dead(sample) + ", or mend the network: the venue then goes on by itself. Delete nothing. " +
+                "If their disks are gone for good, the others may lack answered orders: give ./gavel restore " +
+                "every copy that is left."));
         }
         if (sample.leader().isEmpty() && reachable(sample).anyMatch(node -> node.status().isLogInDoubt()))
         {
@@ -261,7 +269,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
 
     private static Stream<Sample.Node> reachable(final Sample sample)
     {
-        return sample.nodes().stream().filter(Sample.Node::isReachable);
+        return sample.nodes().stream().filter(node -> node.isReachable() && node.status().isRunning());
     }
 
     private static String dead(final Sample sample)

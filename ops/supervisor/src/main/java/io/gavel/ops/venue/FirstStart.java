@@ -1,18 +1,18 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
-import io.gavel.client.Participant;
+import io.gavel.client.LogonRefusedException;
 import io.gavel.format.SyncedFiles;
 import io.gavel.ops.apply.MarketFile;
 import io.gavel.ops.apply.Plan;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -21,8 +21,7 @@ import java.util.function.Consumer;
  */
 final class FirstStart
 {
-    // Connections 13 to 15 are those of the console, of servers and of commands. Each machine takes one below them.
-    private static final int CONNECTION_MAX = 12;
+    private static final long RETRY_MS = 2_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final VenueFolder folder;
@@ -52,41 +51,50 @@ final class FirstStart
     {
         if (Files.exists(done))
         {
+            folder.forgetFirstStart();
             return;
         }
-        try (GavelClient client = connect(venue))
+        if (Files.exists(market))
         {
-            if (!Files.exists(market))
-            {
-                awaitParticipants(client, venue.services(), progress);
-            }
-            else if (Files.exists(begun) || isBlank(client))
-            {
-                final Plan plan =
-                    Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
-                SyncedFiles.replace(begun, new byte[0]);
-                plan.run(client.operator().because("first start"));
-                progress.accept("applied " + market + ": " + plan.summary());
-            }
-            else
-            {
-                progress.accept("the venue is not blank, so " + market + " was not applied");
-            }
+            apply(venue, progress);
+        }
+        else
+        {
+            awaitParticipants(venue, progress);
         }
         SyncedFiles.replace(done, new byte[0]);
         Files.deleteIfExists(begun);
+        folder.forgetFirstStart();
     }
 
-    private GavelClient connect(final FolderVenue venue)
+    private void apply(final FolderVenue venue, final Consumer<String> progress)
+        throws IOException, InterruptedException
     {
-        final String password = venue.file().passwords().get(VenueFile.OPERATOR);
+        final String password = Files.exists(folder.firstPassword()) ?
+            new String(Secrets.fromFile(folder.firstPassword())) : venue.file().passwords().get(VenueFile.OPERATOR);
         if (password == null)
         {
             throw new CommandFailure("the first start needs gavel.operator.password in " + folder.venueFile());
         }
-        return GavelClient.connect(new GavelClient.Context().members(venue.file().members())
-            .participant(VenueFile.OPERATOR).password(password.toCharArray()).connectTimeout(TIMEOUT)
-            .connectionId(CONNECTION_MAX - venue.nodeId() % CONNECTION_MAX));
+        try (GavelClient client = connect(venue, VenueFile.OPERATOR, password.toCharArray(), NewVenue.CONNECTION_MAX))
+        {
+            if (!Files.exists(begun) && !isBlank(client))
+            {
+                progress.accept("the venue is not blank, so " + market + " was not applied");
+                return;
+            }
+            final Plan plan = Plan.of(MarketFile.read(market), client, folder.secrets(), venue.file().fixDirectory());
+            SyncedFiles.replace(begun, new byte[0]);
+            plan.run(client.operator().because("first start"));
+            progress.accept("applied " + market + ": " + plan.summary());
+        }
+    }
+
+    private static GavelClient connect(
+        final FolderVenue venue, final String name, final char[] password, final int connectionId)
+    {
+        return GavelClient.connect(new GavelClient.Context().members(venue.file().members()).participant(name)
+            .password(password).connectTimeout(TIMEOUT).connectionId(connectionId));
     }
 
     private static boolean isBlank(final GavelClient client) throws InterruptedException
@@ -95,17 +103,37 @@ final class FirstStart
             VenueOptions.await(client.assets()).isEmpty();
     }
 
-    private static void awaitParticipants(
-        final GavelClient client, final List<FolderProcess> services, final Consumer<String> progress)
+    // This machine has no operator's password, so it tries those of its services. Their connections are its own.
+    private void awaitParticipants(final FolderVenue venue, final Consumer<String> progress)
         throws InterruptedException
     {
-        final List<String> names =
-            services.stream().map(each -> each.option("--participant")).filter(name -> name != null).toList();
-        names.forEach(name -> progress.accept("waiting until the venue has the participant " + name));
-        if (!new Patience(TIMEOUT, 200).await(() -> VenueOptions.await(client.operator().participants()).stream()
-            .map(Participant::name).toList().containsAll(names)))
+        final Patience patience = new Patience(TIMEOUT, RETRY_MS);
+        for (final FolderProcess service : venue.services())
         {
-            progress.accept("the venue lacks one of them: start the machine that has " + VenueFolder.MARKET);
+            final String name = service.option("--participant");
+            if (name != null && service.option("--password-file") != null && service.option("--connection") != null)
+            {
+                progress.accept("waiting until the venue has the participant " + name);
+                if (!patience.await(() -> canLogOn(venue, service)))
+                {
+                    progress.accept("the venue refuses " + name + ": start the machine that has " + VenueFolder.MARKET);
+                }
+            }
+        }
+    }
+
+    private boolean canLogOn(final FolderVenue venue, final FolderProcess service)
+    {
+        try
+        {
+            connect(venue, service.option("--participant"),
+                Secrets.fromFile(folder.path().resolve(service.option("--password-file"))),
+                Integer.parseInt(service.option("--connection"))).close();
+            return true;
+        }
+        catch (final LogonRefusedException notYet)
+        {
+            return false;
         }
     }
 }

@@ -2,10 +2,13 @@ package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.config.Seat;
 import io.gavel.ops.capacity.NodePlan;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 
@@ -14,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The processes of a {@link VenueFolder}, as children of this JVM. They end with this object and, by their standard
@@ -34,12 +39,14 @@ final class FolderVenue implements AutoCloseable
     private static final Duration REMINDER = Duration.ofSeconds(30);
 
     private final VenueFolder folder;
-    private final VenueFile file;
+    private volatile VenueFile file;
+    // By the configurations of the nodes.
+    private final Map<Path, Path> seatFiles = new LinkedHashMap<>();
+    private final Map<Path, Long> seatTimesMs = new LinkedHashMap<>();
     private final Consumer<String> progress;
     private final VenueChildren children = new VenueChildren();
     private final Map<FolderProcess, ChildProcess> services = new LinkedHashMap<>();
     private final VenueKeeper keeper;
-    private int nodeId;
 
     /** Reads and checks the folder's files, and starts nothing. */
     FolderVenue(final VenueFolder folder, final Consumer<String> progress) throws IOException
@@ -57,10 +64,11 @@ final class FolderVenue implements AutoCloseable
         for (final FolderProcess node : processes.stream().filter(each -> each.is(FolderProcess.NODE)).toList())
         {
             final Path config = folder.path().resolve(node.option("--config"));
-            final NodeContext settings = NodeContext.load(config).concludeSettings();
-            final Members.Node address = settings.node();
-            checkPort(node, address);
-            nodeId = address.nodeId();
+            NodeContext.load(config).concludeSettings();
+            seatFiles.put(config, folder.path().resolve(
+                TextFile.properties(config).getProperty(NodeSetting.DATA_DIR.key()).strip()).resolve(Seat.FILE_NAME));
+            followSeat(config);
+            checkPort(node, NodeContext.load(config).concludeSettings().node());
             nodeConfig = config;
             children.addNode(child(node, VenueChild.NODE, config, null));
         }
@@ -73,6 +81,51 @@ final class FolderVenue implements AutoCloseable
         }
         keeper = new VenueKeeper(children, progress);
         keeper.takeRequestsIn(folder.data());
+        keeper.alsoTend(this::followSeats);
+    }
+
+    /** Brings the folder's files up to date with a change of members that one of its nodes has taken. */
+    private boolean followSeat(final Path config) throws IOException
+    {
+        if (!Files.exists(seatFiles.get(config)))
+        {
+            return false;
+        }
+        final Members configured = NodeContext.load(config).concludeSettings().members();
+        final Seat seat = Seat.stored(seatFiles.get(config).getParent(), configured).orElse(null);
+        if (seat == null || seat.isRetired())
+        {
+            return false;
+        }
+        // An operator may have given the list other addresses for ingress since.
+        folder.setMembers(config, seat.nodeId(), seat.members().hasSameNodes(configured) ? configured : seat.members(),
+            seat.standby());
+        final String before = file.members();
+        file = VenueFile.read(folder.venueFile());
+        return !before.equals(file.members());
+    }
+
+    // Gateways find new members by themselves, as long as a node of their list is left.
+    private void followSeats() throws IOException
+    {
+        for (final Path config : seatFiles.keySet())
+        {
+            final Members before = Members.parse(file.members());
+            final Long storedMs = seatFiles.get(config).toFile().lastModified();
+            if (!storedMs.equals(seatTimesMs.put(config, storedMs)) && followSeat(config))
+            {
+                progress.accept("the members are now " + file.members());
+                final Members now = Members.parse(file.members());
+                final boolean isAnyLeft = before.nodes().stream().anyMatch(node -> now.idOf(node) >= 0);
+                for (final FolderProcess service : services.keySet())
+                {
+                    if (!isAnyLeft || service.is(FolderProcess.CONSOLE))
+                    {
+                        Files.write(folder.data().resolve(service.name() + ".restart"), new byte[0]);
+                    }
+                }
+            }
+        }
     }
 
     // The nodes' settings may change, so the room that a reporter leaves them is worked out at each start.
@@ -141,12 +194,6 @@ final class FolderVenue implements AutoCloseable
         return file;
     }
 
-    /** The id of a node that runs here. */
-    int nodeId()
-    {
-        return nodeId;
-    }
-
     ChildProcess process(final FolderProcess service)
     {
         return services.get(service);
@@ -159,13 +206,12 @@ final class FolderVenue implements AutoCloseable
     }
 
     /**
-     * Starts the nodes, and waits until the venue has a leader.
+     * Starts the nodes, and waits until the venue has a leader and one of them has joined it.
      *
      * @param timeout null to wait as long as it takes, as other machines may start much later.
      */
     void startNodes(final Duration timeout) throws IOException, InterruptedException
     {
-        final Members members = Members.parse(file.members());
         final List<ChildProcess> nodes = children.nodes();
         for (final ChildProcess node : nodes)
         {
@@ -174,8 +220,8 @@ final class FolderVenue implements AutoCloseable
         progress.accept("waiting for the nodes to elect a leader");
         final Patience patience = timeout == null ? null : new Patience(timeout, POLL_MS);
         final Patience reminder = new Patience(REMINDER, POLL_MS);
-        for (VenueStatus status = VenueStatus.ask(members, null); status.leader().isEmpty();
-            status = VenueStatus.ask(members, null))
+        String told = "";
+        for (VenueStatus status = ask(); !hasJoined(status); status = ask())
         {
             final List<ChildProcess> dead =
                 nodes.stream().filter(node -> !node.isAlive() && !keeper.isKeptDown(node)).toList();
@@ -189,13 +235,42 @@ final class FolderVenue implements AutoCloseable
             {
                 throw new CommandFailure("no leader after " + timeout.toSeconds() + " s" + silent);
             }
-            if (reminder.isOver())
+            final String idle = own(status).filter(node -> !node.isRunning())
+                .map(node -> "this machine's node " + node.state().meaning()).findFirst().orElse("");
+            if (!idle.isEmpty() && !idle.equals(told))
             {
-                progress.accept("no leader yet" + silent);
+                progress.accept(idle + "; the other processes start once it is a member that runs");
+            }
+            else if (idle.isEmpty() && reminder.isOver())
+            {
+                progress.accept(status.leader().isEmpty() ? "no leader yet" + silent :
+                    "node " + status.leader().get() + " leads, but no node of this machine has joined it: " +
+                    "see ./gavel status");
                 reminder.renew();
             }
+            told = idle;
             reminder.pause();
         }
+    }
+
+    private VenueStatus ask() throws InterruptedException
+    {
+        return VenueStatus.askOnly(Members.parse(file.members()));
+    }
+
+    /** What the nodes of this machine say. */
+    private Stream<NodeStatus> own(final VenueStatus status)
+    {
+        return status.members().nodes().stream().filter(node -> FreePorts.isLocal(node.host()))
+            .flatMap(node -> status.nodes().get(node.nodeId()).stream())
+            .filter(node -> children.nodes().stream().anyMatch(child -> child.pid() == node.pid()));
+    }
+
+    // A node that the others don't know stays a candidate, and the venue would have one node less than it seems.
+    private boolean hasJoined(final VenueStatus status)
+    {
+        return status.leader().isPresent() && (children.nodes().stream().allMatch(keeper::isKeptDown) ||
+            own(status).anyMatch(node -> node.role().matches("LEADER|FOLLOWER")));
     }
 
     /** Starts the other processes, and waits until each serves or has failed. One that fails stops no other. */

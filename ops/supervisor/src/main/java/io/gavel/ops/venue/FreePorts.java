@@ -93,6 +93,19 @@ public final class FreePorts
         return true;
     }
 
+    /** Whether a name or an address is one of this machine. */
+    public static boolean isLocal(final String host)
+    {
+        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(InetAddress.getByName(host), 0)))
+        {
+            return socket.isBound();
+        }
+        catch (final IOException elsewhere)
+        {
+            return false;
+        }
+    }
+
     /** Whether a server takes TCP connections at an address. */
     public static boolean isServed(final InetSocketAddress address)
     {

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.format.SyncedFiles;
+import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.capacity.Demand;
 import io.gavel.ops.capacity.DemandOptions;
@@ -18,7 +19,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,9 +37,19 @@ public final class InitCommand extends GavelCommand
     private Path directory;
 
     @Option(names = "--hosts", split = ",", paramLabel = "HOST",
-        description = "Names or IPv4 addresses of 1, 3, 5 or 7 machines. Each gets a folder in DIR, with one node " +
-        "(default: all on this machine's loopback address).")
+        description = "Names, or else IPv4 addresses, of 1, 3, 5 or 7 machines. Each gets a folder in DIR, with one " +
+        "node (default: all on this machine's loopback address).")
     private List<String> hosts = List.of();
+
+    @Option(names = "--standby", split = ",", paramLabel = "HOST",
+        description = "With --hosts: 1, 3 or 5 machines of another region. They copy the venue, and take over at " +
+        "./gavel promote.")
+    private List<String> standby = List.of();
+
+    @Option(names = "--wireguard", arity = "0..1", fallbackValue = Tunnels.USUAL_NETWORK, paramLabel = "NETWORK",
+        description = "With --hosts: write WireGuard tunnels, in which all traffic between them goes " +
+        "(default network: ${FALLBACK-VALUE}).")
+    private String tunnelNetwork;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Without --hosts: 1, 3, 5 or 7 (default: 3).")
     private Integer nodes;
@@ -62,13 +72,15 @@ public final class InitCommand extends GavelCommand
     {
         check();
         final NewVenue.Settings settings = settings();
-        final NewVenue venue = new NewVenue(settings, ports(settings.groups), hosts);
+        final NewVenue.Ports ports = ports(settings.groups);
         final boolean wasThere = Files.exists(directory);
         Files.createDirectories(directory);
         try
         {
+            final NewVenue venue = new NewVenue(settings, ports, VenueSecrets.random(settings.groups),
+                Authority.create(directory.resolve(NewVenue.AUTHORITY)));
             final List<Path> folders =
-                hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : venue.writeMachines(directory);
+                hosts.isEmpty() ? venue.writeOneMachine(directory, nodesHere()) : writeMachines(venue);
             SyncedFiles.syncTree(directory);
             print(folders);
             return 0;
@@ -81,6 +93,23 @@ public final class InitCommand extends GavelCommand
             }
             throw e;
         }
+    }
+
+    private List<Path> writeMachines(final NewVenue venue) throws IOException
+    {
+        if (tunnelNetwork == null)
+        {
+            if (hosts.stream().anyMatch(host -> host.matches("(?!127\\.)[\\d.]+")))
+            {
+                output.progress("Names are better than addresses: a host that is replaced under its name needs no " +
+                    "change to the lists of clients and firewalls that go by names.");
+            }
+            return venue.writeMachines(directory, hosts, standby, host -> host);
+        }
+        final Tunnels tunnels = Tunnels.create(directory, tunnelNetwork);
+        final List<Path> folders = venue.writeMachines(directory, hosts, standby, tunnels::addressOf);
+        tunnels.write();
+        return folders;
     }
 
     /** The heap and the further settings of each process. */
@@ -126,23 +155,42 @@ public final class InitCommand extends GavelCommand
         {
             throw output.wrongArgument(count + " nodes: expected 1, 3, 5 or 7, as a majority of them has to agree");
         }
-        for (final String host : hosts)
-        {
-            if (!host.matches("\\p{Alnum}[\\p{Alnum}.-]{0,252}") || URI.create("http://" + host).getHost() == null)
-            {
-                throw output.wrongArgument(
-                    "--hosts '" + host + "': expected a machine's name or IPv4 address, without a port");
-            }
-        }
-        if (hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).distinct().count() < hosts.size())
-        {
-            throw output.wrongArgument("--hosts names a machine twice: for several nodes on one, give --nodes");
-        }
+        checkHosts();
         if (Files.exists(directory) && (!Files.isDirectory(directory) || !contents().isEmpty()))
         {
             throw output.wrongArgument(new VenueFolder(directory).exists() ?
                 directory + " is a venue already: run it by ./gavel up " + directory :
                 directory + " is not an empty folder: name a new one");
+        }
+    }
+
+    private void checkHosts()
+    {
+        if (hosts.isEmpty() && (!standby.isEmpty() || tunnelNetwork != null))
+        {
+            throw output.wrongArgument("expected --standby and --wireguard together with --hosts");
+        }
+        if (!List.of(0, 1, 3, 5).contains(standby.size()))
+        {
+            throw output.wrongArgument("--standby names " + standby.size() + " machines: expected 1, 3 or 5");
+        }
+        if (tunnelNetwork != null && !tunnelNetwork.matches("((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}0/24"))
+        {
+            throw output.wrongArgument(
+                "--wireguard " + tunnelNetwork + ": expected a network such as " + Tunnels.USUAL_NETWORK);
+        }
+        final List<String> all = Stream.concat(hosts.stream(), standby.stream()).toList();
+        for (final String host : all)
+        {
+            if (!VenueHosts.isHostName(host))
+            {
+                throw output.wrongArgument((hosts.contains(host) ? "--hosts '" : "--standby '") + host +
+                    "': expected a machine's name or IPv4 address, without a port");
+            }
+        }
+        if (all.stream().map(host -> host.toLowerCase(Locale.ROOT)).distinct().count() < all.size())
+        {
+            throw output.wrongArgument("a machine is named twice: for several nodes on one, give --nodes");
         }
     }
 
@@ -180,8 +228,11 @@ public final class InitCommand extends GavelCommand
             ", which has two instruments and two traders.\n";
         output.print(document, hosts.isEmpty() ?
             "Wrote a venue into " + directory + ".\n" + market + "Start it:\n  ./gavel up " + directory :
-            "Wrote a folder for each machine. They hold the venue's secrets.\n" + market +
-            "Copy each folder to its machine, and start it there:\n" +
+            "Wrote a folder for each machine. Keep " + directory + " on your own machine: it has the operator's " +
+            "password and the certificate authority, and commands take it as --venue.\n" + market +
+            (tunnelNetwork == null ? "" : "Each folder, and yours, has its tunnels. Start them first, as root, by " +
+            "wg-quick up ./" + Tunnels.FILE_NAME + "\n") +
+            "Copy each machine's folder to it, and start it there:\n" +
             folders.stream().map(folder -> "  ./gavel up " + folder).collect(Collectors.joining("\n")));
     }
 }

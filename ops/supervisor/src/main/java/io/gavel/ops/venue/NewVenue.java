@@ -1,10 +1,9 @@
 package io.gavel.ops.venue;
 
 import io.gavel.cluster.config.NodeSetting;
-import io.gavel.gateway.Certificates;
+import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
-import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
@@ -18,28 +17,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Writes the files of a venue that has never run. Its secrets are made with this object. */
+/** Writes the folders of a venue that has never run, or of a new host of one that runs. */
 public final class NewVenue
 {
+    /** The folder of the venue's certificate authority, in the operator's folder. */
+    static final String AUTHORITY = "authority";
+    /** Connections 13 to 15 are those of the console, of servers and of commands. Each host takes one below them. */
+    static final int CONNECTION_MAX = 12;
     private static final String LOOPBACK = "127.0.0.1";
-    private static final String TRADER = "alice";
     private static final String REPORTS = "data/reporter";
-    private static final String TLS = "--tls-self-signed --tls-dir secrets";
+    private static final String TLS = "--tls-certificate secrets/tls.pem --tls-key secrets/tls.key";
     private static final String GROUPS = "gateway-groups.txt";
     private static final String GATEWAY_ITEM = "  - {name: %s, role: GATEWAY}\n";
 
     private final Settings settings;
     private final Ports ports;
-    private final List<String> hosts;
-    private final Map<String, String> passwords =
-        Map.of(VenueFile.OPERATOR, Secrets.random(), TRADER, Secrets.random(), "bob", Secrets.random());
-    private final String verifier = Secrets.verifier(passwords.get(VenueFile.OPERATOR).toCharArray()).format();
-    private final String followerKey = ArchiveCredentials.newFollowerKey();
-    private final String gatewayPassword = Secrets.random();
-    private final String masterKey = Secrets.random() + Secrets.random();
+    private final VenueSecrets secrets;
+    private final Authority authority;
 
     /** What each process gets beyond its addresses and paths. Heaps are as {@code -Xmx} takes them. */
     public static final class Settings
@@ -116,12 +115,24 @@ public final class NewVenue
         }
     }
 
-    /** Hosts is empty for a venue on this machine alone. */
-    NewVenue(final Settings settings, final Ports ports, final List<String> hosts)
+    /**
+     * One machine's part of a venue.
+     *
+     * @param host       by which clients reach it.
+     * @param connection of its client gateways.
+     * @param copiesFrom the venue that its node copies until it is a member; no nodes for a member.
+     */
+    record Machine(
+        String host, List<Members.Node> nodes, int connection, Members members, Members copiesFrom, Members standby)
+    {
+    }
+
+    NewVenue(final Settings settings, final Ports ports, final VenueSecrets secrets, final Authority authority)
     {
         this.settings = settings;
         this.ports = ports;
-        this.hosts = hosts;
+        this.secrets = secrets;
+        this.authority = authority;
     }
 
     /** Writes a venue whose nodes all run on this machine. */
@@ -129,63 +140,91 @@ public final class NewVenue
     {
         final List<Members.Node> all = IntStream.range(0, nodes)
             .mapToObj(id -> new Members.Node(id, LOOPBACK, ports.node + id * Members.PORTS_PER_NODE)).toList();
-        Files.writeString(directory.resolve(VenueFolder.CERTIFICATES),
-            write(new VenueFolder(directory), new Members(all), all));
+        final VenueFolder folder = new VenueFolder(directory);
+        final Machine machine = new Machine(LOOPBACK, all, 0, new Members(all), Members.NONE, Members.NONE);
+        write(folder, machine, List.of());
+        venueFile(machine, secrets.passwords()).write(folder.venueFile());
+        writeMarket(folder);
         return List.of(directory);
     }
 
-    /** Writes a folder for each host, with one node. */
-    List<Path> writeMachines(final Path directory) throws IOException
+    /**
+     * Writes the operator's files, and a folder for each host of both regions.
+     *
+     * @param addresses gives the address by which nodes reach a host.
+     */
+    List<Path> writeMachines(final Path directory, final List<String> hosts, final List<String> standbyHosts,
+        final UnaryOperator<String> addresses) throws IOException
     {
-        final Members members = new Members(
-            IntStream.range(0, hosts.size()).mapToObj(id -> new Members.Node(id, hosts.get(id), ports.node)).toList());
-        final List<Path> folders = hosts.stream().map(directory::resolve).toList();
-        final StringBuilder certificates = new StringBuilder();
-        for (final Members.Node node : members.nodes())
+        final Members members = members(hosts, addresses);
+        final Members standby = members(standbyHosts, addresses);
+        final List<Path> folders = new ArrayList<>();
+        for (final Members.Node node : Stream.concat(members.nodes().stream(), standby.nodes().stream()).toList())
         {
-            certificates.append(write(new VenueFolder(folders.get(node.nodeId())), members, List.of(node)));
+            final boolean isStandby = folders.size() >= hosts.size();
+            final List<String> region = isStandby ? standbyHosts : hosts;
+            final String host = region.get(node.nodeId());
+            write(new VenueFolder(directory.resolve(host)), new Machine(host, List.of(node), folders.size(),
+                isStandby ? standby : members, isStandby ? members : Members.NONE, isStandby ? Members.NONE : standby),
+                region);
+            folders.add(directory.resolve(host));
         }
-        for (final Path folder : folders)
-        {
-            Files.writeString(folder.resolve(VenueFolder.CERTIFICATES), certificates);
-        }
+        final VenueFolder first = new VenueFolder(folders.get(0));
+        writeMarket(first);
+        Secrets.write(first.firstPassword(), secrets.passwords().get(VenueFile.OPERATOR) + "\n");
+        final VenueFile ofFirst = VenueFile.read(first.venueFile());
+        new VenueFile(members.toString(), null, ofFirst.clientGateway(), secrets.passwords(), VenueSecrets.TRADER, null,
+            null, ofFirst.otherGroups()).write(directory.resolve(VenueFile.NAME));
+        Files.writeString(directory.resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
         return folders;
     }
 
-    /** Writes one machine's folder, and gives its certificate. */
-    private String write(final VenueFolder folder, final Members members, final List<Members.Node> nodes)
-        throws IOException
+    private Members members(final List<String> hosts, final UnaryOperator<String> addresses)
     {
-        final String host = nodes.get(0).host();
-        // The market data gateway is reached through the client gateway, and metrics ask for no logon.
-        final String local = host.startsWith("127.") ? host : LOOPBACK;
+        return new Members(IntStream.range(0, hosts.size())
+            .mapToObj(id -> new Members.Node(id, addresses.apply(hosts.get(id)), ports.node)).toList());
+    }
+
+    /**
+     * Writes one machine's folder, without the passwords of people.
+     *
+     * @param region the hosts to whose client gateways it forwards; none for a venue on this machine alone.
+     */
+    void write(final VenueFolder folder, final Machine machine, final List<String> region) throws IOException
+    {
         Files.createDirectories(folder.path());
-        final Path secrets = Secrets.directory(folder.secrets());
-        for (int group = 0; group < settings.groups; group++)
+        final Path secretFiles = Secrets.directory(folder.secrets());
+        for (final Map.Entry<String, String> file : secrets.files().entrySet())
         {
-            Secrets.write(secrets.resolve(ofGroup("gateway", group) + ".password"), gatewayPassword + "\n");
+            Secrets.write(secretFiles.resolve(file.getKey()), file.getValue());
         }
+        authority.issue(secretFiles, List.of(machine.host));
+        Files.writeString(folder.path().resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
         if (settings.groups > 1)
         {
-            Files.writeString(folder.path().resolve(GROUPS), groups(members));
+            Files.writeString(folder.path().resolve(GROUPS), groups(region));
         }
-        Secrets.write(secrets.resolve("master.key"), masterKey + "\n");
-        for (final Members.Node node : nodes)
+        for (final Members.Node node : machine.nodes)
         {
-            Secrets.write(folder.path().resolve("node" + node.nodeId() + ".properties"), node(members, node));
+            Secrets.write(folder.path().resolve("node" + node.nodeId() + ".properties"), node(machine, node));
         }
-        Files.writeString(folder.path().resolve("gateway.properties"), gateway(members, local));
-        Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(nodes, local));
-        new VenueFile(members.toString(), url(local, ports.gateway), url(host, ports.clientGateway), passwords, TRADER,
+        Files.writeString(folder.path().resolve("gateway.properties"), gateway(machine.members, local(machine)));
+        venueFile(machine, Map.of()).write(folder.venueFile());
+        Files.writeString(folder.path().resolve(VenueFolder.PROCESSES), processes(machine, region.isEmpty()));
+    }
+
+    // The market data gateway is reached through the client gateway, and metrics ask for no logon.
+    private static String local(final Machine machine)
+    {
+        return machine.host.startsWith("127.") ? machine.host : LOOPBACK;
+    }
+
+    private VenueFile venueFile(final Machine machine, final Map<String, String> passwords)
+    {
+        return new VenueFile(machine.members.toString(), url(local(machine), ports.gateway),
+            url(machine.host, ports.clientGateway), passwords, passwords.isEmpty() ? null : VenueSecrets.TRADER,
             Path.of("data", "fix"), REPORTS,
-            IntStream.range(1, settings.groups).mapToObj(group -> url(host, ports.http(group))).toList())
-            .write(folder.venueFile());
-        if (nodes.get(0).nodeId() == 0)
-        {
-            writeMarket(folder);
-        }
-        Certificates.selfSigned(secrets, host);
-        return Files.readString(secrets.resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME));
+            IntStream.range(1, settings.groups).mapToObj(group -> url(machine.host, ports.http(group))).toList());
     }
 
     private void writeMarket(final VenueFolder folder) throws IOException
@@ -197,25 +236,22 @@ public final class NewVenue
             Files.writeString(folder.path().resolve(VenueFolder.MARKET), new String(
                 market.readAllBytes(), StandardCharsets.UTF_8).replace(GATEWAY_ITEM.formatted("gateway"), gateways));
         }
-        for (final String name : List.of(TRADER, "bob"))
+        for (final String name : List.of(VenueSecrets.TRADER, VenueSecrets.OTHER_TRADER))
         {
-            Secrets.write(folder.secrets().resolve(name + ".password"), passwords.get(name) + "\n");
+            Secrets.write(folder.secrets().resolve(name + ".password"), secrets.passwords().get(name) + "\n");
         }
     }
 
-    private String node(final Members members, final Members.Node node)
+    private String node(final Machine machine, final Members.Node node)
     {
         final Map<String, String> keys = new LinkedHashMap<>();
         keys.put(NodeSetting.NODE_ID.key(), Integer.toString(node.nodeId()));
-        keys.put(NodeSetting.MEMBERS.key(), members.toString());
+        keys.put(NodeSetting.MEMBERS.key(), machine.members.toString());
+        keys.put(NodeSetting.COPIES_FROM.key(), machine.copiesFrom.toString());
+        keys.put(NodeSetting.STANDBY.key(), machine.standby.toString());
+        keys.values().removeIf(String::isEmpty);
         keys.put(NodeSetting.DATA_DIR.key(), "data/node" + node.nodeId());
-        keys.put(NodeSetting.OPERATOR_VERIFIER.key(), verifier);
-        keys.put(NodeSetting.FOLLOWER_KEY.key(), followerKey);
-        if (hosts.size() > 1)
-        {
-            // Fits an Ethernet frame.
-            keys.put(NodeSetting.MTU.key(), "1408");
-        }
+        keys.putAll(new TreeMap<>(secrets.nodeKeys()));
         keys.putAll(settings.node);
         return properties(keys);
     }
@@ -244,45 +280,46 @@ public final class NewVenue
             .collect(Collectors.joining("", "# docs/reference/configuration.md lists all keys.\n", ""));
     }
 
-    private String processes(final List<Members.Node> nodes, final String local)
+    private String processes(final Machine machine, final boolean isAlone)
     {
+        final String local = local(machine);
         final StringBuilder text = new StringBuilder("""
             # What "./gavel up" runs. Each command is one of ./gavel, and its paths start at this folder.
             # A node's heap decides how many orders it can hold. javaOptions adds flags to a process's JVM.
             # A reporter without --space-min pauses before a node of this folder would lack room on the disk.
             processes:
             """);
-        for (final Members.Node node : nodes)
+        for (final Members.Node node : machine.nodes)
         {
             final String name = "node" + node.nodeId();
             text.append(process(name, settings.nodeHeap, List.of("node --config " + name + ".properties")));
         }
-        final String host = nodes.get(0).host();
         final List<String> reporter = new ArrayList<>(
             List.of("reporter --venue " + VenueFile.NAME + " --data " + REPORTS, metrics(local, ports.reporter)));
         settings.reporter.forEach((option, value) -> reporter.add(option + " " + value));
         final List<String> console = List.of("console --venue " + VenueFile.NAME + " --data data/console",
-            "--host " + host + " --port " + ports.console + (hosts.isEmpty() ? "" : " " + TLS),
+            "--host " + machine.host + " --port " + ports.console + (isAlone ? "" : " " + TLS),
             metrics(local, ports.metrics + 2));
         text.append(process("gateway", settings.gatewayHeap, List.of("gateway --config gateway.properties")));
         IntStream.range(0, settings.groups).forEach(group -> text.append(process(
-            ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(nodes.get(0), local, group))));
+            ofGroup("client-gateway", group), settings.clientGatewayHeap, clientGateway(machine, local, group))));
         return text
-            .append(process("console", settings.consoleHeap, hosts.isEmpty() ? withNodeCommands(console) : console))
+            .append(process("console", settings.consoleHeap, isAlone ? withNodeCommands(console) : console))
             .append(process("reporter", settings.reporterHeap, reporter))
             .toString();
     }
 
-    private List<String> clientGateway(final Members.Node node, final String local, final int group)
+    private List<String> clientGateway(final Machine machine, final String local, final int group)
     {
         final String name = ofGroup("gateway", group);
         final List<String> lines = new ArrayList<>(List.of("client-gateway serve --venue " + VenueFile.NAME,
-            "--participant " + name + " --password-file secrets/" + name + ".password --connection " + node.nodeId(),
+            "--participant " + name + " --password-file secrets/" + name + ".password --connection " +
+            machine.connection,
             "--master-key-file secrets/master.key --data data/client-" + name + " --fix-dir data/fix",
             "--reports " + REPORTS,
-            "--host " + node.host() + " --port " + ports.http(group) + " --fix-port " + ports.fix(group) +
+            "--host " + machine.host + " --port " + ports.http(group) + " --fix-port " + ports.fix(group) +
                 (0 == group ? " --sdk-port " + ports.sdk : ""),
-            TLS, "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics(group))));
+            TLS + " --plain-too", "--market-data " + url(local, ports.gateway), metrics(local, ports.metrics(group))));
         if (settings.groups > 1)
         {
             lines.add("--serves " + group + "/" + settings.groups + " --groups " + GROUPS + " --groups-trust " +
@@ -292,11 +329,12 @@ public final class NewVenue
         return lines;
     }
 
-    private String groups(final Members members)
+    private String groups(final List<String> region)
     {
+        final List<String> hosts =
+            region.isEmpty() ? List.of("http://" + LOOPBACK) : region.stream().map(host -> "https://" + host).toList();
         return IntStream.range(0, settings.groups).mapToObj(group -> group + "/" + settings.groups +
-            members.nodes().stream().map(node -> (hosts.isEmpty() ? " http://" : " https://") + node.host() + ":" +
-                ports.http(group)).distinct().collect(Collectors.joining()) + "\n")
+            hosts.stream().map(host -> " " + host + ":" + ports.http(group)).collect(Collectors.joining()) + "\n")
             .collect(Collectors.joining("", """
                 # A line has the participants of a group of client gateways, and then the addresses of its gateways.
                 # docs/operating/groups.md says how to change them.
@@ -304,7 +342,7 @@ public final class NewVenue
     }
 
     /** The first group has the names that a venue without groups has. */
-    private static String ofGroup(final String name, final int group)
+    static String ofGroup(final String name, final int group)
     {
         return 0 == group ? name : name + group;
     }

@@ -1,13 +1,25 @@
 package io.gavel.ops.venue;
 
+import io.gavel.cluster.config.NodeSetting;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.text.TextFile;
+import io.gavel.venue.Members;
 
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The folder that {@code init} writes and {@code up} runs: a whole venue, or one machine's part of it. */
 public record VenueFolder(Path path)
@@ -34,6 +46,79 @@ public record VenueFolder(Path path)
     Path logs()
     {
         return path.resolve("logs");
+    }
+
+    List<FolderProcess> processes() throws IOException
+    {
+        return FolderProcess.read(path.resolve(PROCESSES));
+    }
+
+    /** The configurations of its nodes. */
+    List<Path> nodeFiles() throws IOException
+    {
+        return processes().stream().filter(each -> each.is(FolderProcess.NODE))
+            .map(node -> path.resolve(node.option("--config"))).toList();
+    }
+
+    /** On the first of several hosts, until the first start: the operator's password. */
+    Path firstPassword()
+    {
+        return secrets().resolve(VenueFile.OPERATOR + ".password");
+    }
+
+    /** Deletes the passwords that only the first start needs. The operator's folder has them. */
+    void forgetFirstStart() throws IOException
+    {
+        if (Files.exists(firstPassword()))
+        {
+            Files.deleteIfExists(secrets().resolve(VenueSecrets.TRADER + ".password"));
+            Files.deleteIfExists(secrets().resolve(VenueSecrets.OTHER_TRADER + ".password"));
+            Files.delete(firstPassword());
+        }
+    }
+
+    /** Writes a node's place into its configuration, and the members into the files of the other processes. */
+    void setMembers(final Path nodeFile, final int nodeId, final Members members, final Members standby)
+        throws IOException
+    {
+        final Map<String, String> list = Map.of(NodeSetting.MEMBERS.key(), members.toString());
+        rewrite(venueFile(), list);
+        if (Files.exists(path.resolve("gateway.properties")))
+        {
+            rewrite(path.resolve("gateway.properties"), list);
+        }
+        rewrite(nodeFile, Map.of(NodeSetting.MEMBERS.key(), members.toString(),
+            NodeSetting.NODE_ID.key(), Integer.toString(nodeId), NodeSetting.STANDBY.key(), standby.toString(),
+            NodeSetting.COPIES_FROM.key(), ""));
+    }
+
+    /** Sets keys of a properties file, and leaves its other lines as they are. An empty value removes its key. */
+    static void rewrite(final Path file, final Map<String, String> keys) throws IOException
+    {
+        final Properties before = TextFile.properties(file);
+        final StringWriter text = new StringWriter();
+        try (Reader in = TextFile.open(file))
+        {
+            in.transferTo(text);
+        }
+        String lines = text.toString().stripTrailing() + "\n";
+        boolean isChanged = false;
+        for (final Map.Entry<String, String> key : new TreeMap<>(keys).entrySet())
+        {
+            if (!key.getValue().equals(before.getProperty(key.getKey(), "").strip()))
+            {
+                isChanged = true;
+                // With the lines that continue it.
+                lines = lines.replaceAll("(?m)^\\h*" + Pattern.quote(key.getKey()) + "[\\h=:](.*\\\\\\R)*.*\\R", "") +
+                    (key.getValue().isEmpty() ? "" : key.getKey() + "=" + key.getValue() + "\n");
+            }
+        }
+        if (isChanged)
+        {
+            final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
+            Secrets.write(file, lines);
+            Files.setPosixFilePermissions(file, mode);
+        }
     }
 
     /** Whether {@code init} has written it. */

@@ -33,6 +33,15 @@ public final class VenueKeeper implements AutoCloseable
     private volatile boolean keepsNodes = true;
     // Where an operator puts those files; null where there is no such place.
     private volatile Path requests;
+    private volatile Chore chore = () ->
+    {
+    };
+
+    /** Keeps a folder's files up to date. */
+    interface Chore
+    {
+        void run() throws IOException;
+    }
 
     /** When a process was last seen alive or tried, and how long after that it is started. */
     private static final class Watch
@@ -62,6 +71,12 @@ public final class VenueKeeper implements AutoCloseable
     void takeRequestsIn(final Path directory)
     {
         requests = directory;
+    }
+
+    /** Has this done before each look at the processes. */
+    void alsoTend(final Chore task)
+    {
+        chore = task;
     }
 
     boolean isKeptDown(final ChildProcess child)
@@ -105,6 +120,7 @@ public final class VenueKeeper implements AutoCloseable
             while (isRunning)
             {
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
+                doChore();
                 for (final ChildProcess child : children.all())
                 {
                     tend(child, watches.computeIfAbsent(child, first -> new Watch()));
@@ -114,6 +130,18 @@ public final class VenueKeeper implements AutoCloseable
         catch (final InterruptedException e)
         {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void doChore()
+    {
+        try
+        {
+            chore.run();
+        }
+        catch (final IOException | RuntimeException e)
+        {
+            progress.accept("cannot write the new members into this folder: " + Errors.describe(e));
         }
     }
 

@@ -1,0 +1,94 @@
+package io.gavel.cluster.backup;
+
+import io.gavel.cluster.VenueCopy;
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.storage.ReadingProgress;
+import io.gavel.venue.ConsumerPlace;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+
+/** A {@link Backup} beside a node's data directory, from which that directory is made when the node gets its seat. */
+public final class NodeCopy implements VenueCopy
+{
+    private RebuiltDirectory directory;
+    private volatile Backup backup;
+    private volatile Figures last = new Figures(0, 0, -1, -1, "it is starting");
+
+    /** The name under which the nodes keep what the copy of a node at this address lacks. */
+    public static String consumerName(final String address)
+    {
+        final String name = "copy-" + address.replace(':', '-');
+        return name.substring(0, Math.min(name.length(), ConsumerPlace.NAME_LENGTH_MAX));
+    }
+
+    @Override
+    public void start(final NodeContext node, final PrintStream out) throws IOException
+    {
+        directory = RebuiltDirectory.open(node.dataDir().toPath());
+        backup = Backup.launch(new BackupContext().members(node.copiesFrom()).dir(directory.copy().toFile())
+            .nodeKey(node.operatorVerifier()).host(node.node().host()).followsAnyNode(true)
+            .queryInterval(Duration.ofSeconds(1)).retention(node.retention().limits())
+            .consumer(consumerName(node.node().address())).out(out));
+    }
+
+    @Override
+    public synchronized Figures figures()
+    {
+        if (null != backup)
+        {
+            final BackupStatus status = backup.status();
+            final List<Long> snapshots = status.snapshotPositions();
+            last = new Figures(status.logPosition(), status.eventPosition(),
+                snapshots.isEmpty() ? -1 : snapshots.get(snapshots.size() - 1), -1, status.followedNode() >= 0 ? "" :
+                "it is looking for a node" + (status.lastFailure().isEmpty() ? "" : ": " + status.lastFailure()));
+        }
+        return last;
+    }
+
+    @Override
+    public Throwable failure()
+    {
+        final Backup running = backup;
+        return null == running ? null : running.failure();
+    }
+
+    @Override
+    public void prepare(final boolean beginsEpoch) throws IOException
+    {
+        stopCopying();
+        final RestoreResult made = beginsEpoch ?
+            Restore.run(directory.copy(), List.of(directory.rebuilt()), Long.MAX_VALUE, Long.MAX_VALUE,
+            ReadingProgress.NONE) :
+            Restore.rebuild(directory.copy(), directory.rebuilt(), ReadingProgress.NONE);
+        last = new Figures(made.logPosition(), made.eventPosition(), made.snapshotPosition(), made.eventSeq(), "");
+    }
+
+    @Override
+    public void publish(final Seat seat, final boolean isInDoubt) throws IOException
+    {
+        seat.store(directory.rebuilt());
+        directory.publish(isInDoubt);
+    }
+
+    private void stopCopying()
+    {
+        final Backup running;
+        synchronized (this)
+        {
+            running = backup;
+            backup = null;
+        }
+        CloseHelper.close(running);
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(this::stopCopying, directory);
+    }
+}

@@ -1,0 +1,114 @@
+package io.gavel.ops.members;
+
+import io.gavel.cluster.config.ConfigurationException;
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.Seat;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.GavelCommand;
+import io.gavel.ops.venue.VenueHosts;
+import io.gavel.venue.Members;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** A command that changes a venue's machines. It proves itself by the nodes' configuration, and needs no leader. */
+abstract class MachinesCommand extends GavelCommand
+{
+    @Option(names = "--venue", paramLabel = "DIR",
+        description = "The folder that init wrote. New hosts get their folders in it (default: $GAVEL_VENUE).")
+    private Path directory;
+
+    @Option(names = "--config", paramLabel = "FILE",
+        description = "Any node's configuration, for a venue without such a folder. No file is written then.")
+    private Path config;
+
+    @Option(names = "--timeout", defaultValue = "1h", paramLabel = "DURATION",
+        description = "How long to wait for one step, such as a new host's start (default: ${DEFAULT-VALUE}).")
+    private Duration timeout;
+
+    /** Null with {@code --config}. */
+    VenueHosts hosts;
+    /** A member's, if there is one among those that are known here. */
+    NodeContext configured;
+    Nodes nodes;
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException
+    {
+        final List<NodeContext> all = new ArrayList<>();
+        for (final Path file : nodeFiles())
+        {
+            try
+            {
+                all.add(NodeContext.load(file).concludeSettings());
+            }
+            catch (final ConfigurationException e)
+            {
+                throw output.wrongArgument(file + ": " + e.getMessage());
+            }
+        }
+        configured = all.stream().min(Comparator.comparing(node -> !node.copiesFrom().nodes().isEmpty())).orElseThrow(
+            () -> output.wrongArgument("--venue " + directory + " has no node: name the folder that init wrote"));
+        nodes = new Nodes(configured.operatorVerifier(), timeout, output::progress);
+        return run();
+    }
+
+    abstract int run() throws IOException, InterruptedException;
+
+    private List<Path> nodeFiles() throws IOException
+    {
+        if (config != null && directory != null)
+        {
+            throw output.wrongArgument("--venue and --config both name a venue: leave one out");
+        }
+        if (config != null)
+        {
+            output.checkReadable("--config " + config, config);
+            return List.of(config);
+        }
+        directory = directory != null ? directory : output.caller().variable("GAVEL_VENUE").map(Path::of)
+            .orElseThrow(() -> output.wrongArgument("name the venue by --venue DIR, or by a node's --config FILE"));
+        directory = Files.isRegularFile(directory) ? directory.toAbsolutePath().getParent() : directory;
+        if (!Files.isDirectory(directory))
+        {
+            throw output.wrongArgument("--venue " + directory + ": no such folder");
+        }
+        hosts = new VenueHosts(directory);
+        return hosts.nodeFiles();
+    }
+
+    /** The venue's list as it was configured, for a node that copies too. */
+    Members configuredMembers()
+    {
+        return configured.copiesFrom().nodes().isEmpty() ? configured.members() : configured.copiesFrom();
+    }
+
+    /** The standby region as it was configured, for one of its own nodes too. */
+    static Members standbyOf(final NodeContext node)
+    {
+        return node.copiesFrom().nodes().isEmpty() ? node.standby() : node.members();
+    }
+
+    /** The venue's list as its nodes have it now. */
+    Seat seat()
+    {
+        return Nodes.newestSeat(configuredMembers()).or(() -> Nodes.newestSeat(standbyOf(configured)))
+            .orElseThrow(() -> new CommandFailure("no node of " + configuredMembers() + " answers as one of this " +
+            "release: see ./gavel status, and upgrade all nodes before you change them"));
+    }
+
+    /** Writes the lists into the operator's folder, if there is one. */
+    void writeLists(final Members members, final Members standby) throws IOException
+    {
+        if (hosts != null)
+        {
+            hosts.setMembers(members, standby);
+        }
+    }
+}

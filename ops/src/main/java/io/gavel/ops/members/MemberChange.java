@@ -1,0 +1,169 @@
+package io.gavel.ops.members;
+
+import io.gavel.cluster.NodeState;
+import io.gavel.cluster.config.NodeOrder.Step;
+import io.gavel.cluster.config.Seat;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.Members;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** Changes the members of a venue that runs. Nothing that it has executed is lost, so no epoch begins. */
+record MemberChange(Nodes nodes, Seat seat)
+{
+    /**
+     * Stops all nodes, and starts those of another list.
+     *
+     * @param newIds gives each present member its id in that list, or -1.
+     * @return for how long no node led.
+     */
+    Duration set(final Members target, final ToIntFunction<Members.Node> newIds) throws InterruptedException
+    {
+        final Members members = seat.members();
+        final List<Members.Node> staying = filter(members, node -> newIds.applyAsInt(node) >= 0);
+        final List<Members.Node> joining = filter(target,
+            node -> staying.stream().noneMatch(old -> newIds.applyAsInt(old) == node.nodeId()));
+        nodes.awaitCopies(members, joining);
+        nodes.awaitCaughtUp(members, staying);
+        nodes.takeSnapshot(members, staying);
+        nodes.awaitCopies(members, joining);
+        nodes.order(joining, Step.PREPARE);
+
+        nodes.tell("stopping the venue");
+        final long startNs = System.nanoTime();
+        final List<NodePage> held = hold(target, staying);
+        final long executed = held.stream().mapToLong(page -> page.figure("executedPosition")).max().orElseThrow();
+        final long term = held.stream().mapToLong(page -> page.figure("term")).max().orElseThrow();
+        if (held.stream().anyMatch(page -> page.figure("executedPosition") < 0) || held.stream().noneMatch(page ->
+            staying.contains(page.node()) && page.figure("term") == term && page.figure("logPosition") >= executed))
+        {
+            resume();
+            throw new CommandFailure("no node that stays had all that the venue had executed when it stopped, so the " +
+                "venue goes on with its members: give the command again");
+        }
+
+        final Seat next = seat.next(Seat.RETIRED, target, Math.max(1, executed));
+        // Once one of these has its seat, the change can only be finished.
+        final List<Members.Node> first = held.stream().filter(page -> staying.contains(page.node()))
+            .sorted(Comparator.comparingLong(page -> -page.figure("logPosition"))).map(NodePage::node).toList();
+        nodes.order(first, Step.TAKE, node -> next.withId(newIds.applyAsInt(node)));
+        nodes.order(joining, Step.TAKE, node -> next.withId(node.nodeId()));
+        nodes.await("a leader among " + target, () -> VenueStatus.askOnly(target).leader().isPresent());
+        final Duration stop = Duration.ofNanos(System.nanoTime() - startNs);
+        nodes.order(held.stream().map(NodePage::node).filter(node -> !staying.contains(node)).toList(), Step.TAKE,
+            node -> next);
+        nodes.awaitCaughtUp(target, target.nodes());
+        return stop;
+    }
+
+    // Those that leave go first, so that what is committed from then on is on those that stay. The leader goes last,
+    // so that there is no election, and all logs are parts of its log.
+    private List<NodePage> hold(final Members target, final List<Members.Node> staying) throws InterruptedException
+    {
+        final Members members = seat.members();
+        final int leaderId = Nodes.leader(members).document().path("nodeId").asInt();
+        final List<Members.Node> running =
+            NodePage.of(members.nodes()).stream().filter(page -> NodeState.RUNNING == page.state()).map(NodePage::node).toList();
+        final List<NodePage> held = new ArrayList<>();
+        for (final int turn : List.of(0, 1, 2))
+        {
+            held.addAll(nodes.order(running.stream()
+                .filter(node -> turn == (node.nodeId() == leaderId ? 2 : staying.contains(node) ? 1 : 0)).toList(),
+                Step.HOLD, node -> seat.heldFor(target)));
+        }
+        return held;
+    }
+
+    /** Gives one member's id to a node that copies the venue, which trades on. It may have the same address. */
+    void replace(final Members.Node old, final Members target) throws InterruptedException
+    {
+        final Members members = seat.members();
+        final Members.Node added = target.nodes().get(old.nodeId());
+        final List<Members.Node> others = filter(members, node -> !node.equals(old));
+        nodes.awaitCopies(members, List.of(added));
+        nodes.awaitCaughtUp(members, others);
+        nodes.takeSnapshot(members, others);
+        nodes.awaitCopies(members, List.of(added));
+        nodes.order(List.of(added), Step.PREPARE);
+
+        final boolean moves = members.idOf(added) < 0;
+        final Seat next = seat.next(Seat.RETIRED, target, 0);
+        if (moves)
+        {
+            nodes.order(others, Step.TAKE, node -> next.withId(node.nodeId()));
+            if (NodePage.of(old).filter(page -> !Nodes.isCopy(page)).isPresent())
+            {
+                nodes.order(List.of(old), Step.TAKE, node -> next);
+            }
+        }
+        nodes.tell("starting " + added.address());
+        nodes.order(List.of(added), Step.TAKE_IN_DOUBT, node -> (moves ? next : seat).withId(node.nodeId()));
+        nodes.awaitCaughtUp(target, target.nodes());
+        if (moves)
+        {
+            restart(target, others);
+        }
+    }
+
+    /** One at a time, the leader last. Until then they would send clients to the address that they were started with. */
+    void restart(final Members members, final List<Members.Node> stale) throws InterruptedException
+    {
+        final NodeStatus leader = Nodes.leader(members);
+        for (final Members.Node node : stale.stream()
+            .sorted(Comparator.comparing(each -> each.nodeId() == leader.document().path("nodeId").asInt())).toList())
+        {
+            nodes.tell("restarting " + node.address());
+            nodes.order(List.of(node), Step.RESTART);
+            nodes.awaitCaughtUp(members, members.nodes());
+        }
+    }
+
+    /**
+     * Finishes a change if a node has taken its seat, and otherwise takes it back. It also starts nodes that wait for
+     * their standby region.
+     *
+     * @return whether there was something to do.
+     */
+    boolean resume() throws InterruptedException
+    {
+        final Members members = seat.members();
+        final List<NodePage> pages = NodePage.of(Stream.concat(members.nodes().stream(), seat.earlier().stream()
+            .skip(Math.max(0, seat.earlier().size() - 1)).flatMap(list -> list.nodes().stream())
+            .filter(node -> members.idOf(node) < 0)).toList());
+        final List<NodePage> behind = pages.stream().filter(page -> NodeState.PREPARED == page.state() ||
+            !Nodes.isCopy(page) && NodeState.RETIRED != page.state() && page.seat().changedMs() < seat.changedMs()).toList();
+        final boolean isLed = VenueStatus.askOnly(members).leader().isPresent();
+        for (final NodePage page : behind)
+        {
+            final boolean isInDoubt = NodeState.PREPARED == page.state() && (isLed || 0 == seat.logFloor());
+            nodes.order(List.of(page.node()), isInDoubt ? Step.TAKE_IN_DOUBT : Step.TAKE,
+                node -> seat.heldFor(Members.NONE).withId(members.idOf(node)));
+        }
+
+        final List<NodePage> stopped = NodePage.of(members.nodes()).stream()
+            .filter(page -> NodeState.HELD == page.state() || NodeState.WAITING == page.state()).toList();
+        for (final NodePage page : stopped)
+        {
+            for (final Members.Node node : filter(members, each -> page.seat().heldFor().idOf(each) >= 0))
+            {
+                NodePage.of(node).orElseThrow(() -> new CommandFailure(node.address() + " does not answer, and may " +
+                    "have begun with the new members: start it, and give this command again"));
+            }
+        }
+        nodes.order(stopped.stream().map(NodePage::node).toList(), Step.RESUME);
+        return !behind.isEmpty() || !stopped.isEmpty();
+    }
+
+    private static List<Members.Node> filter(final Members members, final Predicate<Members.Node> test)
+    {
+        return members.nodes().stream().filter(test).toList();
+    }
+}

@@ -1,0 +1,47 @@
+package io.gavel.ops.members;
+
+import io.gavel.cluster.NodeState;
+import io.gavel.cluster.config.Seat;
+import io.gavel.venue.KnownMembers;
+import io.gavel.venue.Members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+
+/** What a node says of its seat. Its positions are those of its copy, or where it has stopped; -1 while it runs. */
+record NodePage(Members.Node node, Properties keys)
+{
+    static Optional<NodePage> of(final Members.Node node)
+    {
+        return KnownMembers.page(node).map(keys -> new NodePage(node, keys));
+    }
+
+    /** Of those that answer, in their order. All are asked at once. */
+    static List<NodePage> of(final List<Members.Node> nodes)
+    {
+        return nodes.stream().map(node -> CompletableFuture.supplyAsync(() -> of(node), task -> new Thread(task).start()))
+            .toList().stream().flatMap(page -> page.join().stream()).toList();
+    }
+
+    Seat seat()
+    {
+        return Seat.of(keys);
+    }
+
+    NodeState state()
+    {
+        return NodeState.valueOf(text("state"));
+    }
+
+    String text(final String key)
+    {
+        return keys.getProperty(key, "");
+    }
+
+    long figure(final String key)
+    {
+        return Long.parseLong(text(key));
+    }
+}

@@ -1,0 +1,168 @@
+package io.gavel.ops.venue;
+
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.text.TextFile;
+
+import javax.crypto.KeyAgreement;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.SecureRandom;
+import java.security.spec.NamedParameterSpec;
+import java.security.spec.XECPrivateKeySpec;
+import java.security.spec.XECPublicKeySpec;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.IntStream;
+
+/**
+ * The WireGuard tunnels between all hosts of a venue and the operator's machine. Each folder has one file for
+ * {@code wg-quick}, with its own private key and the public keys of the others. Those files are all the state.
+ */
+final class Tunnels
+{
+    /** Its name is that of the interface. */
+    static final String FILE_NAME = "gavel0.conf";
+    static final String USUAL_NETWORK = "10.77.0.0/24";
+    private static final int PORT = 51_820;
+    private static final int OPERATOR = 254;
+    // With WireGuard's 80 bytes it fits a path of 1,280. The nodes fit their packets to it.
+    private static final int MTU = 1_200;
+    private static final int KEY_BYTES = 32;
+    private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
+
+    private final Path directory;
+    private final Peer operator;
+    // By the host's name.
+    private final Map<String, Peer> hosts = new LinkedHashMap<>();
+
+    private record Peer(String address, String privateKey)
+    {
+    }
+
+    private Tunnels(final Path directory, final Peer operator)
+    {
+        this.directory = directory;
+        this.operator = operator;
+    }
+
+    /** Tunnels without hosts, in a network such as {@link #USUAL_NETWORK}. Nothing is written yet. */
+    static Tunnels create(final Path directory, final String network)
+    {
+        return new Tunnels(directory, new Peer(network.replace(".0/24", "." + OPERATOR), newKey()));
+    }
+
+    /** Those of an operator's folder; null where the venue has none. */
+    static Tunnels read(final Path directory, final List<String> hostNames) throws IOException
+    {
+        if (!Files.exists(directory.resolve(FILE_NAME)))
+        {
+            return null;
+        }
+        final Tunnels tunnels = new Tunnels(directory, peer(directory));
+        for (final String name : hostNames)
+        {
+            tunnels.hosts.put(name, peer(directory.resolve(name)));
+        }
+        return tunnels;
+    }
+
+    private static Peer peer(final Path folder) throws IOException
+    {
+        final Properties keys = TextFile.properties(folder.resolve(FILE_NAME));
+        final Peer peer = new Peer(
+            keys.getProperty("Address", "").strip().replace("/24", ""), keys.getProperty("PrivateKey", "").strip());
+        if (!peer.address.matches("(\\d{1,3}\\.){3}\\d{1,3}") || !peer.privateKey.matches("[A-Za-z0-9+/]{43}="))
+        {
+            throw new CommandFailure(folder.resolve(FILE_NAME) + ": expected an Address and a PrivateKey");
+        }
+        return peer;
+    }
+
+    /** A host's address in the tunnels. A new host is given the lowest one that is free, and a key. */
+    String addressOf(final String host)
+    {
+        return hosts.computeIfAbsent(host, added -> new Peer(IntStream.range(1, OPERATOR)
+            .mapToObj(number -> operator.address.replaceFirst("\\d+$", Integer.toString(number)))
+            .filter(address -> hosts.values().stream().noneMatch(peer -> peer.address.equals(address))).findFirst()
+            .orElseThrow(() -> new CommandFailure("the tunnels' network has no free address")), newKey())).address;
+    }
+
+    /** Whether a host has this address in the tunnels. */
+    boolean has(final String address)
+    {
+        return hosts.values().stream().anyMatch(peer -> peer.address.equals(address));
+    }
+
+    /** Shuts out whoever has the host's present key. */
+    void renewKey(final String host)
+    {
+        hosts.put(host, new Peer(addressOf(host), newKey()));
+    }
+
+    void remove(final String host)
+    {
+        hosts.remove(host);
+    }
+
+    /** Writes the file of the operator, and of each host that has a folder. */
+    void write() throws IOException
+    {
+        hosts.keySet().removeIf(name -> !Files.isDirectory(directory.resolve(name)));
+        Secrets.write(directory.resolve(FILE_NAME), text(operator));
+        for (final Map.Entry<String, Peer> host : hosts.entrySet())
+        {
+            Secrets.write(directory.resolve(host.getKey()).resolve(FILE_NAME), text(host.getValue()));
+        }
+    }
+
+    private String text(final Peer own)
+    {
+        final boolean isOperator = own == operator;
+        final StringBuilder text = new StringBuilder("# For wg-quick. ./gavel members writes this file anew.\n")
+            .append("[Interface]\nAddress = ").append(own.address).append("/24\nPrivateKey = ").append(own.privateKey)
+            .append(isOperator ? "" : "\nListenPort = " + PORT).append("\nMTU = ").append(MTU).append('\n');
+        hosts.forEach((name, peer) -> text.append(peer == own ? "" : section(name, peer) + "Endpoint = " + name + ":" +
+            PORT + "\n" + (isOperator ? "PersistentKeepalive = 25\n" : "")));
+        // The operator's machine may be anywhere. The hosts answer to where its packets come from.
+        return text + (isOperator ? "" : section("the operator's machine", operator));
+    }
+
+    private static String section(final String name, final Peer peer)
+    {
+        return "\n# " + name + "\n[Peer]\nPublicKey = " + publicKey(peer.privateKey) + "\nAllowedIPs = " +
+            peer.address + "/32\n";
+    }
+
+    private static String newKey()
+    {
+        final byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        return Base64.getEncoder().encodeToString(key);
+    }
+
+    /** As {@code wg pubkey} gives it: RFC 7748's function of the private key and the curve's base point. */
+    static String publicKey(final String privateKey)
+    {
+        try
+        {
+            final KeyFactory keys = KeyFactory.getInstance("X25519");
+            final KeyAgreement function = KeyAgreement.getInstance("X25519");
+            function.init(keys.generatePrivate(
+                new XECPrivateKeySpec(NamedParameterSpec.X25519, Base64.getDecoder().decode(privateKey))));
+            function.doPhase(keys.generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, BASE_POINT)), true);
+            return Base64.getEncoder().encodeToString(function.generateSecret());
+        }
+        catch (final GeneralSecurityException e)
+        {
+            throw new IllegalStateException("this JDK has no X25519", e);
+        }
+    }
+}

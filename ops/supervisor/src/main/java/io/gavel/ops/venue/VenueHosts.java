@@ -1,0 +1,287 @@
+package io.gavel.ops.venue;
+
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.gateway.Authority;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.text.TextFile;
+import io.gavel.venue.Members;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The operator's folder of a venue, with a folder for each host in it. The folder of a venue that began on one machine
+ * is both. It writes the folders of new hosts like those that are there, and keeps the lists of members in them.
+ */
+public final class VenueHosts
+{
+    private static final Set<String> OWN_NODE_KEYS = Set.of(NodeSetting.NODE_ID.key(), NodeSetting.MEMBERS.key(),
+        NodeSetting.MEMBERS_PREVIOUS.key(), NodeSetting.DATA_DIR.key(), NodeSetting.COPIES_FROM.key(),
+        NodeSetting.STANDBY.key());
+    private static final Set<String> OWN_GATEWAY_KEYS = Set.of(GatewayContext.MEMBERS, GatewayContext.HTTP_HOST,
+        GatewayContext.HTTP_PORT, GatewayContext.METRICS_HOST, GatewayContext.METRICS_PORT, GatewayContext.DATA_DIR);
+    private static final String KEPT_OPTIONS = "--(records|events|fix)-(days|size)|--requests|--connections|--patience";
+
+    private final Path directory;
+    // Null where the hosts reach each other directly.
+    private final Tunnels tunnels;
+
+    public VenueHosts(final Path directory) throws IOException
+    {
+        this.directory = directory;
+        tunnels = Files.isDirectory(directory) && !new VenueFolder(directory).exists() ? Tunnels.read(
+            directory, folders().stream().map(folder -> folder.path().getFileName().toString()).toList()) : null;
+    }
+
+    /** Whether a text can name a machine, and so a folder. */
+    public static boolean isHostName(final String host)
+    {
+        return host.matches("\\p{Alnum}[\\p{Alnum}.-]{0,252}") && URI.create("http://" + host).getHost() != null &&
+            !Set.of(NewVenue.AUTHORITY, "secrets", "data", "logs").contains(host);
+    }
+
+    private List<VenueFolder> folders() throws IOException
+    {
+        try (Stream<Path> files = Files.list(directory))
+        {
+            return Stream.concat(Stream.of(directory), files.sorted()).map(VenueFolder::new)
+                .filter(VenueFolder::exists).toList();
+        }
+    }
+
+    /** The configurations of all nodes. */
+    public List<Path> nodeFiles() throws IOException
+    {
+        final List<Path> files = new ArrayList<>();
+        for (final VenueFolder folder : folders())
+        {
+            files.addAll(folder.nodeFiles());
+        }
+        return files;
+    }
+
+    /** The client gateways of all hosts, on which they serve without TLS. */
+    public List<URI> clientGateways() throws IOException
+    {
+        final List<URI> urls = new ArrayList<>();
+        for (final VenueFolder folder : folders())
+        {
+            Optional.ofNullable(VenueFile.read(folder.venueFile()).clientGateway()).ifPresent(urls::add);
+        }
+        return urls;
+    }
+
+    /** By what nodes reach a host: its name, or its address in the tunnels. */
+    public String addressOf(final String host)
+    {
+        return tunnels == null || tunnels.has(host) ? host : tunnels.addressOf(host);
+    }
+
+    public boolean hasTunnels()
+    {
+        return tunnels != null;
+    }
+
+    /**
+     * Writes the folder of a host whose node is to copy the venue, unless an earlier call has.
+     *
+     * @param node its place in the list that it is going to have.
+     */
+    public Path add(final String host, final Members.Node node, final Members members, final Members copiesFrom)
+        throws IOException
+    {
+        final VenueFolder folder = new VenueFolder(directory.resolve(host));
+        final Path file = folder.path().resolve("node" + node.nodeId() + ".properties");
+        if (folder.exists() && Files.exists(file) && isCopying(settings(file), node, members))
+        {
+            return folder.path();
+        }
+        final VenueFolder model = folders().get(0);
+        final List<FolderProcess> processes = model.processes();
+        final URI gateway = VenueFile.read(model.venueFile()).gateway();
+        final NewVenue.Ports ports = gateway == null || gateway.getPort() == NewVenue.Ports.USUAL.gateway() ?
+            NewVenue.Ports.USUAL : NewVenue.Ports.from(gateway.getPort(), model.nodeFiles().size());
+        final NewVenue venue =
+            new NewVenue(settingsOf(model, processes), ports, VenueSecrets.of(model), authority(model));
+        final int connection = freeConnection();
+        folder.forgetFirstStart();
+        Files.deleteIfExists(folder.path().resolve(VenueFolder.MARKET));
+        venue.write(folder, new NewVenue.Machine(host, List.of(node), connection, members, copiesFrom, Members.NONE),
+            List.of(host));
+        Files.copy(directory.resolve(VenueFolder.CERTIFICATES), folder.path().resolve(VenueFolder.CERTIFICATES),
+            StandardCopyOption.REPLACE_EXISTING);
+        if (tunnels != null)
+        {
+            tunnels.renewKey(host);
+        }
+        return folder.path();
+    }
+
+    /** After the last {@link #add}: lets all hosts know the new ones. */
+    public void connect() throws IOException
+    {
+        if (tunnels != null)
+        {
+            tunnels.write();
+        }
+    }
+
+    private static boolean isCopying(final NodeContext settings, final Members.Node node, final Members members)
+    {
+        return !settings.copiesFrom().nodes().isEmpty() && settings.members().equals(members) &&
+            settings.node().equals(node);
+    }
+
+    private static NodeContext settings(final Path file)
+    {
+        return NodeContext.load(file).concludeSettings();
+    }
+
+    // A venue of an earlier release has only self-signed certificates.
+    private Authority authority(final VenueFolder model) throws IOException
+    {
+        final Path folder = directory.resolve(NewVenue.AUTHORITY);
+        if (Files.isDirectory(folder))
+        {
+            return Authority.open(folder);
+        }
+        if (Files.exists(model.secrets().resolve(Authority.SERVER_KEY_FILE_NAME)))
+        {
+            throw new CommandFailure(directory + " has no " + NewVenue.AUTHORITY + ", so it can't give a new host a " +
+                "certificate: name the folder that ./gavel init has written, which has those of all hosts");
+        }
+        final Authority authority = Authority.create(folder);
+        final Path trusted = directory.resolve(VenueFolder.CERTIFICATES);
+        Files.writeString(trusted, (Files.exists(trusted) ? "" :
+            Files.readString(model.path().resolve(VenueFolder.CERTIFICATES))) + authority.certificatePem(),
+            StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return authority;
+    }
+
+    private static NewVenue.Settings settingsOf(final VenueFolder model, final List<FolderProcess> processes)
+        throws IOException
+    {
+        final NewVenue.Settings settings = new NewVenue.Settings();
+        settings.node.clear();
+        copy(TextFile.properties(model.nodeFiles().get(0)), OWN_NODE_KEYS, settings.node);
+        copy(TextFile.properties(model.path().resolve("gateway.properties")), OWN_GATEWAY_KEYS, settings.gateway);
+        settings.gateway.keySet().removeIf(key -> key.startsWith("gavel.gateway.limit."));
+        settings.groups =
+            Math.max(1, (int)processes.stream().filter(each -> each.is(FolderProcess.CLIENT_GATEWAY)).count());
+        for (final FolderProcess process : processes)
+        {
+            switch (process.command().get(0))
+            {
+                case FolderProcess.NODE -> settings.nodeHeap = process.heap();
+                case FolderProcess.GATEWAY -> settings.gatewayHeap = process.heap();
+                case FolderProcess.CONSOLE -> settings.consoleHeap = process.heap();
+                case FolderProcess.CLIENT_GATEWAY -> settings.clientGatewayHeap = keep(process, settings.clientGateway);
+                case FolderProcess.REPORTER -> settings.reporterHeap = keep(process, settings.reporter);
+                default ->
+                {
+                    // What an operator has added to one host is not for all.
+                }
+            }
+        }
+        return settings;
+    }
+
+    /** Takes over a process's limits, and returns its heap. */
+    private static String keep(final FolderProcess process, final Map<String, String> options)
+    {
+        process.command().stream().map(word -> word.split("=")[0]).filter(word -> word.matches(KEPT_OPTIONS))
+            .forEach(option -> options.put(option, process.option(option)));
+        return process.heap();
+    }
+
+    private static void copy(final Properties from, final Set<String> without, final Map<String, String> to)
+    {
+        from.stringPropertyNames().stream().filter(key -> !without.contains(key))
+            .forEach(key -> to.put(key, from.getProperty(key)));
+    }
+
+    // Two client gateways with one connection would end each other's sessions.
+    private int freeConnection() throws IOException
+    {
+        final List<String> taken = new ArrayList<>();
+        for (final VenueFolder folder : folders())
+        {
+            folder.processes().forEach(process -> taken.add(process.option("--connection")));
+        }
+        return IntStream.rangeClosed(0, NewVenue.CONNECTION_MAX).filter(id -> !taken.contains(Integer.toString(id)))
+            .findFirst().orElseThrow(() -> new CommandFailure("a venue has room for the client gateways of " +
+            (NewVenue.CONNECTION_MAX + 1) + " hosts: remove the folder of one that is gone from " + directory));
+    }
+
+    /**
+     * Writes the lists into all folders. A host that is in neither loses its tunnels, and its {@code processes.yaml}
+     * is renamed, so that nothing takes it for a host any more.
+     */
+    public void setMembers(final Members members, final Members standby) throws IOException
+    {
+        for (final VenueFolder folder : folders())
+        {
+            boolean isUsed = folder.path().equals(directory);
+            for (final Path file : folder.nodeFiles())
+            {
+                final Members.Node node = settings(file).node();
+                if (members.idOf(node) >= 0)
+                {
+                    folder.setMembers(file, members.idOf(node), members, standby);
+                }
+                else if (standby.idOf(node) >= 0)
+                {
+                    VenueFolder.rewrite(file, Map.of(NodeSetting.COPIES_FROM.key(), members.toString()));
+                }
+                isUsed |= members.idOf(node) >= 0 || standby.idOf(node) >= 0;
+            }
+            if (!isUsed)
+            {
+                remove(folder);
+            }
+        }
+        final Path operators = directory.resolve(VenueFile.NAME);
+        if (!new VenueFolder(directory).exists() && Files.exists(operators))
+        {
+            setOperatorsFile(operators, members);
+        }
+        connect();
+    }
+
+    private void setOperatorsFile(final Path file, final Members members) throws IOException
+    {
+        final VenueFile old = VenueFile.read(file);
+        VenueFile first = old;
+        for (final VenueFolder folder : folders())
+        {
+            first = members.idOf(settings(folder.nodeFiles().get(0)).node()) == 0 ?
+                VenueFile.read(folder.venueFile()) : first;
+        }
+        new VenueFile(members.toString(), old.gateway(), first.clientGateway(), old.passwords(),
+            old.defaultParticipant(), old.fixDirectory(), old.reports(), first.otherGroups()).write(file);
+    }
+
+    private void remove(final VenueFolder folder) throws IOException
+    {
+        final Path processes = folder.path().resolve(VenueFolder.PROCESSES);
+        Files.move(processes, Path.of(processes + ".removed"), StandardCopyOption.REPLACE_EXISTING);
+        if (tunnels != null)
+        {
+            tunnels.remove(folder.path().getFileName().toString());
+        }
+    }
+}

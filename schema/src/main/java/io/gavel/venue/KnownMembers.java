@@ -1,0 +1,118 @@
+package io.gavel.venue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A venue's members, kept up to date when {@code gavel members} changes them. It takes a new list only from a node of
+ * the list that it has, and only if that node names this list as one that the venue had before. For any thread.
+ */
+public final class KnownMembers implements Supplier<Members>
+{
+    /** The page of a node's status port that has its members, as properties. */
+    public static final String PATH = "/members";
+    /** The page's key of the present list. */
+    public static final String MEMBERS = "members";
+    /** The page's key of the lists before, with spaces between them. */
+    public static final String EARLIER = "earlier";
+
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final int TIMEOUT_MS = 1_000;
+    private static final int PAGE_BYTES_MAX = 64 * 1024;
+    private static final Executor THREADS = Executors.newCachedThreadPool((task) ->
+    {
+        final Thread thread = new Thread(task, "known-members");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final AtomicBoolean isAsking = new AtomicBoolean();
+    private volatile Members members;
+    private volatile long askedNs = System.nanoTime();
+    private int turn;
+
+    /** Begins with a list that may be out of date, as long as one of its nodes still answers. */
+    public KnownMembers(final Members configured)
+    {
+        members = configured;
+    }
+
+    /** The newest list so far, at once. At most every two seconds, it has another thread ask one node. */
+    @Override
+    public Members get()
+    {
+        if (System.nanoTime() - askedNs > INTERVAL_NS && isAsking.compareAndSet(false, true))
+        {
+            THREADS.execute(this::ask);
+        }
+        return members;
+    }
+
+    // In turn, because a node that is cut off knows of no change.
+    private void ask()
+    {
+        final Members known = members;
+        Optional<Properties> page = Optional.empty();
+        for (int i = 0; i < known.nodes().size() && page.isEmpty(); i++)
+        {
+            page = page(known.nodes().get(Math.floorMod(turn++, known.nodes().size())));
+        }
+        page.flatMap((told) -> successor(known, told)).ifPresent((next) -> members = next);
+        askedNs = System.nanoTime();
+        isAsking.set(false);
+    }
+
+    /** A node's page. Nothing where the node does not answer within a second, or is of a release without the page. */
+    public static Optional<Properties> page(final Members.Node node)
+    {
+        try
+        {
+            final URLConnection connection = new URI("http", null, node.host(), node.statusPort(), PATH, null, null)
+                .toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
+            try (InputStream body = connection.getInputStream())
+            {
+                final Properties page = new Properties();
+                page.load(new StringReader(new String(body.readNBytes(PAGE_BYTES_MAX), StandardCharsets.UTF_8)));
+                // What has no list, or a malformed one, is no node's page.
+                Members.parse(page.getProperty(MEMBERS));
+                earlier(page);
+                return Optional.of(page);
+            }
+        }
+        catch (final IOException | URISyntaxException | IllegalArgumentException noPage)
+        {
+            return Optional.empty();
+        }
+    }
+
+    /** The list of a page, if that has replaced the given one. */
+    public static Optional<Members> successor(final Members known, final Properties page)
+    {
+        return earlier(page).stream().anyMatch(known::hasSameNodes) ?
+            Optional.of(Members.parse(page.getProperty(MEMBERS))) : Optional.empty();
+    }
+
+    /** The lists before that of a page. */
+    public static List<Members> earlier(final Properties page)
+    {
+        return Stream.of(page.getProperty(EARLIER, "").split(" ")).filter((list) -> !list.isEmpty())
+            .map(Members::parse).toList();
+    }
+}
