@@ -70,6 +70,26 @@ tests:
           - {labels: '{alertname="GavelOutsideFeedStale", feed="K"}', value: 1}
           - {labels: '{alertname="GavelOutsideSymbolsStale", feed="B"}', value: 1}
           - {labels: '{alertname="GavelOutsideFeedLagging", feed="B"}', value: 1}
+  - name: the certificate of a ends in 29 days, b's in 2 and c's in 31, d has none, and e's files are wrong for a minute
+    interval: 1m
+    input_series:
+      - {series: 'gavel_certificate_expiry_timestamp_seconds{instance="a"}', values: 2505600+0x5}
+      - {series: 'gavel_certificate_expiry_timestamp_seconds{instance="b"}', values: 172800+0x5}
+      - {series: 'gavel_certificate_expiry_timestamp_seconds{instance="c"}', values: 2678400+0x5}
+      - {series: 'gavel_certificate_expiry_timestamp_seconds{instance="d"}', values: NaN NaN NaN NaN NaN}
+      - {series: 'gavel_certificate_authority_expiry_timestamp_seconds{instance="a"}', values: 15465600+0x5}
+      - {series: 'gavel_certificate_authority_expiry_timestamp_seconds{instance="c"}', values: 15638400+0x5}
+      - {series: 'gavel_certificate_refused{instance="c"}', values: 1+0x5}
+      - {series: 'gavel_certificate_refused{instance="e"}', values: 0 0 0 0 1 0}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GavelCertificateEnds", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelCertificateEnds", instance="b"}', value: 1}
+          - {labels: '{alertname="GavelCertificateEndsNow", instance="b"}', value: 1}
+          - {labels: '{alertname="GavelAuthorityEnds", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelCertificateRefused", instance="c"}', value: 1}
   - name: ITCH line a is too slow, b is silent, and c is off
     interval: 1m
     input_series:

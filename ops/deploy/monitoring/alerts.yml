@@ -182,6 +182,35 @@ groups:
           summary: The database of {{ $labels.instance }} is more than a minute behind.
           action: Read its log, and look at its disk or its database server.
 
+      - alert: GavelCertificateEnds
+        expr: gavel_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate of {{ $labels.instance }} ends within 30 days.
+          action: Run ./gavel certificate renew, and copy the new files to the hosts.
+
+      - alert: GavelCertificateEndsNow
+        expr: gavel_certificate_expiry_timestamp_seconds - time() < 3 * 86400
+        labels: {severity: critical}
+        annotations:
+          summary: The certificate of {{ $labels.instance }} ends within 3 days, or has ended.
+          action: Run ./gavel certificate renew, and copy the new files to the hosts.
+
+      - alert: GavelAuthorityEnds
+        expr: gavel_certificate_authority_expiry_timestamp_seconds - time() < 180 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The authority behind the certificate of {{ $labels.instance }} ends within 180 days.
+          action: Run ./gavel certificate authority, send members the new certificates.pem, and renew.
+
+      - alert: GavelCertificateRefused
+        expr: gavel_certificate_refused == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The server at {{ $labels.instance }} cannot use its new certificate files, and serves the old certificate.
+          action: Its log says why. Mend the files before it restarts.
+
       - alert: GavelKafkaLagging
         expr: gavel_kafka_lag_seconds > 60
         for: 1m

@@ -467,6 +467,8 @@ public final class Gateway implements Monitored, AutoCloseable
             history.register(meters);
         }
         server.register(meters);
+        ServedCertificate.register(
+            meters, null == context.http().tls() ? null : Certificates.forJdk(context.http().tls()));
         itch.register(meters);
         feeds.register(meters);
         meters.disk(context.dataDir().toFile());

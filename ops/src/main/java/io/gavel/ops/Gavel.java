@@ -72,6 +72,7 @@ import io.gavel.ops.trading.ParticipantCommand;
 import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.upgrade.StrictCommand;
+import io.gavel.ops.venue.CertificateCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
 import io.gavel.ops.venue.NodeCommand;
@@ -176,6 +177,7 @@ import java.util.function.Function;
         KillCommand.class,
         ReleaseCommand.class,
         CredentialCommand.class,
+        CertificateCommand.class,
         MatchCommand.class,
         ReplayItchCommand.class,
         ContextCommand.class,

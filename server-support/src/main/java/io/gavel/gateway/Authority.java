@@ -54,6 +54,7 @@ public final class Authority
 
     // A certificate begins this much earlier, for machines whose clocks are behind.
     private static final Duration BACKDATING = Duration.ofHours(12);
+    private static final String NAME_PREFIX = "CN=Venue authority ";
     private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -80,7 +81,7 @@ public final class Authority
         final KeyPair keys = newKeys();
         // A member of two venues trusts two authorities, which TLS tells apart by name.
         final X500Principal name =
-            new X500Principal("CN=Venue authority " + Long.toHexString(RANDOM.nextLong()) + ",O=Gavel");
+            new X500Principal(NAME_PREFIX + Long.toHexString(RANDOM.nextLong()) + ",O=Gavel");
         final CertifiedKey own = new CertifiedKey(keys.getPrivate(),
             List.of(sign(name, keys, name, keys.getPublic(), null, Instant.now().plus(validity))));
         own.writeKey(Files.createDirectories(dir).resolve(KEY_FILE_NAME));
@@ -92,6 +93,20 @@ public final class Authority
     public static Authority open(final Path dir) throws IOException
     {
         return new Authority(CertifiedKey.read(dir.resolve(CERTIFICATE_FILE_NAME), dir.resolve(KEY_FILE_NAME)));
+    }
+
+    /** Whether a certificate names any venue's authority as its issuer. It checks no signature. */
+    public static boolean isIssuerOf(final X509Certificate certificate)
+    {
+        return certificate.getIssuerX500Principal().getName().startsWith(NAME_PREFIX);
+    }
+
+    /** Lets it end later, and writes its certificate. What it has issued stays valid. */
+    public Authority extend(final Path dir, final Duration validity) throws IOException
+    {
+        final CertifiedKey extended = extend(own, validity);
+        CertifiedKey.write(dir.resolve(CERTIFICATE_FILE_NAME), extended.chain());
+        return new Authority(extended);
     }
 
     public X509Certificate certificate()

@@ -3,24 +3,21 @@ package io.gavel.gateway;
 import io.gavel.format.SyncedFiles;
 import io.gavel.process.Jvm;
 import io.gavel.process.Subprocess;
-import io.gavel.text.PemFile;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
-import java.util.Base64;
-import javax.net.ssl.KeyManagerFactory;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
@@ -28,7 +25,7 @@ import javax.net.ssl.SSLEngine;
 public final class Certificates
 {
     /** Name of the file in the data directory that has the self-signed certificate and its key. */
-    static final String SELF_SIGNED_FILE_NAME = "self-signed.p12";
+    public static final String SELF_SIGNED_FILE_NAME = "self-signed.p12";
 
     /** Name of the file beside it that has the certificate alone, as PEM, for clients to trust. */
     public static final String SELF_SIGNED_PEM_FILE_NAME = "self-signed.pem";
@@ -36,8 +33,6 @@ public final class Certificates
     static final String CERTIFICATE_SETTING = "gavel.gateway.tls.certificate";
     static final String KEY_SETTING = "gavel.gateway.tls.key";
 
-    // It guards nothing: who can read the file is who may.
-    private static final String STORE_PASSWORD = "gateway";
     private static final int KEYTOOL_TIMEOUT_SECONDS = 120;
 
     private Certificates()
@@ -45,7 +40,7 @@ public final class Certificates
     }
 
     /**
-     * Reads a certificate and its key.
+     * Reads a certificate and its key, and follows their files as a {@link ServedCertificate}.
      *
      * @param chain PEM: the certificate, and those that vouch for it.
      * @param key   PEM, PKCS #8, without a password.
@@ -55,10 +50,9 @@ public final class Certificates
     {
         try
         {
-            return SslContextBuilder.forServer(PemFile.read(chain), PemFile.read(key))
-                .sslProvider(SslProvider.JDK).build();
+            return follow(List.of(chain, key), () -> CertifiedKey.read(chain, key).store());
         }
-        catch (final IOException | IllegalArgumentException e)
+        catch (final IOException | GeneralSecurityException e)
         {
             throw new GatewayConfigurationException(CERTIFICATE_SETTING + "='" + chain + "' and " +
                 KEY_SETTING + "='" + key + "' cannot be used (" +
@@ -68,7 +62,7 @@ public final class Certificates
     }
 
     /**
-     * Makes a certificate for this machine, or takes the one that was made before.
+     * Makes a certificate for this machine, or takes the one that was made before. Follows its file, too.
      *
      * @throws GatewayConfigurationException where it cannot be made.
      */
@@ -85,17 +79,9 @@ public final class Certificates
                 Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
                 SyncedFiles.move(draft, file);
             }
-            final KeyStore store = KeyStore.getInstance("PKCS12");
-            try (InputStream in = Files.newInputStream(file))
-            {
-                store.load(in, STORE_PASSWORD.toCharArray());
-            }
-            Files.writeString(directory.resolve(SELF_SIGNED_PEM_FILE_NAME), "-----BEGIN CERTIFICATE-----\n" +
-                Base64.getMimeEncoder(64, new byte[]{ '\n' }).encodeToString(
-                store.getCertificate("gateway").getEncoded()) + "\n-----END CERTIFICATE-----\n");
-            final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, STORE_PASSWORD.toCharArray());
-            return SslContextBuilder.forServer(keys).sslProvider(SslProvider.JDK).build();
+            Files.writeString(
+                directory.resolve(SELF_SIGNED_PEM_FILE_NAME), CertifiedKey.pem(CertifiedKey.readStore(file).chain()));
+            return follow(List.of(file), () -> CertifiedKey.readStore(file).store());
         }
         catch (final IOException | GeneralSecurityException e)
         {
@@ -107,6 +93,16 @@ public final class Certificates
             Thread.currentThread().interrupt();
             throw new GatewayConfigurationException("interrupted while a certificate was made", e);
         }
+    }
+
+    // Only FIX asks clients for a certificate. It takes any, and the Logon holds it against the session's.
+    private static SslContext follow(final List<Path> files, final ServedCertificate.Reader reader)
+        throws IOException, GeneralSecurityException
+    {
+        final SSLContext served = ServedCertificate.follow(files, reader, CertifiedKey.STORE_PASSWORD.toCharArray(),
+            InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
+        return new JdkSslContext(
+            served, false, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.NONE, null, false);
     }
 
     /** The same certificate for a server that is not Netty's. */
@@ -129,7 +125,7 @@ public final class Certificates
         final Subprocess.Result keytool = new Subprocess(Jvm.tool("keytool"), "-genkeypair", "-alias", "gateway",
             "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "825", "-dname", "CN=" + host + ",O=Gavel",
             "-ext", "san=dns:localhost,ip:127.0.0.1," + (isAddress ? "ip:" : "dns:") + host,
-            "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", STORE_PASSWORD,
+            "-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", CertifiedKey.STORE_PASSWORD,
             // The password is no secret, so stretching it would only slow down this and each start of a server.
             "-J-Dkeystore.pkcs12.keyPbeIterationCount=1", "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
             "-J-Dkeystore.pkcs12.macIterationCount=1", "-J-XX:TieredStopAtLevel=1")

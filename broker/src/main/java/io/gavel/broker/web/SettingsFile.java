@@ -2,6 +2,7 @@ package io.gavel.broker.web;
 
 import io.gavel.broker.BrokerSettings;
 import io.gavel.client.GavelClient;
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.settings.Settings;
 import io.gavel.text.TextFile;
 
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** Reads a broker's settings. Paths count from the file's folder, and secrets are in files of their own. */
@@ -136,11 +136,8 @@ public final class SettingsFile
         final char[] password = secret("tls.password.file").toCharArray();
         try
         {
-            final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
-            final SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), null, null);
-            return context;
+            return ServedCertificate.follow(
+                List.of(keyStore), () -> KeyStore.getInstance(keyStore.toFile(), password), password, null);
         }
         catch (final GeneralSecurityException | IOException e)
         {

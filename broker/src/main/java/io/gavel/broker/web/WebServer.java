@@ -1,5 +1,6 @@
 package io.gavel.broker.web;
 
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.JavalinServer;
 import io.gavel.monitoring.Meters;
@@ -159,6 +160,7 @@ final class WebServer implements AutoCloseable
     void register(final Meters meters)
     {
         server.register(meters);
+        ServedCertificate.register(meters, settings.tls);
     }
 
     String url()

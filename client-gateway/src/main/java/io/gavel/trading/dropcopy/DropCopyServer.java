@@ -3,6 +3,7 @@ package io.gavel.trading.dropcopy;
 import io.aeron.Aeron;
 import io.gavel.events.RestorePolicy;
 import io.gavel.gateway.Certificates;
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventSearch;
@@ -238,6 +239,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     {
         FeedCounters.register(meters, venue::counters);
         meters.gauge("gavel_stream_clients", "Open WebSockets.", connections::size);
+        ServedCertificate.register(meters, context.tls());
         meters.badInput("websocket", this::badInput);
     }
 

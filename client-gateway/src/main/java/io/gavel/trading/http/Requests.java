@@ -1,5 +1,6 @@
 package io.gavel.trading.http;
 
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
@@ -211,6 +212,12 @@ public final class Requests
             LOGGER.log(System.Logger.Level.WARNING,
                 "turned participant " + participantId + " away, as this gateway serves only " + settings.serves);
         }
+    }
+
+    /** What an operator has to do something about, as a clause; empty where the certificate is in order. */
+    public String certificateWarning()
+    {
+        return ServedCertificate.warning(settings.tls).orElse("");
     }
 
     /** WRONG_FILE while the file of groups is wrong, NOT_SERVED for five minutes after that answer, and else NONE. */

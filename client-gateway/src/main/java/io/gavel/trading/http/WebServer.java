@@ -1,6 +1,7 @@
 package io.gavel.trading.http;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.http.HttpSettings;
 import io.gavel.gateway.http.JavalinServer;
@@ -239,6 +240,7 @@ public final class WebServer implements AutoCloseable
             () -> connector.getConnectedEndPoints().size());
         meters.gauge("gavel_stream_clients", "Open WebSockets.", requests::webSockets);
         meters.badInput("websocket", requests::badMessages);
+        ServedCertificate.register(meters, settings.tls);
         groups.register(meters);
         server.register(meters);
     }

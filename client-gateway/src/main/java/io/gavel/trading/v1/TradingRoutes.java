@@ -285,7 +285,7 @@ public final class TradingRoutes implements Dialect
         return service.lookups().read(reader -> Documents.of(
             "eventSeq", eventSeq, "recordsEventSeq", service.lookups().recordsEventSeq(),
             "newestSealingKey", service.keys().newestSealingKey(), "unopenedKeys", service.keys().unopened(),
-            "groupsProblem", requests.groupsProblem()));
+            "groupsProblem", requests.groupsProblem(), "certificateWarning", requests.certificateWarning()));
     }
 
     private CompletableFuture<?> place(final int participantId, final byte[] body)

@@ -37,6 +37,14 @@ final class VenueChecks
             Finding.ok("strict", "callers have to prove who they are"));
     }
 
+    static List<Finding> certificate(final URI clientGateway) throws InterruptedException
+    {
+        return NodeStatus.json(clientGateway.resolve("/v1/health"))
+            .map(health -> health.path("certificateWarning").asText()).filter(warning -> !warning.isEmpty())
+            .map(warning -> new Finding("certificate", Finding.Level.WARNING,
+                clientGateway + " says that " + warning, Verdict.CERTIFICATE_MEND)).stream().toList();
+    }
+
     static List<Finding> masterKey(final URI clientGateway) throws InterruptedException
     {
         return NodeStatus.json(clientGateway.resolve("/v1/health")).filter(health -> health.has("unopenedKeys"))

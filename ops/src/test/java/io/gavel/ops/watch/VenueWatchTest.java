@@ -198,6 +198,13 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldWarnOfACertificateThatEnds()
+    {
+        clientGateway.put("certificateWarning", "the certificate ends at 2030-01-01T00:00:00Z");
+        assertVerdict(0, Level.WARNING, "The certificate of the client gateway needs a person.");
+    }
+
+    @Test
     void shouldTellAClientGatewayWithoutHealthFromADeadOne() throws IOException, InterruptedException
     {
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);

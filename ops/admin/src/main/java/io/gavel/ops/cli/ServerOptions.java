@@ -121,7 +121,7 @@ public final class ServerOptions
         final FixAcceptor.Settings fix = new FixAcceptor.Settings();
         fix.host = host;
         fix.isPlainToo = isPlainToo || isSelfSigned;
-        fix.tls = key == null ? web.tls : FixAcceptor.tls(certificate, key);
+        fix.tls = web.tls;
         return fix;
     }
 }

@@ -62,7 +62,7 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
      */
     public record Gateway(
         String name, String state, long eventSeq, long lagEvents, long lagMs, long unopenedKeys,
-        String groupsProblem)
+        String groupsProblem, String certificateWarning)
     {
         /** The state of one that follows the events. */
         public static final String LIVE = "LIVE";
@@ -72,6 +72,13 @@ public record Sample(long timeMs, VenueStatus status, List<Node> nodes, List<Gat
 
         /** The state of a client gateway that runs, but waits for the venue or for its own records. */
         public static final String STALLED = "STALLED";
+
+        /** One whose certificate is in order. */
+        public Gateway(final String name, final String state, final long eventSeq, final long lagEvents,
+            final long lagMs, final long unopenedKeys, final String groupsProblem)
+        {
+            this(name, state, eventSeq, lagEvents, lagMs, unopenedKeys, groupsProblem, "");
+        }
 
         /** One that has no problem with its group. */
         public Gateway(final String name, final String state, final long eventSeq, final long lagEvents,

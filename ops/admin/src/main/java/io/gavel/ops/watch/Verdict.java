@@ -25,6 +25,10 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
     public static final String MEMBERS_MEND =
         "Stop the nodes that have the wrong list, and correct their gavel.members.";
 
+    /** What to do about a certificate that ends, or that a server refuses. */
+    public static final String CERTIFICATE_MEND =
+        "Run ./gavel certificate show on the venue's folder, then ./gavel certificate renew.";
+
     /** What to do about a follower key that a node refuses. */
     public static final String FOLLOWER_KEY_MEND = "Restart the process there with the key that ./gavel credential " +
         "follower --config FILE prints. Each node's file must have that key.";
@@ -50,7 +54,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
             CapacityFindings.refusals(sample), deadNodes(sample), CapacityFindings.warnings(sample),
             disks(sample), overrunNodes(sample), lags(sample), retention(sample), followerKeys(sample),
             consumers(sample), gateways(sample), masterKey(sample), groups(sample), errors(sample),
-            builds(sample), strictness(sample))
+            certificates(sample), builds(sample), strictness(sample))
             .flatMap(found -> found).toList();
         if (findings.isEmpty())
         {
@@ -231,6 +235,13 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 "Put the participant into the line of the file of groups whose gateways serve him."));
             default -> Stream.empty();
         });
+    }
+
+    private static Stream<Verdict> certificates(final Sample sample)
+    {
+        return sample.gateways().stream().filter(gateway -> !gateway.certificateWarning().isEmpty())
+            .map(gateway -> warning("The certificate of the " + gateway.name() + " needs a person.",
+                "The " + gateway.name() + " says that " + gateway.certificateWarning() + ".", CERTIFICATE_MEND));
     }
 
     private static Stream<Verdict> strictness(final Sample sample)

@@ -8,6 +8,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The folder that {@code init} writes and {@code up} runs: a whole venue, or one machine's part of it. */
 public record VenueFolder(Path path)
@@ -15,6 +17,16 @@ public record VenueFolder(Path path)
     static final String PROCESSES = "processes.yaml";
     static final String MARKET = "market.yaml";
     static final String CERTIFICATES = "certificates.pem";
+
+    /** This folder and those in it, as far as they are a machine's. */
+    List<VenueFolder> machines() throws IOException
+    {
+        try (Stream<Path> inside = Files.list(path))
+        {
+            return Stream.concat(Stream.of(path), inside.sorted()).map(VenueFolder::new).filter(VenueFolder::exists)
+                .toList();
+        }
+    }
 
     Path venueFile()
     {

@@ -1,0 +1,157 @@
+package io.gavel.ops.venue;
+
+import io.gavel.client.transport.Gateways;
+import io.gavel.gateway.Authority;
+import io.gavel.gateway.Certificates;
+import io.gavel.gateway.CertifiedKey;
+import io.gavel.ops.Run;
+import io.gavel.trading.http.WebServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class CertificateCommandTest
+{
+    @TempDir
+    Path dir;
+
+    @Test
+    void shouldRenewEachHostForItsNamesWithoutItsKey() throws IOException
+    {
+        hosts(Authority.create(dir.resolve("authority")));
+        final X509Certificate old = read("a").certificate();
+        Files.delete(dir.resolve("b/secrets/tls.key"));
+
+        final Run run = run(0, "renew", dir, "--days=10", "--json");
+
+        assertEquals(2, run.json().path("files").size());
+        assertEquals(old.getPublicKey(), read("a").certificate().getPublicKey());
+        assertHas(run(0, "show", dir).out().replaceAll(" +", " "), " 9 b,localhost,127.0.0.1");
+
+        run(0, "renew", dir, "--new-keys");
+        assertNotEquals(old.getPublicKey(), read("a").certificate().getPublicKey());
+    }
+
+    @Test
+    void shouldChangeNothingWhereItRefuses() throws IOException
+    {
+        hosts(Authority.create(dir.resolve("authority")));
+        final List<X509Certificate> old = read("a").chain();
+
+        assertHas(run(2, "renew", dir.resolve("a")).err(), "renew in the folder that has authority/");
+        assertHas(run(2, "authority", dir.resolve("a")).err(), "has an authority elsewhere");
+        assertHas(run(2, "authority", dir, "--days=5").err(), "lasts longer already");
+        assertHas(run(2, "renew", dir, "--days=0").err(), "--days");
+        assertHas(run(2, "show", dir.resolve("none")).err(), "is not a folder");
+        Files.writeString(dir.resolve("b/secrets/tls.pem"), "");
+        assertHas(run(1, "renew", dir).err(), "tls.pem has no CERTIFICATE");
+
+        assertEquals(old, read("a").chain());
+    }
+
+    @Test
+    void shouldExtendAnAuthorityThatEndsAndReplaceOneThatIsLost() throws Exception
+    {
+        final Authority old = Authority.create(dir.resolve("authority"), Duration.ofDays(20));
+        hosts(old);
+        assertHas(run(0, "renew", dir).err(), "warning: the authority ends at ");
+
+        run(0, "authority", dir);
+        assertEquals("", run(0, "renew", dir).err());
+
+        read("a").certificate().verify(old.certificate().getPublicKey());
+        assertTrue(read("a").certificate().getNotAfter().after(old.certificate().getNotAfter()));
+        assertEquals(read("a").chain().subList(1, 2), CertifiedKey.certificates(dir.resolve("b/certificates.pem")));
+
+        Files.move(dir.resolve("authority"), dir.resolve("gone"));
+        run(0, "authority", dir, "--lost");
+        run(0, "renew", dir);
+        read("a").certificate().verify(Authority.open(dir.resolve("authority")).certificate().getPublicKey());
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldRenewASelfSignedCertificateAndMoveToAnAuthorityWhileItIsServed() throws Exception
+    {
+        final Path secrets = Files.createDirectory(dir.resolve("secrets"));
+        final WebServer.Settings settings = new WebServer.Settings();
+        settings.tls = Certificates.forJdk(Certificates.selfSigned(secrets, "127.0.0.1"));
+        final Path trust = Files.copy(secrets.resolve("self-signed.pem"), dir.resolve("certificates.pem"));
+        final SSLContext oldClient = Gateways.trusting(trust);
+        try (WebServer server = new WebServer(settings, id -> null, requests -> List.of()))
+        {
+            assertHas(run(2, "renew", dir, "--new-keys").err(), "would lock out");
+            assertHas(run(0, "renew", dir, "--days=900").err(), "clients need the new");
+            awaitServed(server, oldClient, CertifiedKey.certificates(trust).get(0));
+
+            run(0, "authority", dir);
+            run(0, "renew", dir);
+            final X509Certificate issued = CertifiedKey.readStore(secrets.resolve("self-signed.p12")).certificate();
+            awaitServed(server, Gateways.trusting(dir.resolve("authority/authority.pem")), issued);
+            awaitServed(server, Gateways.trusting(trust), issued);
+            awaitServed(server, oldClient, issued);
+        }
+    }
+
+    private static void awaitServed(final WebServer server, final SSLContext client, final Certificate expected)
+    {
+        final int port = URI.create(server.url()).getPort();
+        await().atMost(Duration.ofSeconds(60)).ignoreExceptionsInstanceOf(IOException.class).until(() ->
+        {
+            try (Socket socket = client.getSocketFactory().createSocket("127.0.0.1", port))
+            {
+                final SSLSession session = ((SSLSocket)socket).getSession();
+                // A session that is resumed shows the certificate with which it began.
+                session.invalidate();
+                return session.getPeerCertificates()[0];
+            }
+        }, expected::equals);
+    }
+
+    private void hosts(final Authority authority) throws IOException
+    {
+        for (final String host : List.of("a", "b"))
+        {
+            authority.issue(dir.resolve(host).resolve("secrets"), List.of(host));
+            Files.createFile(dir.resolve(host).resolve("processes.yaml"));
+            Files.writeString(dir.resolve(host).resolve("certificates.pem"), authority.certificatePem());
+        }
+    }
+
+    private CertifiedKey read(final String host) throws IOException
+    {
+        return CertifiedKey.read(dir.resolve(host + "/secrets/tls.pem"), dir.resolve(host + "/secrets/tls.key"));
+    }
+
+    private static Run run(final int status, final Object... words)
+    {
+        final Run run = Run.of(
+            Stream.concat(Stream.of("certificate"), Stream.of(words).map(Object::toString)).toArray(String[]::new));
+        assertEquals(status, run.status(), run.err());
+        return run;
+    }
+
+    private static void assertHas(final String text, final String part)
+    {
+        assertTrue(text.contains(part), text);
+    }
+}
