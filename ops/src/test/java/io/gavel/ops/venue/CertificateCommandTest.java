@@ -20,8 +20,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 
 import static org.awaitility.Awaitility.await;
@@ -96,7 +94,7 @@ class CertificateCommandTest
         final WebServer.Settings settings = new WebServer.Settings();
         settings.tls = Certificates.forJdk(Certificates.selfSigned(secrets, "127.0.0.1"));
         final Path trust = Files.copy(secrets.resolve("self-signed.pem"), dir.resolve("certificates.pem"));
-        final SSLContext oldClient = Gateways.trusting(trust);
+        final Path oldClient = Files.copy(trust, dir.resolve("old.pem"));
         try (WebServer server = new WebServer(settings, id -> null, requests -> List.of()))
         {
             assertHas(run(2, "renew", dir, "--new-keys").err(), "would lock out");
@@ -106,23 +104,21 @@ class CertificateCommandTest
             run(0, "authority", dir);
             run(0, "renew", dir);
             final X509Certificate issued = CertifiedKey.readStore(secrets.resolve("self-signed.p12")).certificate();
-            awaitServed(server, Gateways.trusting(dir.resolve("authority/authority.pem")), issued);
-            awaitServed(server, Gateways.trusting(trust), issued);
+            awaitServed(server, dir.resolve("authority/authority.pem"), issued);
+            awaitServed(server, trust, issued);
             awaitServed(server, oldClient, issued);
         }
     }
 
-    private static void awaitServed(final WebServer server, final SSLContext client, final Certificate expected)
+    private static void awaitServed(final WebServer server, final Path trust, final Certificate expected)
     {
         final int port = URI.create(server.url()).getPort();
         await().atMost(Duration.ofSeconds(60)).ignoreExceptionsInstanceOf(IOException.class).until(() ->
         {
-            try (Socket socket = client.getSocketFactory().createSocket("127.0.0.1", port))
+            // A new client each time, as a session that is resumed shows the certificate with which it began.
+            try (Socket socket = Gateways.trusting(trust).getSocketFactory().createSocket("127.0.0.1", port))
             {
-                final SSLSession session = ((SSLSocket)socket).getSession();
-                // A session that is resumed shows the certificate with which it began.
-                session.invalidate();
-                return session.getPeerCertificates()[0];
+                return ((SSLSocket)socket).getSession().getPeerCertificates()[0];
             }
         }, expected::equals);
     }
