@@ -23,9 +23,11 @@ import org.agrona.CloseHelper;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** A running client gateway: one trading service, and its dialects on one port. */
@@ -36,6 +38,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
     private final FixAcceptor fix;
     private final SdkRelay relay;
     private final Path directory;
+    private volatile boolean isDraining;
 
     /** How a gateway runs. Logon, directory and master key have no default. */
     public static final class Settings extends WebServer.Settings
@@ -191,6 +194,20 @@ public final class ClientGateway implements Monitored, AutoCloseable
         CloseHelper.closeAll(relay, fix, session);
     }
 
+    /**
+     * Turns not ready, frees the ports, and gives the clients so long at most to get their answers and to log out.
+     * {@link #close} has to follow.
+     */
+    public void drain(final Duration time)
+    {
+        final long endNs = System.nanoTime() + time.toNanos();
+        isDraining = true;
+        Optional.ofNullable(relay).ifPresent(SdkRelay::disconnect);
+        Optional.ofNullable(fix).ifPresent(FixAcceptor::logOut);
+        server.drain(time);
+        Optional.ofNullable(fix).ifPresent(acceptor -> acceptor.close(Duration.ofNanos(endNs - System.nanoTime())));
+    }
+
     @SuppressWarnings("deprecation")
     public io.gavel.trading.TradingService service()
     {
@@ -200,7 +217,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
     @Override
     public boolean isReady()
     {
-        return session.isReady();
+        return !isDraining && session.isReady();
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class Gateway implements Monitored, AutoCloseable
     private FeedCounters counters;
     private Feeds feeds;
     private LeaderWatch leader;
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     private Gateway(final GatewayContext context)
     {
@@ -455,7 +455,7 @@ public final class Gateway implements Monitored, AutoCloseable
     @Override
     public boolean isReady()
     {
-        return isLive() && republisher.isLive();
+        return !isClosed && isLive() && republisher.isLive();
     }
 
     @Override
@@ -474,7 +474,7 @@ public final class Gateway implements Monitored, AutoCloseable
         meters.disk(context.dataDir().toFile());
     }
 
-    /** Stops serving and following; a last checkpoint is written. */
+    /** Turns not ready, answers the requests that are under way, and ends. A last checkpoint is written. */
     @Override
     public synchronized void close()
     {
@@ -484,6 +484,7 @@ public final class Gateway implements Monitored, AutoCloseable
             if (null != server)
             {
                 deletePort();
+                server.drain(context.drain());
             }
             // Clients are told by the runner's thread.
             CloseHelper.quietCloseAll(

@@ -11,6 +11,7 @@ import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.gateway.outside.FeedsFile;
 import io.gavel.gateway.projection.Retention;
 import io.gavel.settings.Settings;
+import io.gavel.settings.Units;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.Members;
@@ -22,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
@@ -89,6 +91,9 @@ public final class GatewayContext
     /** Seconds for which the last books are served after the venue is lost. */
     public static final String STALE_SECONDS_MAX = "gavel.gateway.limit.stale";
 
+    /** After SIGTERM, how long the requests that are under way may take, such as {@code 500ms} or {@code 20s}. */
+    public static final String DRAIN = "gavel.gateway.drain";
+
     /** PEM file of the certificate, and of those that vouch for it. The gateway then serves only TLS. */
     public static final String TLS_CERTIFICATE = Certificates.CERTIFICATE_SETTING;
 
@@ -114,7 +119,7 @@ public final class GatewayContext
         MEMBERS, HTTP_HOST, HTTP_PORT, DATA_DIR, HISTORY_DAYS, HISTORY_URL,
         AERON_DIR, CONNECTIONS_MAX, REQUESTS_PER_SECOND, USER_REQUESTS_PER_SECOND, SUBSCRIPTIONS_MAX,
         MESSAGES_PER_SECOND, STALE_SECONDS_MAX, TLS_CERTIFICATE, TLS_KEY, TLS_SELF_SIGNED, USERS, ALERTS_MAX, FEEDS,
-        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY));
+        WEBHOOK_NETWORKS, METRICS_HOST, METRICS_PORT, HISTORY_SIZE, CONSUMER, FOLLOWER_KEY, DRAIN));
 
     private final Properties properties = new Properties();
     private final Settings settings = new Settings(properties::getProperty, GatewayContext::refusal);
@@ -250,6 +255,7 @@ public final class GatewayContext
                 ", which is no media driver's, and is wiped at every start: give it a directory of its own");
         }
         http = httpSettings();
+        drain();
         itch = ItchSettings.of(properties);
         for (final String key : List.of(ItchSettings.DESTINATIONS, AERON_DIR, CONSUMER, FOLLOWER_KEY))
         {
@@ -282,6 +288,13 @@ public final class GatewayContext
     ArchiveCredentials credentials()
     {
         return credentials;
+    }
+
+    Duration drain()
+    {
+        final long ms = Units.time(settings.text(DRAIN, "3s"), TimeUnit.MILLISECONDS, 6, "ms", "s", "m");
+        settings.check(Units.MALFORMED != ms, DRAIN, "a time such as 500ms or 20s");
+        return Duration.ofMillis(ms);
     }
 
     private HttpSettings httpSettings()

@@ -214,18 +214,33 @@ public final class FixAcceptor implements AutoCloseable
         links.forEach(link -> link.transport().close());
     }
 
+    /** Frees the port, and begins to log the sessions out. */
+    public synchronized void logOut()
+    {
+        if (server.isOpen())
+        {
+            server.close().awaitUninterruptibly();
+        }
+        links.forEach(link -> link.logOut("the gateway is stopping"));
+    }
+
     /** Logs the sessions out. */
     @Override
-    public synchronized void close()
+    public void close()
+    {
+        close(Duration.ofSeconds(CLOSE_SECONDS));
+    }
+
+    /** The same, but cuts the sessions that have not logged out after the time. */
+    public synchronized void close(final Duration time)
     {
         if (threads.isShutdown())
         {
             return;
         }
-        server.close().awaitUninterruptibly();
-        links.forEach(link -> link.logOut("the gateway is stopping"));
+        logOut();
         threads.shutdown();
-        Threads.await(() -> threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS));
+        Threads.await(() -> threads.awaitTermination(time.toNanos(), TimeUnit.NANOSECONDS));
         threads.shutdownNow();
         CloseHelper.close(upstream);
         sockets.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();

@@ -14,6 +14,8 @@ import org.eclipse.jetty.util.Callback;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -97,6 +99,11 @@ public class MarketDataProxy extends Handler.Wrapper
             refuse(response, callback, away(e));
         }
         return true;
+    }
+
+    List<CompletableFuture<Void>> goAway(final String reason)
+    {
+        return relay.goAway(reason);
     }
 
     private URI target(final Request request)

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -162,6 +163,16 @@ public final class Peer
     {
         release();
         context.session.close(code, reason, Callback.NOOP);
+    }
+
+    /** Says that the gateway ends. Completes when that is written, or can't be. */
+    CompletableFuture<Void> goAway(final String reason)
+    {
+        final CompletableFuture<Void> told = new CompletableFuture<>();
+        release();
+        context.session.close(
+            StatusCode.SHUTDOWN, reason, Callback.from(() -> told.complete(null), gone -> told.complete(null)));
+        return told;
     }
 
     /** Counts a refusal as bad input, if its HTTP status says that the message was malformed. */

@@ -342,6 +342,11 @@ public final class Requests
         return peers.size();
     }
 
+    List<CompletableFuture<Void>> goAway(final String reason)
+    {
+        return peers.values().stream().map(peer -> peer.goAway(reason)).toList();
+    }
+
     void onSecond()
     {
         final long nowNs = System.nanoTime();

@@ -20,7 +20,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.client.HttpClient;
@@ -51,6 +53,8 @@ final class StreamRelay extends ContainerLifeCycle
     private final WebSocketCoreClient client = new WebSocketCoreClient();
     private final QueuedThreadPool lookups = new QueuedThreadPool(LOOKUPS_MAX, 0);
     private final Handshaker handshaker = Handshaker.newInstance();
+    // Both sides of each relayed stream.
+    private final Set<CoreSession> sessions = ConcurrentHashMap.newKeySet();
 
     StreamRelay()
     {
@@ -66,6 +70,17 @@ final class StreamRelay extends ContainerLifeCycle
             lookups, http.getScheduler(), TimeUnit.SECONDS.toMillis(OPENING_SECONDS)));
         installBean(lookups);
         installBean(client);
+    }
+
+    /** Closes all streams. Each future completes when its side is told, or can't be. */
+    List<CompletableFuture<Void>> goAway(final String reason)
+    {
+        return sessions.stream().map(session ->
+        {
+            final CompletableFuture<Void> told = new CompletableFuture<>();
+            session.close(CloseStatus.SHUTDOWN, reason, Callback.from(() -> told.complete(null)));
+            return told;
+        }).toList();
     }
 
     boolean isAskedFor(final Request request)
@@ -143,6 +158,7 @@ final class StreamRelay extends ContainerLifeCycle
             session.setIdleTimeout(STALLED);
             session.setInputBufferSize(BUFFER_BYTES);
             callback.succeeded();
+            own.thenAccept(sessions::add);
             final boolean isInTime = own.complete(session);
             other.whenComplete((opened, failure) ->
             {
@@ -208,6 +224,7 @@ final class StreamRelay extends ContainerLifeCycle
         @Override
         public void onClosed(final CloseStatus status, final Callback callback)
         {
+            own.thenAccept(sessions::remove);
             final CloseStatus told = CloseStatus.isTransmittableStatusCode(status.getCode()) ?
                 status : new CloseStatus(CloseStatus.SHUTDOWN, "the other side is gone");
             other.thenAccept(session -> session.close(told.getCode(), told.getReason(), Callback.NOOP));

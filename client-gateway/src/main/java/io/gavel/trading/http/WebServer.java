@@ -23,6 +23,7 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.EagerContentHandler;
+import org.eclipse.jetty.server.handler.GracefulHandler;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +34,9 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -54,17 +57,21 @@ public final class WebServer implements AutoCloseable
     private static final long EXPIRY_INTERVAL_MS = 100;
     // Javalin's status for a request that is under way when its connection, or the gateway, ends.
     private static final int CUT_OFF = 499;
+    private static final String GOING_AWAY = "the gateway is closing";
     static final int HEADERS_BYTES_MAX = 16 * 1024;
 
     private final Settings settings;
     private final JavalinServer server = new JavalinServer("http", THREADS);
     private final ScheduledExecutorService clock =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("http-clock", true));
+    private final GracefulHandler underWay = new GracefulHandler();
     private final ClientLimits limits;
     private final OtherGroups groups;
     private final Requests requests;
     private final List<Dialect> dialects;
     private GuardedConnector connector;
+    // Null where it serves no market data.
+    private MarketDataProxy marketData;
 
     /** How a server listens, and what it lets a client take. */
     public static class Settings
@@ -177,11 +184,12 @@ public final class WebServer implements AutoCloseable
             return connector;
         });
         // A request is looked at once its body is there, or more than a body may have.
-        config.jetty.modifyServer(jetty -> jetty.setHandler(new EagerContentHandler(
+        underWay.setHandler(new EagerContentHandler(
             new GroupProxy(groups, dialects, requests, limits,
                 new DirectPosts(dialects, requests, limits, withMarketData(new BufferedAnswers())),
                 settings.patience.toMillis()),
-            new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false))));
+            new EagerContentHandler.RetainedContentLoaderFactory(2L * Requests.BODY_BYTES_MAX, 0, false)));
+        config.jetty.modifyServer(jetty -> jetty.setHandler(underWay));
         config.jetty.modifyWebSocketServletFactory(sockets ->
         {
             sockets.setMaxTextMessageSize(Requests.BODY_BYTES_MAX);
@@ -206,11 +214,11 @@ public final class WebServer implements AutoCloseable
         {
             return own;
         }
-        final MarketDataProxy proxy = new MarketDataProxy(settings.marketData,
+        marketData = new MarketDataProxy(settings.marketData,
             path -> dialects.stream().anyMatch(dialect -> dialect.serves(path)),
             request -> limits.request(ClientLimits.client(requests.address(request))));
-        proxy.setHandler(own);
-        return proxy;
+        marketData.setHandler(own);
+        return marketData;
     }
 
     private void refuse(final Exception failure, final Context context)
@@ -225,6 +233,8 @@ public final class WebServer implements AutoCloseable
     private byte[] refuseEarly(final Response response)
     {
         final ApiException error = response.getStatus() == 429 ? limits.tooManyConnections() :
+            response.getStatus() == 503 && underWay.isShutdown() ?
+            Errors.unavailable("CLOSING", "this gateway is stopping, and has not taken the request: ask another") :
             response.getStatus() == CUT_OFF ? Errors.unavailable("CLOSING", "the request was cut off, and a command " +
             "may be done: ask for an order by your id of it") :
             new ApiException(response.getStatus(), "MALFORMED_REQUEST",
@@ -250,6 +260,25 @@ public final class WebServer implements AutoCloseable
     {
         connector.getConnectedEndPoints().stream()
             .filter(each -> !(each.getConnection() instanceof ConnectionMetaData)).forEach(EndPoint::close);
+    }
+
+    /**
+     * Frees the port, and refuses further requests. Lets those that are under way end, and then closes the WebSockets
+     * with the status 1001. {@link #close} cuts what is left after the time.
+     */
+    public void drain(final Duration time)
+    {
+        final long endNs = System.nanoTime() + time.toNanos();
+        final CompletableFuture<Void> answered = underWay.shutdown();
+        connector.stopListening();
+        answered.copy().completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS).join();
+        final List<CompletableFuture<Void>> told = new ArrayList<>(requests.goAway(GOING_AWAY));
+        if (marketData != null)
+        {
+            told.addAll(marketData.goAway(GOING_AWAY));
+        }
+        CompletableFuture.allOf(told.toArray(CompletableFuture[]::new))
+            .completeOnTimeout(null, endNs - System.nanoTime(), TimeUnit.NANOSECONDS).join();
     }
 
     /** Frees the port, and closes every connection but that of one client. */

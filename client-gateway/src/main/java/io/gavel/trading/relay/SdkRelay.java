@@ -135,10 +135,20 @@ public final class SdkRelay implements AutoCloseable
         return badInput.sum();
     }
 
+    /** Frees the port, and sends its clients away. The SDK resumes at another gateway, and loses nothing. */
+    public void disconnect()
+    {
+        if (server.isOpen())
+        {
+            server.close().awaitUninterruptibly();
+            connections.close();
+        }
+    }
+
     @Override
     public void close()
     {
-        server.close().awaitUninterruptibly();
+        disconnect();
         connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
         logons.shutdownNow();
         CloseHelper.quietCloseAll(runner, driver);

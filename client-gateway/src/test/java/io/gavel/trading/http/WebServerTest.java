@@ -171,6 +171,53 @@ class WebServerTest
     }
 
     @Test
+    void shouldAnswerWhatIsUnderWayAndThenCloseStreamsWhenItDrains() throws Exception
+    {
+        settings.patience = LONG;
+        start();
+        final int port = URI.create(server.url()).getPort();
+        final Socket stream = send(HANDSHAKE);
+        final Socket idle = send("");
+        final Socket waiting = send("POST /direct HTTP/1.0\r\nContent-Length: 1\r\n\r\n?");
+        peers.take();
+        Awaitility.await().atMost(LONG).until(() -> never.getNumberOfDependents() == 1);
+
+        final CompletableFuture<Void> drained = CompletableFuture.runAsync(() -> server.drain(LONG.multipliedBy(9)));
+        Awaitility.await().atMost(LONG)
+            .untilAsserted(() -> assertThrows(IOException.class, () -> new Socket("127.0.0.1", port).close()));
+        idle.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
+        assertHas("has not taken the request", rest(idle));
+        assertEquals(1, requests.webSockets());
+
+        never.complete("late");
+        drained.get();
+        server.close();
+        assertHas("\"late\"", rest(waiting));
+        assertHas("\u0003\u00e9the gateway is closing", rest(stream));
+    }
+
+    @Test
+    void shouldDrainNoLongerThanItsTime() throws Exception
+    {
+        settings.patience = LONG.multipliedBy(9);
+        start();
+        final Socket stream = send(HANDSHAKE);
+        send("GET /waiting HTTP/1.0\r\n\r\n");
+        peers.take();
+        Awaitility.await().atMost(LONG).until(() -> never.getNumberOfDependents() == 1);
+
+        server.drain(Duration.ofMillis(50));
+        server.close();
+
+        assertHas("the gateway is closing", rest(stream));
+    }
+
+    private static String rest(final Socket socket) throws IOException
+    {
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
     void shouldLetNoHeaderChangeTheMethodThatWasSigned() throws IOException
     {
         start();

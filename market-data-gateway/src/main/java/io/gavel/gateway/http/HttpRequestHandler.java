@@ -59,6 +59,12 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
         EVENT
     }
 
+    /** The gateway ends: the connection closes as soon as it has no request to answer. */
+    enum Stopping
+    {
+        EVENT
+    }
+
     private final List<Route> routes;
     private final StaticFiles files;
     private final Republisher republisher;
@@ -71,6 +77,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
     private final Queue<FullHttpRequest> waiting = new ArrayDeque<>();
     private boolean isAnswering;
     private boolean isDraining;
+    private boolean isStopping;
 
     HttpRequestHandler(
         final List<Route> routes,
@@ -133,10 +140,19 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
             }
         }
         isDraining = false;
+        closeIfDone(context);
         // A stream decides itself when it is read.
         if (waiting.isEmpty() && !context.isRemoved())
         {
             context.channel().config().setAutoRead(true);
+        }
+    }
+
+    private void closeIfDone(final ChannelHandlerContext context)
+    {
+        if (isStopping && !isAnswering)
+        {
+            context.close();
         }
     }
 
@@ -429,6 +445,11 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<FullHttpReque
             isAnswering = true;
             error(context, new ApiException(413, "BODY_TOO_LARGE", "a request may have a body of " +
                 HttpServer.BODY_LENGTH_MAX + " bytes, and needs none"), false, false);
+        }
+        else if (event instanceof Stopping)
+        {
+            isStopping = true;
+            closeIfDone(context);
         }
         else if (event instanceof IdleStateEvent)
         {

@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.compression.StandardCompressionOptions;
 import io.netty.handler.codec.http.HttpContentCompressor;
@@ -26,6 +27,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -202,6 +204,16 @@ public final class HttpServer implements AutoCloseable
     public int port()
     {
         return ((InetSocketAddress)server.localAddress()).getPort();
+    }
+
+    /** Stops listening, and waits so long at most for the answers that are under way. Streams stay open. */
+    public void drain(final Duration time)
+    {
+        server.close().syncUninterruptibly();
+        final ChannelGroupFuture answered =
+            connections.newCloseFuture(channel -> null != channel.pipeline().get(HttpRequestHandler.class));
+        connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(HttpRequestHandler.Stopping.EVENT));
+        answered.awaitUninterruptibly(time.toMillis());
     }
 
     /** Stops listening, and closes every connection. */

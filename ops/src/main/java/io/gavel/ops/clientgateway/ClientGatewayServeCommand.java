@@ -117,13 +117,23 @@ public final class ClientGatewayServeCommand extends ServerCommand
         description = "How long a request waits for the venue (default: ${DEFAULT-VALUE}).")
     private Duration patience;
 
+    @Option(names = "--drain", defaultValue = "3s", paramLabel = "DURATION", description = "After SIGTERM, how long " +
+        "requests may take to end, and FIX sessions to log out (default: ${DEFAULT-VALUE}).")
+    private Duration drain;
+
     @Override
     public Integer call() throws IOException, InterruptedException
     {
         final BlockingQueue<RuntimeException> failures = new ArrayBlockingQueue<>(1);
         try (ClientGateway gateway = ClientGateway.launch(settings(failures)))
         {
-            Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "client-gateway-shutdown"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() ->
+            {
+                try (gateway)
+                {
+                    gateway.drain(drain);
+                }
+            }, "client-gateway-shutdown"));
             gateway.refusal().thenAccept(failures::offer);
             metrics.serveDuring("client-gateway", gateway, output, () ->
             {
