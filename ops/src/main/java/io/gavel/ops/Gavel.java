@@ -75,6 +75,7 @@ import io.gavel.ops.upgrade.StrictCommand;
 import io.gavel.ops.venue.CertificateCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
+import io.gavel.ops.venue.KitCommand;
 import io.gavel.ops.venue.NodeCommand;
 import io.gavel.ops.venue.UpCommand;
 import io.gavel.ops.watch.BookCommand;
@@ -178,6 +179,7 @@ import java.util.function.Function;
         ReleaseCommand.class,
         CredentialCommand.class,
         CertificateCommand.class,
+        KitCommand.class,
         MatchCommand.class,
         ReplayItchCommand.class,
         ContextCommand.class,

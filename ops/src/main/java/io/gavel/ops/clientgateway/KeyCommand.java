@@ -173,12 +173,13 @@ public final class KeyCommand extends CommandGroup
 
         private String askSealingKey() throws IOException, InterruptedException
         {
+            venue.allowGateways();
             final URI gateway = url != null ? url : venue.venue(output).clientGateway();
             if (gateway == null || gateway.getHost() == null || !gateway.toString().matches("https?:.*"))
             {
                 throw output.wrongArgument("name the client gateway by --url https://host:port, or give --sealing-key");
             }
-            return NodeStatus.json(gateway.resolve("/v1/sealing-key"))
+            return NodeStatus.json(gateway.resolve("/v1/sealing-key"), url == null ? venue.trust(output) : null)
                 .map(answer -> answer.path("sealingKey").textValue())
                 .orElseThrow(() -> new CommandFailure("no sealing key from " + gateway +
                     ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key"));

@@ -5,9 +5,11 @@ import io.gavel.client.ExecutionListener;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.LogonRefusedException;
+import io.gavel.client.transport.Gateways;
 import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.venue.VenuePointer;
 import io.gavel.text.TextException;
+import io.gavel.text.TextFile;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Option;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 
 /**
  * Which venue a command is for, and who gives it. A mixin. The venue is the first of {@code --members},
@@ -33,6 +36,9 @@ import java.util.concurrent.TimeoutException;
  */
 public final class VenueOptions
 {
+    /** The key of a venue's file that names the certificates of its gateways. A relative path starts beside it. */
+    public static final String TRUST = "gavel.trust";
+
     /** Connections of the command line, apart from those that programs take from 0 on. */
     private static final int CONNECTION_ID = 15;
 
@@ -74,6 +80,7 @@ public final class VenueOptions
     private final Map<String, List<String>> readingsByName = new HashMap<>();
     private VenueFile file;
     private boolean mayBeGateways;
+    private Path trust;
 
     /** Logs a client on. */
     @FunctionalInterface
@@ -234,6 +241,9 @@ public final class VenueOptions
         try
         {
             read = VenueFile.read(path);
+            trust = !Gateways.areIn(read.members()) ? null :
+                Optional.ofNullable(TextFile.properties(path).getProperty(TRUST))
+                    .map(file -> path.resolveSibling(TextFile.strip(file))).orElse(null);
         }
         catch (final TextException e)
         {
@@ -256,11 +266,22 @@ public final class VenueOptions
     private VenueFile check(final VenueFile file, final String name, final Output output)
     {
         // The SDK checks the addresses of gateways.
-        if (!mayBeGateways || !file.members().contains("tls://"))
+        if (!file.members().contains("tls://"))
         {
             output.checked(name, () -> Members.parse(file.members()));
         }
+        else if (!mayBeGateways)
+        {
+            throw output.wrongArgument(name + " names client gateways, and this command needs the venue's nodes");
+        }
         return file;
+    }
+
+    /** Trusts the certificates that the venue's file names; null where it names none. */
+    public SSLContext trust(final Output output) throws IOException
+    {
+        venue(output);
+        return trust == null ? null : output.checked(TRUST, () -> Gateways.trusting(trust));
     }
 
     /** The nodes. */
@@ -334,6 +355,7 @@ public final class VenueOptions
     /** The same, with a listener for the trader's reports. */
     public GavelClient connectTrader(final Output output, final ExecutionListener listener) throws IOException
     {
+        allowGateways();
         return connect(output, participant(output), listener);
     }
 
@@ -397,6 +419,7 @@ public final class VenueOptions
     {
         return new GavelClient.Context()
             .members(venue(output).members())
+            .tls(trust(output))
             .participant(name)
             .connectionId(connectionId(output, otherwise))
             .errorHandler(error -> output.progress("client: " + Errors.describe(error)))

@@ -8,6 +8,8 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 
 /**
  * The answer to a GET. It comes by {@link HttpURLConnection}, as a command that asks once would spend most of its time
@@ -22,6 +24,13 @@ public record HttpAnswer(int status, String body)
      */
     public static HttpAnswer get(final URI uri, final Duration timeout) throws IOException, InterruptedException
     {
+        return get(uri, timeout, null);
+    }
+
+    /** The same, where {@code trust} judges an https server's certificate. Null leaves that to the JVM. */
+    public static HttpAnswer get(final URI uri, final Duration timeout, final SSLContext trust)
+        throws IOException, InterruptedException
+    {
         if (Thread.interrupted())
         {
             throw new InterruptedException();
@@ -29,6 +38,10 @@ public record HttpAnswer(int status, String body)
         if (uri.getHost() == null || !(uri.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection http))
         {
             throw new IllegalArgumentException(uri + ": expected http://host:port/");
+        }
+        if (trust != null && http instanceof final HttpsURLConnection https)
+        {
+            https.setSSLSocketFactory(trust.getSocketFactory());
         }
         http.setConnectTimeout((int)timeout.toMillis());
         http.setReadTimeout((int)timeout.toMillis());

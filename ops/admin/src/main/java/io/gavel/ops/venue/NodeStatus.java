@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * What a node tells about itself.
@@ -31,9 +32,15 @@ public record NodeStatus(JsonNode document)
      */
     public static Optional<JsonNode> json(final URI uri) throws InterruptedException
     {
+        return json(uri, null);
+    }
+
+    /** The same from a server whose certificate {@code trust} judges. */
+    public static Optional<JsonNode> json(final URI uri, final SSLContext trust) throws InterruptedException
+    {
         try
         {
-            final HttpAnswer response = HttpAnswer.get(uri, TIMEOUT);
+            final HttpAnswer response = HttpAnswer.get(uri, TIMEOUT, trust);
             return response.status() == 200 ?
                 Optional.of(Output.JSON.readTree(response.body())) : Optional.empty();
         }
