@@ -33,6 +33,7 @@ public final class Perimeter
     private static final int BROKER = 5;
     private static final int NODE_PORT = 9000;
     private static final int HTTP_PORT = 8440;
+    private static final int FIX_PORT = 8442;
     private static final int SDK_PORT = 8443;
     private static final String RULES = "gavel.nft";
 
@@ -106,7 +107,7 @@ public final class Perimeter
         String rules = define(shippedRules(), "NODES", String.join(", ", nodes));
         rules = define(rules, "SERVICES", network.address(GATEWAY));
         rules = define(rules, "STAFF", network.bridgeAddress());
-        rules = define(rules, "GATEWAY_PORTS", HTTP_PORT + ", " + SDK_PORT);
+        rules = define(rules, "GATEWAY_PORTS", HTTP_PORT + ", " + FIX_PORT + ", " + SDK_PORT);
         for (int machine = 0; machine <= GATEWAY; machine++)
         {
             load(machine, rules);

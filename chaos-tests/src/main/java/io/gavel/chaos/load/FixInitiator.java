@@ -30,9 +30,11 @@ import quickfix.field.Symbol;
 import quickfix.field.Text;
 import quickfix.field.TimeInForce;
 import quickfix.field.TransactTime;
+import quickfix.mina.ssl.SSLSupport;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,9 +58,18 @@ public final class FixInitiator implements AutoCloseable
     private final AtomicReference<IllegalStateException> failure = new AtomicReference<>();
     private volatile String lastLogout = "none";
 
-    /** Where on this machine it logs on. The name is its SenderCompID. */
-    public record Logon(int port, String beginString, String name, String password)
+    /**
+     * Where it logs on. The name is its SenderCompID.
+     *
+     * @param trustStore a PKCS #12 file that opens by the session's password; null for no TLS.
+     */
+    public record Logon(int port, String beginString, String name, String password, String host, Path trustStore)
     {
+        /** On this machine, without TLS. */
+        public Logon(final int port, final String beginString, final String name, final String password)
+        {
+            this(port, beginString, name, password, "127.0.0.1", null);
+        }
     }
 
     /** Hears the application messages, on the engine's thread. What it throws is kept for {@link #check()}. */
@@ -80,7 +91,17 @@ public final class FixInitiator implements AutoCloseable
         final SessionID id = new SessionID(logon.beginString, logon.name, "GAVEL");
         final SessionSettings settings = new SessionSettings();
         settings.setString(id, SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.INITIATOR_CONNECTION_TYPE);
-        settings.setString(id, Initiator.SETTING_SOCKET_CONNECT_HOST, "127.0.0.1");
+        settings.setString(id, Initiator.SETTING_SOCKET_CONNECT_HOST, logon.host);
+        if (logon.trustStore != null)
+        {
+            settings.setBool(id, SSLSupport.SETTING_USE_SSL, true);
+            // The engine wants a store of keys, too. This one has none.
+            for (final String store : List.of("SocketTrustStore", "SocketKeyStore"))
+            {
+                settings.setString(id, store, logon.trustStore.toString());
+                settings.setString(id, store + "Password", logon.password);
+            }
+        }
         settings.setLong(id, Initiator.SETTING_SOCKET_CONNECT_PORT, logon.port);
         settings.setLong(id, Initiator.SETTING_RECONNECT_INTERVAL, 1);
         settings.setLong(id, Session.SETTING_HEARTBTINT, 30);

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Places, replaces and cancels orders over FIX, several at a time, and now and then drops its connection. It never
  * sends a request again and never asks what became of one: recovery is left to the FIX session.
+ * Over TLS it keeps its connection.
  */
 public final class FixTrader extends GatewayTrader
 {
@@ -38,6 +39,7 @@ public final class FixTrader extends GatewayTrader
     private final Deque<Sent> kept = new ConcurrentLinkedDeque<>();
     private final AtomicInteger answered = new AtomicInteger();
     private final FixInitiator initiator;
+    private final boolean dropsConnections;
     private volatile long eventSeq;
     private long requests;
 
@@ -50,6 +52,7 @@ public final class FixTrader extends GatewayTrader
         super(logon.name(), participantId);
         this.clock = clock;
         random = new SplittableRandom(seed);
+        dropsConnections = logon.trustStore() == null;
         initiator = new FixInitiator(logon, true, this::onMessage);
     }
 
@@ -84,7 +87,7 @@ public final class FixTrader extends GatewayTrader
             send(random.nextBoolean() ? MsgType.ORDER_CANCEL_REQUEST : MsgType.ORDER_CANCEL_REPLACE_REQUEST,
                 random.nextBoolean() ? kept.removeFirst() : kept.removeLast());
         }
-        if (random.nextInt(REQUESTS_PER_DISCONNECT) == 0)
+        if (dropsConnections && random.nextInt(REQUESTS_PER_DISCONNECT) == 0)
         {
             initiator.disconnect();
         }

@@ -6,7 +6,6 @@ import io.gavel.chaos.load.HttpJournal.Entry;
 import io.gavel.chaos.load.SignedHttp.Reply;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.Patience;
-import io.gavel.trading.keys.NewKey;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -39,12 +38,13 @@ public final class HttpTrader extends GatewayTrader
     {
     }
 
-    HttpTrader(final String name, final String url, final NewKey key, final long seed, final FaultClock clock)
+    HttpTrader(final String name, final SignedHttp http, final int participantId, final long seed,
+        final FaultClock clock)
     {
-        super(name, key.key().participantId());
+        super(name, participantId);
         this.clock = clock;
         random = new SplittableRandom(seed);
-        http = new SignedHttp(url, key);
+        this.http = http;
         stream = new ResumingStream(http);
     }
 

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import javax.net.ssl.SSLContext;
 
 /** Speaks the dialects with one key, as their documents have it and without the gateway's code. For any thread. */
 public final class SignedHttp
@@ -30,6 +31,7 @@ public final class SignedHttp
     private static final String STREAM = "/v1/private";
     private static final String ALGORITHM = "HmacSHA256";
 
+    private final HttpClient http;
     private final String url;
     private final String keyId;
     private final String secret;
@@ -63,6 +65,19 @@ public final class SignedHttp
 
     public SignedHttp(final String url, final String keyId, final String secret)
     {
+        this(HTTP, url, keyId, secret);
+    }
+
+    /** Over TLS, on connections of its own. */
+    SignedHttp(final String url, final NewKey key, final SSLContext trust)
+    {
+        this(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(trust).build(),
+            url.replaceFirst("http:", "https:"), key.key().keyId(), key.secret());
+    }
+
+    private SignedHttp(final HttpClient http, final String url, final String keyId, final String secret)
+    {
+        this.http = http;
         this.url = url;
         this.keyId = keyId;
         this.secret = secret;
@@ -108,7 +123,7 @@ public final class SignedHttp
     {
         try
         {
-            final HttpResponse<String> response = HTTP.send(
+            final HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(URI.create(url + target)).timeout(TIMEOUT).headers(headers)
                     .method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
                 HttpResponse.BodyHandlers.ofString());
@@ -123,7 +138,7 @@ public final class SignedHttp
     /** Opens the private stream behind an event. */
     CompletableFuture<WebSocket> follow(final long afterSeq, final WebSocket.Listener listener)
     {
-        return HTTP.newWebSocketBuilder().connectTimeout(TIMEOUT)
+        return http.newWebSocketBuilder().connectTimeout(TIMEOUT)
             .buildAsync(URI.create(url.replaceFirst("http", "ws") + STREAM), listener)
             .thenCompose(socket -> socket.sendText(logon(afterSeq), true));
     }

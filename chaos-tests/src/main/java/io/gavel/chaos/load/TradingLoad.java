@@ -3,15 +3,24 @@ package io.gavel.chaos.load;
 import io.gavel.client.FeeRates;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
+import io.gavel.client.transport.Gateways;
+import io.gavel.gateway.CertifiedKey;
 import io.gavel.ops.venue.LocalClientGateway;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.schema.Role;
 import io.gavel.trading.fix.FixVersion;
+import io.gavel.trading.keys.NewKey;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -122,7 +131,7 @@ public final class TradingLoad implements AutoCloseable
         }
     }
 
-    /** One over HTTP; or over FIX, in the versions in turn. */
+    /** One over HTTP; or over FIX, in the versions in turn. With TLS where the gateway has an authority. */
     private GatewayTrader gatewayTrader(
         final LocalClientGateway gateway, final GavelOperator admin, final boolean isFix, final int number,
         final long seed) throws Exception
@@ -133,12 +142,31 @@ public final class TradingLoad implements AutoCloseable
         fund(admin, participantId);
         if (!isFix)
         {
-            return new HttpTrader(name, gateway.url(), gateway.addKey(operator, participantId), seed, clock);
+            final NewKey key = gateway.addKey(operator, participantId);
+            return new HttpTrader(name, !gateway.hasAuthority() ? new SignedHttp(gateway.url(), key) :
+                new SignedHttp(gateway.url(), key, Gateways.trusting(gateway.certificate())),
+                participantId, seed, clock);
         }
         gateway.addFixSession(name, participantId, password);
         final String version = FixVersion.values()[number % FixVersion.values().length].beginString();
         return new FixTrader(
-            new FixInitiator.Logon(gateway.fixPort(), version, name, password), participantId, seed, clock);
+            new FixInitiator.Logon(gateway.fixPort(), version, name, password, URI.create(gateway.url()).getHost(),
+                gateway.hasAuthority() ? trustStore(gateway, name, password) : null),
+            participantId, seed, clock);
+    }
+
+    private static Path trustStore(final LocalClientGateway gateway, final String name, final String password)
+        throws IOException, GeneralSecurityException
+    {
+        final KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setCertificateEntry("venue", CertifiedKey.certificates(gateway.certificate()).get(0));
+        final Path file = gateway.data().resolveSibling(name + ".p12");
+        try (OutputStream out = Files.newOutputStream(file))
+        {
+            store.store(out, password.toCharArray());
+        }
+        return file;
     }
 
     private static long fund(final GavelOperator admin, final int participantId) throws Exception

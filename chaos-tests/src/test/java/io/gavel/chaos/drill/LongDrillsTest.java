@@ -76,6 +76,13 @@ class LongDrillsTest
 
     @Test
     @Tag("long")
+    void shouldRenewACertificateUnderLoad() throws InterruptedException
+    {
+        Drills.assertPass("certificate-renewal");
+    }
+
+    @Test
+    @Tag("long")
     void shouldSurviveHostileBytes() throws InterruptedException
     {
         System.getProperties().putIfAbsent("gavel.hostile.messages", "32");

@@ -48,6 +48,7 @@ public final class DrillCatalog
             "kill -9 of the client gateway under FIX sessions, at times with the leader; QuickFIX/J initiators resume",
             30, KillDrills::fixGateway).ownVenue(() -> new VenueContext().withClientGateway().withFix()),
         OutsideBroker.drill(),
+        CertificateRenewal.drill(),
         OutageRetries.drill(),
         PausedWriter.drill(),
         ReporterKill.drill(),

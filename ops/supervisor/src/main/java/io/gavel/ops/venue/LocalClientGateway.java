@@ -1,6 +1,7 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
+import io.gavel.gateway.Authority;
 import io.gavel.gateway.Certificates;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
@@ -70,6 +71,12 @@ public final class LocalClientGateway
             arguments.add("--reports=" + venue.reporter().data());
         }
         arguments.addAll(context.clientGatewayOptions);
+        if (hasAuthority())
+        {
+            Authority.create(certificate().getParent()).issue(data(), List.of(uri.getHost()));
+            arguments.addAll(List.of("--plain-too", "--tls-key=" + data().resolve(Authority.SERVER_KEY_FILE_NAME),
+                "--tls-certificate=" + data().resolve(Authority.SERVER_CERTIFICATE_FILE_NAME)));
+        }
         if (hasTls())
         {
             arguments.add("--sdk-port=" + sdkPort());
@@ -119,10 +126,15 @@ public final class LocalClientGateway
         return uri.getPort() + 2;
     }
 
-    /** Whether it has a self-signed certificate, and so serves the SDK. */
+    public boolean hasAuthority()
+    {
+        return context.withAuthority;
+    }
+
+    /** Whether it has a certificate, and so serves the SDK. */
     public boolean hasTls()
     {
-        return context.clientGatewayOptions.contains("--tls-self-signed");
+        return hasAuthority() || context.clientGatewayOptions.contains("--tls-self-signed");
     }
 
     /** Where it serves the SDK over TLS, if it does. */
@@ -137,10 +149,11 @@ public final class LocalClientGateway
         return "tls://" + uri.getHost() + ":" + sdkPort();
     }
 
-    /** Its self-signed certificate as PEM, once it has started. */
+    /** The certificate that its clients trust as PEM, once it has started. */
     public Path certificate()
     {
-        return data().resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
+        return hasAuthority() ? data().resolve("authority").resolve(Authority.CERTIFICATE_FILE_NAME) :
+            data().resolve(Certificates.SELF_SIGNED_PEM_FILE_NAME);
     }
 
     /** Gives a trader a session for orders. Sessions and their stores are kept outside {@link #data()}. */

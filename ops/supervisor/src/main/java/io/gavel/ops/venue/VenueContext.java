@@ -31,6 +31,7 @@ public final class VenueContext
     // Null where there is no client gateway.
     List<String> clientGatewayOptions;
     boolean withFix;
+    boolean withAuthority;
     boolean withReporter;
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
     private Path aotCache = Jvm.launcherCache();
@@ -63,6 +64,13 @@ public final class VenueContext
     public VenueContext withFix()
     {
         withFix = true;
+        return this;
+    }
+
+    /** Gives the client gateway TLS with a certificate of an authority. Both are in its data directory. */
+    public VenueContext withAuthority()
+    {
+        withAuthority = true;
         return this;
     }
 
