@@ -74,8 +74,10 @@ import io.gavel.ops.trading.ParticipantCommand;
 import io.gavel.ops.trading.WhyCommand;
 import io.gavel.ops.upgrade.ActivateCommand;
 import io.gavel.ops.upgrade.StrictCommand;
+import io.gavel.ops.venue.CertificateCommand;
 import io.gavel.ops.venue.GatewayCommand;
 import io.gavel.ops.venue.InitCommand;
+import io.gavel.ops.venue.KitCommand;
 import io.gavel.ops.venue.NodeCommand;
 import io.gavel.ops.venue.UpCommand;
 import io.gavel.ops.watch.BookCommand;
@@ -180,6 +182,8 @@ import java.util.function.Function;
         KillCommand.class,
         ReleaseCommand.class,
         CredentialCommand.class,
+        CertificateCommand.class,
+        KitCommand.class,
         MatchCommand.class,
         ReplayItchCommand.class,
         ContextCommand.class,

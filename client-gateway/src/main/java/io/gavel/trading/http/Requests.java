@@ -1,5 +1,6 @@
 package io.gavel.trading.http;
 
+import io.gavel.gateway.ServedCertificate;
 import io.gavel.gateway.http.ClientLimits;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.schema.KeyRights;
@@ -213,6 +214,12 @@ public final class Requests
         }
     }
 
+    /** What an operator has to do something about, as a clause; empty where the certificate is in order. */
+    public String certificateWarning()
+    {
+        return ServedCertificate.warning(settings.tls).orElse("");
+    }
+
     /** WRONG_FILE while the file of groups is wrong, NOT_SERVED for five minutes after that answer, and else NONE. */
     public String groupsProblem()
     {
@@ -333,6 +340,11 @@ public final class Requests
     public int webSockets()
     {
         return peers.size();
+    }
+
+    List<CompletableFuture<Void>> goAway(final String reason)
+    {
+        return peers.values().stream().map(peer -> peer.goAway(reason)).toList();
     }
 
     void onSecond()
