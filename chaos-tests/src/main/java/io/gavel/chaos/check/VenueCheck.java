@@ -36,7 +36,8 @@ public final class VenueCheck implements AutoCloseable
     private final TradingLoad load;
     private final NodeRecordings recordings;
     private final StreamModel model = new StreamModel();
-    private final List<Checkpoint> checkpoints = new ArrayList<>();
+    // It is the same on all nodes, also on one that has joined since.
+    private Checkpoint checkpoint = Checkpoint.BEGINNING;
 
     /** A check that has seen nothing yet. */
     public VenueCheck(final LocalVenue venue, final TradingLoad load, final Path directory)
@@ -44,7 +45,6 @@ public final class VenueCheck implements AutoCloseable
         this.venue = venue;
         this.load = load;
         recordings = new NodeRecordings(directory, venue.follower());
-        venue.members().nodes().forEach(node -> checkpoints.add(Checkpoint.BEGINNING));
     }
 
     /**
@@ -85,7 +85,7 @@ public final class VenueCheck implements AutoCloseable
         violations.check(reached.stream().allMatch(seq -> seq == eventSeq), DIVERGED,
             "nodes are not at event " + eventSeq + ": " + reached);
 
-        final long events = eventSeq - checkpoints.get(0).eventSeq();
+        final long events = eventSeq - checkpoint.eventSeq();
         readRecordings(eventSeq, violations);
         model.conclude();
         violations.check(model.lastStateHash() == Long.parseUnsignedLong(hash.hash(), 16), DIVERGED,
@@ -147,7 +147,7 @@ public final class VenueCheck implements AutoCloseable
     /** Up to where the newest check has read: an event's sequence, 0 before the first check. */
     public long eventSeq()
     {
-        return checkpoints.get(0).eventSeq();
+        return checkpoint.eventSeq();
     }
 
     private StateHash hash() throws Exception
@@ -164,13 +164,13 @@ public final class VenueCheck implements AutoCloseable
     // The first node's events make the model; the other nodes must have the same bytes, whatever they are.
     private void readRecordings(final long eventSeq, final Violations violations)
     {
+        final Checkpoint from = checkpoint;
         EventHashes first = null;
         for (final Members.Node node : venue.members().nodes())
         {
-            final Checkpoint from = checkpoints.get(node.nodeId());
             final EventHashes hashes = new EventHashes(from.eventSeq() + 1);
             final boolean isModel = first == null;
-            checkpoints.set(node.nodeId(), recordings.read(node, from, eventSeq,
+            checkpoint = recordings.read(node, from, eventSeq,
                 (templateId, buffer, offset, length, seq) ->
                 {
                     hashes.add(buffer, offset, length, seq);
@@ -178,7 +178,7 @@ public final class VenueCheck implements AutoCloseable
                     {
                         model.onEvent(templateId, buffer, offset);
                     }
-                }));
+                });
             first = isModel ? hashes : first;
             final long difference = first.firstDifference(hashes);
             violations.check(difference < 0, DIVERGED, "node " + node.nodeId() + " recorded event " + difference +

@@ -2,6 +2,7 @@ package io.gavel.chaos.drill;
 
 import io.gavel.chaos.fault.FaultMakers;
 import io.gavel.chaos.fault.PoweredDisk;
+import io.gavel.chaos.fault.TestHosts;
 import io.gavel.chaos.load.Clients;
 import io.gavel.gateway.projection.PostgresServer;
 import io.gavel.ops.venue.LocalVenue;
@@ -112,6 +113,13 @@ public final class Drill
     {
         equipment = (context, seed) -> FaultMakers.behindFirewall(context);
         return this;
+    }
+
+    /** Places its own venue on so many test hosts. It is skipped on a machine that lacks one of the programs. */
+    public Drill onHosts(final int count, final TestHosts.Layout layout, final String... programs)
+    {
+        equipment = (context, seed) -> FaultMakers.onHosts(context, count, layout);
+        return unavailable(() -> TestHosts.unavailable(programs));
     }
 
     /** Gives its own venue a client gateway with records in PostgreSQL. It is skipped on a machine without that. */

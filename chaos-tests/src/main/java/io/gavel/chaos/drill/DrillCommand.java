@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.chaos.drill.catalog.DrillCatalog;
 import io.gavel.chaos.drill.catalog.RollingUpgrade;
+import io.gavel.chaos.drill.catalog.SmallPackets;
+import io.gavel.chaos.upgrade.Build;
 import io.gavel.chaos.upgrade.BuildDirectory;
 import io.gavel.ops.cli.DurationConverter;
 import io.gavel.ops.cli.Errors;
@@ -58,7 +60,8 @@ public final class DrillCommand extends GavelCommand
     private boolean isKept;
 
     @Option(names = "--from", paramLabel = "DIR",
-        description = "For rolling-upgrade: the build to begin with, as a built checkout or an unpacked distribution.")
+        description = "For rolling-upgrade and small-packets: the build to begin with, as a built checkout or an " +
+        "unpacked distribution.")
     private Path from;
 
     @Override
@@ -102,14 +105,20 @@ public final class DrillCommand extends GavelCommand
         {
             return drills;
         }
-        if (drills.stream().map(Drill::name).noneMatch(RollingUpgrade.NAME::equals))
+        if (drills.stream().map(Drill::name).noneMatch(List.of(RollingUpgrade.NAME, SmallPackets.NAME)::contains))
         {
-            throw output.wrongArgument("--from is only for the drill " + RollingUpgrade.NAME);
+            throw output.wrongArgument(
+                "--from is only for the drills " + RollingUpgrade.NAME + " and " + SmallPackets.NAME);
         }
         try
         {
-            final Drill upgrade = RollingUpgrade.from(BuildDirectory.read(from));
-            return drills.stream().map(drill -> drill.name().equals(upgrade.name()) ? upgrade : drill).toList();
+            final Build older = BuildDirectory.read(from);
+            return drills.stream().map(drill -> switch (drill.name())
+            {
+                case RollingUpgrade.NAME -> RollingUpgrade.from(older);
+                case SmallPackets.NAME -> SmallPackets.from(older);
+                default -> drill;
+            }).toList();
         }
         catch (final IOException e)
         {

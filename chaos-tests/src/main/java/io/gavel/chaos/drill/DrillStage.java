@@ -112,6 +112,15 @@ public final class DrillStage
         return first;
     }
 
+    /** Records the longest time without any answer since the clock was started. The drill's bound holds for it. */
+    public void recordPause(final String what)
+    {
+        final Duration pause = Duration.ofNanos(load().clock().longestSilenceNs());
+        firstAnswers.add(pause);
+        allAnswers.add(pause);
+        result(what + ": the longest pause was " + DrillReport.seconds(pause));
+    }
+
     /**
      * Waits for more answers, of whatever commands.
      *

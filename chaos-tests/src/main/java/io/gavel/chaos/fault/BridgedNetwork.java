@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static io.gavel.chaos.fault.FaultException.attempt;
 
@@ -140,7 +141,7 @@ public final class BridgedNetwork implements AutoCloseable
     }
 
     // A link that was just set up carries nothing for up to a second.
-    private static void awaitForwarding(final String link)
+    static void awaitForwarding(final String link)
     {
         final Path state = INTERFACES.resolve(link).resolve("brport/state");
         final long deadlineNs = System.nanoTime() + LINK_TIMEOUT_NS;
@@ -211,11 +212,35 @@ public final class BridgedNetwork implements AutoCloseable
         drop(nodeId, direction, "FORWARD");
     }
 
-    private synchronized void drop(final int nodeId, final Direction direction, final String chain)
+    private void drop(final int nodeId, final Direction direction, final String chain)
     {
-        final String[] rule = { chain, Direction.OUT == direction ? "-i" : "-o", name(nodeId), "-j", "DROP" };
+        drop(chain, Direction.OUT == direction ? "-i" : "-o", name(nodeId));
+    }
+
+    /** Drops what matches a rule of ebtables, which begins with its chain. */
+    synchronized void drop(final String... match)
+    {
+        final String[] rule = Stream.concat(Stream.of(match), Stream.of("-j", "DROP")).toArray(String[]::new);
         rules("-A", rule);
         cuts.add(rule);
+    }
+
+    /** Ends the cuts from this machine, and leaves those between nodes. */
+    public synchronized void healFromClients()
+    {
+        for (final String[] rule : List.copyOf(cuts))
+        {
+            if (!"FORWARD".equals(rule[0]))
+            {
+                rules("-D", rule);
+                cuts.remove(rule);
+            }
+        }
+    }
+
+    String bridge()
+    {
+        return bridge;
     }
 
     /** Ends all cuts. */

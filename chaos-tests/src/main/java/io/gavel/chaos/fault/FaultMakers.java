@@ -25,6 +25,7 @@ public final class FaultMakers implements AutoCloseable
     private final List<SmallDisk> disks = new ArrayList<>();
     private final List<PoweredDisk> poweredDisks = new ArrayList<>();
     private Perimeter perimeter;
+    private TestHosts hosts;
     private PostgresServer database;
 
     private FaultMakers(final BridgedNetwork network, final int nodes)
@@ -69,6 +70,31 @@ public final class FaultMakers implements AutoCloseable
             makers.close();
             throw e;
         }
+    }
+
+    /** Prepares a venue that is not started for so many {@link TestHosts}, and makes nothing else. */
+    public static FaultMakers onHosts(final VenueContext context, final int count, final TestHosts.Layout layout)
+        throws IOException
+    {
+        final TestHosts hosts = new TestHosts(count);
+        final FaultMakers makers = new FaultMakers(hosts.network(), 0);
+        makers.hosts = hosts;
+        try
+        {
+            layout.arrange(hosts, context);
+            return makers;
+        }
+        catch (final FaultException | IOException e)
+        {
+            makers.close();
+            throw e;
+        }
+    }
+
+    /** The hosts of a venue that is {@linkplain #onHosts on some}. */
+    public TestHosts hosts()
+    {
+        return Objects.requireNonNull(hosts, "the venue is not on test hosts");
     }
 
     /** Starts a PostgreSQL server for the records of a venue's client gateways, and makes nothing else. */
@@ -209,6 +235,7 @@ public final class FaultMakers implements AutoCloseable
         all.addAll(disks);
         all.addAll(poweredDisks);
         all.add(packets);
+        all.add(hosts);
         all.add(network);
         all.add(database);
         CloseHelper.closeAll(all);

@@ -72,6 +72,11 @@ final class Blotter
         return new Holdings(open, firstShares + standing.values().stream().mapToLong(Report::boughtLots).sum());
     }
 
+    synchronized long lastExecId()
+    {
+        return standing.lastKey();
+    }
+
     synchronized int restores()
     {
         return restores;

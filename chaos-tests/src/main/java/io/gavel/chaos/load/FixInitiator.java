@@ -1,6 +1,7 @@
 package io.gavel.chaos.load;
 
 import io.gavel.ops.venue.Patience;
+import io.gavel.trading.fix.UserTags;
 import quickfix.ApplicationAdapter;
 import quickfix.CompositeLogFactory;
 import quickfix.ConfigError;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import quickfix.field.ResetSeqNumFlag;
 
 /** An unmodified QuickFIX/J initiator with one session. It connects again whenever it has no connection. */
 public final class FixInitiator implements AutoCloseable
@@ -57,6 +59,8 @@ public final class FixInitiator implements AutoCloseable
     private final Session session;
     private final AtomicReference<IllegalStateException> failure = new AtomicReference<>();
     private volatile String lastLogout = "none";
+    // Below 0 unless the next logon resets.
+    private volatile long resetAfterExecId = -1;
 
     /**
      * Where it logs on. The name is its SenderCompID.
@@ -159,6 +163,12 @@ public final class FixInitiator implements AutoCloseable
         session.send(message);
     }
 
+    /** Has both sides begin at sequence number 1 at the next logon, and asks for the reports after an ExecID. */
+    void resetAtNextLogon(final long lastExecId)
+    {
+        resetAfterExecId = lastExecId;
+    }
+
     /** Drops the connection without a Logout. */
     void disconnect()
     {
@@ -213,8 +223,19 @@ public final class FixInitiator implements AutoCloseable
             if (is(MsgType.LOGON, message))
             {
                 message.setString(Password.FIELD, logon.password);
+                if (resetAfterExecId >= 0)
+                {
+                    message.setBoolean(ResetSeqNumFlag.FIELD, true);
+                    message.setString(UserTags.LAST_EXEC_ID, Long.toString(resetAfterExecId));
+                }
             }
             fromAdmin(message, id);
+        }
+
+        @Override
+        public void onLogon(final SessionID id)
+        {
+            resetAfterExecId = -1;
         }
 
         @Override

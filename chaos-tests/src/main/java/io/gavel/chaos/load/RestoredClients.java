@@ -72,7 +72,7 @@ public final class RestoredClients implements AutoCloseable
         seller = add("sdk");
         restBuyer = add("stream");
         fixBuyer = add("fix");
-        client = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
+        client = GavelClient.connect(new GavelClient.Context().members(venue.clientMembers())
             .participant(seller.name).password(PASSWORD.toCharArray()).connectTimeout(GatewayTrader.PATIENCE)
             .executionListener(report -> seller.blotter.add(new Blotter.Report(report.execId(), report.orderId(),
                 report.clOrdId(), report.matchId(), report.execType() == ExecType.TRADE ? -report.lastQtyLots() : 0,
@@ -159,6 +159,13 @@ public final class RestoredClients implements AutoCloseable
             throw new IllegalStateException("REST refuses an order: " + reply);
         }
         return reply.isOk();
+    }
+
+    /** The gateway has lost its FIX sessions: adds the buyer's again, which logs on with its newest ExecID. */
+    public void beginAtBlankGateway(final LocalClientGateway gateway)
+    {
+        gateway.addFixSession(fixBuyer.name, fixBuyer.id, PASSWORD);
+        initiator.resetAtNextLogon(fixBuyer.blotter.lastExecId());
     }
 
     /** Waits until each has been told of so many restores. */

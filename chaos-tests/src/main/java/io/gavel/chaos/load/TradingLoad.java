@@ -87,7 +87,7 @@ public final class TradingLoad implements AutoCloseable
     {
         traderPauseMs = TimeUnit.SECONDS.toMillis(1) / clients.rateMax();
         hasOutsider = !clients.outside().isEmpty();
-        operator = GavelClient.connect(new GavelClient.Context().members(venue.members().toString())
+        operator = GavelClient.connect(new GavelClient.Context().members(venue.clientMembers())
             .participant("operator").password(venue.operatorPassword()).connectTimeout(Duration.ofSeconds(30))
             .backPressureTimeout(Duration.ofSeconds(60)));
         final GavelOperator admin = operator.operator().because("drill");
@@ -111,7 +111,7 @@ public final class TradingLoad implements AutoCloseable
             final int participantId = (int)done(admin.addParticipant(name, password.toCharArray(), Role.TRADER));
             final long accountId = fund(admin, participantId);
             final boolean isOutside = hasOutsider && i == brokerCount - 1;
-            final String members = isOutside ? venue.clientGateway().sdkAddress() : venue.members().toString();
+            final String members = isOutside ? venue.clientGateway().sdkAddress() : venue.clientMembers();
             final BrokerSettings settings = new BrokerSettings(name, password, members, accountId,
                 Math.min(commandsPerSecond, clients.rateMax()), seed + i, SYMBOLS);
             final boolean isTimed = hasOutsider ? isOutside : gatewayTraders.isEmpty();

@@ -140,6 +140,11 @@ public final class DrillCatalog
             // Only trades along: the drill's own venue loses on purpose what the backup does not have yet.
             .ownVenue(() -> new VenueContext().nodes(1).withGateway(false)),
         RestoreWithGateways.drill(),
+        SmallPackets.drill(),
+        SmallPackets.inTunnels(),
+        HostDrills.replaceHost(),
+        HostDrills.resize(),
+        RegionLoss.drill(),
         PowerCut.drill(),
         KafkaExport.drill(),
         Unattended.drill(),

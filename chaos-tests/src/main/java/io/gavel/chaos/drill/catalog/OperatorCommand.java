@@ -48,7 +48,7 @@ final class OperatorCommand
     static JsonNode rebuild(final DrillStage stage, final int nodeId) throws IOException
     {
         return run(stage, "rebuild-node",
-            "--config", stage.venue().directory().resolve("node" + nodeId + ".properties").toString(),
+            "--config", stage.venue().nodeConfig(nodeId).toString(),
             "--venue", stage.venue().venueFile().toString());
     }
 }

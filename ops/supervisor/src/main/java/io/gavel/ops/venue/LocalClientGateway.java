@@ -11,9 +11,11 @@ import io.gavel.trading.fix.SessionDefinition;
 import io.gavel.trading.fix.SessionRegistry;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.keys.NewKey;
+import io.gavel.venue.Members;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,6 +86,13 @@ public final class LocalClientGateway
         Secrets.write(file(".arguments"), String.join("\n", arguments));
         children.addService(process);
         children.launch(process);
+    }
+
+    /** For its next start. */
+    void setMembers(final Members members) throws IOException
+    {
+        Secrets.write(file(".arguments"),
+            Files.readString(file(".arguments")).replaceFirst("--members=.*", "--members=" + members));
     }
 
     private Path file(final String suffix)

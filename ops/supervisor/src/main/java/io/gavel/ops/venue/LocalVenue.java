@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -33,7 +35,9 @@ public final class LocalVenue implements Supervisor, AutoCloseable
 
     private final VenueContext context;
     private final ProcessDirectory directory;
-    private final Members members;
+    private volatile Members members;
+    // Of all nodes that it has started, by their addresses. A later node at an address takes the place of the earlier.
+    private final Map<String, Slot> slots = new ConcurrentHashMap<>();
     private final URI gatewayUri;
     private final VenueConfigurations configurations;
     private final VenueChildren children = new VenueChildren();
@@ -42,6 +46,10 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     private final Thread shutdownHook = new Thread(this::endWithJvm, "local-venue-shutdown");
     private volatile LocalReporter reporter;
     private boolean isClosed;
+
+    private record Slot(ChildProcess process, NodePlacement placement, Path data)
+    {
+    }
 
     private LocalVenue(final VenueContext context, final ProcessDirectory directory)
     {
@@ -109,7 +117,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     {
         for (final Members.Node node : members.nodes())
         {
-            children.addNode(configurations.node(node));
+            children.addNode(addSlot("node" + node.nodeId(), node, members, context.node(node.nodeId())));
         }
         for (final ChildProcess node : children.nodes())
         {
@@ -143,6 +151,63 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         {
             awaitGateway(context.startTimeout);
         }
+    }
+
+    private ChildProcess addSlot(final String name, final Members.Node node, final Members list,
+        final NodePlacement placement) throws IOException
+    {
+        final ChildProcess process = configurations.node(name, node, list, placement);
+        slots.put(node.address(), new Slot(process, placement, placement.dataDirOr(directory.path().resolve(name))));
+        return process;
+    }
+
+    /** Starts one more node, which is no member until {@link #setMembers} says so. Returns at once. */
+    public void addNode(final Members.Node node, final Members list, final Consumer<NodePlacement> place)
+        throws IOException
+    {
+        final NodePlacement placement = new NodePlacement();
+        place.accept(placement);
+        final ChildProcess process = addSlot("added" + children.all().size(), node, list, placement);
+        children.addService(process);
+        children.launch(process);
+    }
+
+    /** The nodes have taken another list. Node ids refer to it from now on, and gateways that start get it. */
+    public void setMembers(final Members list) throws IOException
+    {
+        children.setNodes(list.nodes().stream().map(node -> slots.get(node.address()).process).toList());
+        configurations.setMembers(list);
+        members = list;
+    }
+
+    /** Kills a node that is no member any more. */
+    public void killFormerNode(final Members.Node node)
+    {
+        slots.get(node.address()).process.kill();
+    }
+
+    /** Starts it again. Returns at once. */
+    public void restartFormerNode(final Members.Node node) throws IOException
+    {
+        children.launch(slots.get(node.address()).process);
+    }
+
+    /** Where it keeps its data. */
+    public Path formerNodeData(final Members.Node node)
+    {
+        return slots.get(node.address()).data;
+    }
+
+    /** The members as clients are given them: with the standby region, if the venue is to have one. */
+    public String clientMembers()
+    {
+        return members + (context.standbyForClients.isEmpty() ? "" : "," + context.standbyForClients);
+    }
+
+    /** A node's configuration. */
+    public Path nodeConfig(final int nodeId)
+    {
+        return children.nodes().get(nodeId).config();
     }
 
     /**
@@ -205,13 +270,13 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     /** Where a node keeps its data. */
     public Path nodeData(final int nodeId)
     {
-        return context.node(nodeId).dataDirOr(directory.path().resolve("node" + nodeId));
+        return formerNodeData(members.nodes().get(nodeId));
     }
 
     /** Where and how a node runs. What is changed here holds from the node's next start on. */
     public NodePlacement placement(final int nodeId)
     {
-        return context.node(nodeId);
+        return slots.get(members.nodes().get(nodeId).address()).placement;
     }
 
     /** How the gateway's process is started. A change holds from its next start on. */

@@ -41,6 +41,15 @@ final class VenueChildren
         services.add(process);
     }
 
+    /** These are the nodes from now on. Those that were, and are not, still end with the others. */
+    synchronized void setNodes(final List<ChildProcess> members)
+    {
+        services.addAll(nodes);
+        services.removeAll(members);
+        nodes.clear();
+        nodes.addAll(members);
+    }
+
     /** The nodes: by node id. */
     List<ChildProcess> nodes()
     {

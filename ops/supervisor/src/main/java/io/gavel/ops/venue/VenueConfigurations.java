@@ -20,7 +20,7 @@ final class VenueConfigurations
 {
     private final VenueContext context;
     private final ProcessDirectory directory;
-    private final Members members;
+    private Members members;
     private final URI gateway;
     private final LocalClientGateway clientGateway;
     private final Map<String, String> passwords = new TreeMap<>();
@@ -69,14 +69,13 @@ final class VenueConfigurations
     }
 
     /** Writes a node's configuration: its process, not started. */
-    ChildProcess node(final Members.Node node) throws IOException
+    ChildProcess node(final String name, final Members.Node node, final Members list, final NodePlacement placement)
+        throws IOException
     {
-        final String name = "node" + node.nodeId();
-        final NodePlacement placement = context.node(node.nodeId());
         final Properties properties = new Properties();
         properties.setProperty("gavel.profile", "small");
         properties.setProperty("gavel.node.id", Integer.toString(node.nodeId()));
-        properties.setProperty("gavel.members", members.toString());
+        properties.setProperty("gavel.members", list.toString());
         properties.setProperty("gavel.data.dir",
             placement.dataDirOr(directory.path().resolve(name)).toString());
         properties.setProperty("gavel.operator.verifier", operatorVerifier);
@@ -134,6 +133,21 @@ final class VenueConfigurations
         {
             defaultParticipant = name;
         }
+        writeVenueFile();
+    }
+
+    /** Writes another list into the files of the gateways and of commands. */
+    synchronized void setMembers(final Members list) throws IOException
+    {
+        if (context.withGateway)
+        {
+            VenueFolder.rewrite(directory.path().resolve("gateway.properties"), Map.of("gavel.members", list.toString()));
+        }
+        if (clientGateway != null)
+        {
+            clientGateway.setMembers(list);
+        }
+        members = list;
         writeVenueFile();
     }
 

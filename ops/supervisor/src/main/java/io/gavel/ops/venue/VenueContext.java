@@ -30,6 +30,7 @@ public final class VenueContext
     String clientGatewayHeap = "256m";
     // Null where there is no client gateway.
     List<String> clientGatewayOptions;
+    String standbyForClients = "";
     boolean withFix;
     boolean withAuthority;
     boolean withReporter;
@@ -57,6 +58,13 @@ public final class VenueContext
     public VenueContext withClientGateway(final String... options)
     {
         clientGatewayOptions = List.of(options);
+        return this;
+    }
+
+    /** The nodes of a standby region, which {@link LocalVenue#clientMembers()} names after the members. */
+    public VenueContext standbyForClients(final String nodes)
+    {
+        standbyForClients = nodes;
         return this;
     }
 

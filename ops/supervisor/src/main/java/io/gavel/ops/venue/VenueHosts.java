@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The operator's folder of a venue, with a folder for each host in it. The folder of a venue that began on one machine
@@ -56,11 +55,7 @@ public final class VenueHosts
 
     private List<VenueFolder> folders() throws IOException
     {
-        try (Stream<Path> files = Files.list(directory))
-        {
-            return Stream.concat(Stream.of(directory), files.sorted()).map(VenueFolder::new)
-                .filter(VenueFolder::exists).toList();
-        }
+        return new VenueFolder(directory).machines();
     }
 
     /** The configurations of all nodes. */
