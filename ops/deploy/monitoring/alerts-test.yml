@@ -117,3 +117,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="GavelBrokerIncident", instance="a"}', value: 1}
           - {labels: '{alertname="GavelBrokerSuspense", instance="a"}', value: 1}
+  - name: a path, a backup and a standby region make no progress; those of venue b do
+    interval: 1m
+    input_series:
+      - {series: 'gavel_network_stalled_hosts{instance="a"}', values: 1+0x5}
+      - {series: 'gavel_network_stalled_hosts{instance="b"}', values: 0+0x5}
+      - {series: 'gavel_backup_stalled_seconds{instance="a"}', values: 0+60x5}
+      - {series: 'gavel_backup_stalled_seconds{instance="b"}', values: 1+0x5}
+      - {series: 'gavel_standby_lag_seconds{venue="a"}', values: 0+60x5}
+      - {series: 'gavel_standby_lag_seconds{venue="b"}', values: 1+0x5}
+    promql_expr_test:
+      - expr: count by (alertname, instance, venue) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GavelNetworkStalled", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelBackupStalled", instance="a"}', value: 1}
+          - {labels: '{alertname="GavelStandbyLagging", venue="a"}', value: 1}

@@ -227,6 +227,29 @@ groups:
           summary: Backup {{ $labels.instance }} lacks more than 64 MiB.
           action: Look at its link and its disk.
 
+      - alert: GavelBackupStalled
+        expr: gavel_backup_stalled_seconds > 120
+        labels: {severity: warning}
+        annotations:
+          summary: Backup {{ $labels.instance }} is behind, and makes no progress.
+          action: Run gavel doctor on its machine, and read its last line.
+
+      - alert: GavelNetworkStalled
+        expr: gavel_network_stalled_hosts > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: Data makes no progress between node {{ $labels.instance }} and another machine.
+          action: Run gavel status to see which, and gavel doctor on both.
+
+      - alert: GavelStandbyLagging
+        expr: min by (venue) (gavel_standby_lag_seconds) > 30
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The standby region of venue {{ $labels.venue }} is behind or silent.
+          action: Run gavel members list, and start its nodes or mend the link.
+
       - alert: GavelBrokerIncident
         expr: increase(gavel_broker_incidents_total[15m]) > 0
         labels: {severity: warning}

@@ -5,6 +5,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drills with nodes that wait longer for each other, so that tests beside these cause no elections. */
 @Tag("slow")
@@ -15,6 +17,20 @@ class DrillsTest
     void shouldLoseAndDoubleNothingWhenTheLeaderIsKilled() throws InterruptedException
     {
         Drills.assertPassWithPatientNodes("leader-kill");
+    }
+
+    @Test
+    void shouldPassANetworkThatDropsFragments() throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes("small-packets");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"small-packets-wireguard", "replace-host", "resize", "region-loss"})
+    @Tag("long")
+    void shouldLoseNothingOnSeveralHosts(final String drill) throws InterruptedException
+    {
+        Drills.assertPassWithPatientNodes(drill);
     }
 
     /** Two drills on one venue: the second check goes on where the first ended. */

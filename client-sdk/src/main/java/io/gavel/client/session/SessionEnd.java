@@ -67,6 +67,14 @@ public final class SessionEnd
             foundId + ": check the members, or begin a new journal. Nothing was sent");
     }
 
+    /** Each restore gives a higher epoch, so these nodes are of a region that has been given up. */
+    static GavelException earlierEpoch(final int known, final int found)
+    {
+        return new GavelException("this connection has traded in epoch " + known + ", and these nodes are still in " +
+            "epoch " + found + ": they are of a region that has been replaced, so take them out of the members. " +
+            "Nothing was sent");
+    }
+
     /** A newer session owns the connection. */
     static FencedException takenOver(final int connectionId)
     {

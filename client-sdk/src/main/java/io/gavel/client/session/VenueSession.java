@@ -428,6 +428,11 @@ public final class VenueSession implements TransportListener
                 return;
             }
         }
+        else if (ack.epoch() < reports.epoch())
+        {
+            end(SessionEnd.earlierEpoch(reports.epoch(), ack.epoch()));
+            return;
+        }
         else if (!listeners.followsRestores() && !isConsistent(ack.lastReportSeq()))
         {
             return;

@@ -43,6 +43,16 @@ class DoubtedLogsTest
     }
 
     @Test
+    void shouldNotStandWithLessLogThanTheVenueHadWhenItsMembersChanged()
+    {
+        begin("Ss-");
+        doubts.logFloor(members[0].logPosition() + 32);
+        assertEquals("none", candidacy("Ss-"));
+        doubts.logFloor(members[0].logPosition());
+        assertEquals("plain", candidacy("Ss-"));
+    }
+
+    @Test
     void shouldNotCountOnASureMemberThatHasFallenSilent()
     {
         begin("Dss");

@@ -85,7 +85,7 @@ class InitCommandTest
             assertEquals(id == 0, Files.exists(machine.resolve(VenueFolder.MARKET)));
             assertEquals(-1, Files.mismatch(
                 machine.resolve("secrets/master.key"), folder.resolve(hosts.get(0)).resolve("secrets/master.key")));
-            assertEquals(3, Files.readAllLines(machine.resolve(VenueFolder.CERTIFICATES)).stream()
+            assertEquals(1, Files.readAllLines(machine.resolve(VenueFolder.CERTIFICATES)).stream()
                 .filter(line -> line.contains("BEGIN CERTIFICATE")).count());
         }
         try (Stream<Path> files = Files.walk(folder))
@@ -104,6 +104,8 @@ class InitCommandTest
     @CsvSource(delimiter = ';', value = {
         "--hosts a,b; expected 1, 3, 5 or 7", "--hosts a,b,A; twice", "--hosts a:9000; without a port",
         "--hosts ../a; name or IPv4 address", "--hosts a --nodes 3; leave out --nodes", "--nodes 0; expected 1, 3",
+        "--standby a; together with --hosts", "--hosts a --standby b,c; expected 1, 3 or 5", "--hosts a --standby a; twice",
+        "--hosts a --wireguard 10.0.0.0/8; such as 10.77.0.0/24", "--hosts authority; name or IPv4 address",
         "--port 65530; expected 1024 to 65496" })
     void shouldWriteNothingWhereAnOptionIsWrong(final String options, final String cause)
     {

@@ -93,6 +93,25 @@ class VenueWatchTest
     }
 
     @Test
+    void shouldNameAPathThatStallsBeforeTheGatewayThatItHoldsUp()
+    {
+        gateway.put("state", "CATCHING_UP");
+        nodes[1].put("nodeId", 1).putArray("stalledHosts").add("10.0.0.5");
+
+        assertEquals("The same bytes are asked for again and again between node 1 and 10.0.0.5.", assertVerdict(0,
+            Level.WARNING, "Data makes no progress between two machines, though small packets pass.").reasons().get(0));
+    }
+
+    @Test
+    void shouldWarnOfAStandbyRegionThatIsBehind()
+    {
+        nodes[0].put("standbyLagMs", 30_000);
+        assertVerdict(0, Level.OK, HEALTHY);
+        nodes[0].put("standbyLagMs", 30_001);
+        assertVerdict(1, Level.WARNING, "The standby region is behind or silent: a promotion would lose what it lacks.");
+    }
+
+    @Test
     void shouldNotBelieveALeaderWithoutAQuorum()
     {
         nodes[1] = null;

@@ -1,0 +1,45 @@
+package io.gavel.ops.backup;
+
+import io.gavel.cluster.backup.BackupStatus;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.NodeStatus;
+import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.Members;
+import org.junit.jupiter.api.Test;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class BackupReportTest
+{
+    private BackupReport report = BackupReport.first(copied(0, 0), Instant.EPOCH);
+
+    @Test
+    void shouldCallABackupStalledWhoseLogGrowsButWhoseEventsDoNot()
+    {
+        assertEquals("BACKING_UP", stateAt(14, 100, 0));
+        assertEquals("STALLED", stateAt(15, 200, 0));
+        assertTrue(report.line().startsWith("STALLED for 15 s"), report.line());
+        assertEquals("BACKING_UP", stateAt(16, 1_000, 1_000));
+        assertEquals("BACKING_UP", stateAt(600, 1_000, 1_000));
+    }
+
+    private String stateAt(final int seconds, final long log, final long events)
+    {
+        final NodeStatus node =
+            new NodeStatus(Output.object().put("commitPosition", 1_000).put("eventRecordedPosition", 1_000));
+        report = report.next(copied(log, events),
+            new VenueStatus(Members.parse("a:9000"), List.of(Optional.of(node)), Optional.empty(), false),
+            Instant.ofEpochSecond(seconds));
+        return report.document().path("state").asText();
+    }
+
+    private static BackupStatus copied(final long log, final long events)
+    {
+        return new BackupStatus("BACKING_UP", 0, log, events, 0, List.of(), "");
+    }
+}

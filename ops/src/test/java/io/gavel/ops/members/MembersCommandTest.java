@@ -1,0 +1,175 @@
+package io.gavel.ops.members;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.client.GavelClient;
+import io.gavel.cluster.NodeState;
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.cluster.config.NodeOrder.Step;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.cluster.config.Seat;
+import io.gavel.ops.Run;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.ops.venue.FreePorts;
+import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.watch.VenueStatus;
+import io.gavel.schema.Role;
+import io.gavel.venue.Members;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Begins with one node on the loopback address. The drills make the same changes under load, on several hosts. */
+@Tag("slow")
+class MembersCommandTest
+{
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private LocalVenue venue;
+    private Members one;
+    private Nodes nodes;
+    private int participants = 1;
+
+    @BeforeEach
+    void start() throws Exception
+    {
+        venue = LocalVenue.start(new VenueContext().nodes(1).withGateway(false).startTimeout(PATIENCE)
+            .nodeProperty("gavel.leader.heartbeat.timeout", "2s").nodeProperty("gavel.startup.canvass.timeout", "4s"));
+        one = venue.members();
+        nodes = new Nodes(NodeContext.load(venue.nodeConfig(0)).concludeSettings().operatorVerifier(), PATIENCE,
+            System.out::println);
+        addParticipant();
+    }
+
+    @AfterEach
+    void end()
+    {
+        venue.close();
+    }
+
+    @Test
+    void shouldGrowAndShrinkOntoAnotherNodeWithoutALoss() throws Exception
+    {
+        final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
+        addCopy(three.nodes().get(1), three);
+        addCopy(three.nodes().get(2), three);
+
+        json("members", "set", three.toString());
+        venue.setMembers(three);
+        addParticipant();
+        assertEquals(three, VenueStatus.ask(one, null).members());
+
+        final Members last = Members.parse(three.nodes().get(2).address());
+        json("members", "set", last.toString());
+        venue.setMembers(last);
+        addParticipant();
+        try (GavelClient operator = venue.connectOperator())
+        {
+            assertEquals(List.of(), VenueOptions.await(operator.epochs()).restores());
+        }
+
+        // Its configuration still says that it is the venue's only node.
+        restart(one.nodes().get(0), NodeState.RETIRED);
+    }
+
+    @Test
+    void shouldTakeAnInterruptedChangeBackAndRefuseAStranger() throws Exception
+    {
+        final Seat seat = Nodes.newestSeat(one).orElseThrow();
+        final Nodes stranger = new Nodes(Secrets.verifier("guess".toCharArray()), PATIENCE, System.out::println);
+        assertTrue(assertThrows(CommandFailure.class, () -> stranger.order(one.nodes(), Step.RESTART))
+            .getMessage().contains("refuses the step"));
+        final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
+        assertTrue(assertThrows(CommandFailure.class, () -> nodes.order(one.nodes(), Step.TAKE,
+            node -> seat.next(0, three, 1))).getMessage().endsWith("it is RUNNING"));
+
+        nodes.order(one.nodes(), Step.HOLD, node -> seat.heldFor(three));
+        restart(one.nodes().get(0), NodeState.HELD);
+        assertTrue(Run.of("status", "--members", one.toString()).out().contains("./gavel members resume"));
+        assertTrue(run("members", "set", three.toString()).err().contains("run ./gavel members resume first"));
+
+        assertTrue(json("members", "resume").path("wasUnfinished").asBoolean());
+        addParticipant();
+    }
+
+    @Test
+    void shouldFenceTheOldRegionAndBeginAnEpochInTheNewOne() throws Exception
+    {
+        final Members standby = Members.parse(freeAddress());
+        addCopy(standby.nodes().get(0), standby);
+        json("members", "standby", standby.toString());
+        assertTrue(run("promote", "--yes").err().contains("has a leader"));
+        assertTrue(run("promote", "--even-if-trading").err().contains("confirm it by --yes"));
+
+        venue.killFormerNode(standby.nodes().get(0));
+        restart(one.nodes().get(0), NodeState.WAITING);
+        venue.restartFormerNode(standby.nodes().get(0));
+        venue.awaitLeader(PATIENCE);
+        nodes.awaitCopies(one, standby.nodes());
+
+        final JsonNode promoted = json("promote", "--yes", "--even-if-trading");
+        assertEquals(0, promoted.path("lostEventsMin").asLong(-1), promoted::toString);
+        assertTrue(promoted.path("unfenced").isEmpty());
+        assertFalse(VenueStatus.askOnly(one).answers().get(0).isRunning());
+        venue.setMembers(standby);
+        addParticipant();
+        try (GavelClient operator = venue.connectOperator())
+        {
+            assertEquals(1, VenueOptions.await(operator.epochs()).restores().size());
+        }
+    }
+
+    private void restart(final Members.Node node, final NodeState expected) throws IOException
+    {
+        venue.killFormerNode(node);
+        venue.restartFormerNode(node);
+        await().atMost(PATIENCE).until(() -> NodePage.of(node).map(NodePage::state).orElse(null) == expected);
+    }
+
+    /** Also checks that none has been lost. */
+    private void addParticipant() throws InterruptedException
+    {
+        try (GavelClient operator = venue.connectOperator())
+        {
+            VenueOptions.done(operator.operator().addParticipant("p" + participants, "secret".toCharArray(), Role.TRADER));
+            assertEquals(++participants, VenueOptions.await(operator.operator().participants()).size());
+        }
+    }
+
+    private static String freeAddress()
+    {
+        return "127.0.0.1:" + FreePorts.blocks(1);
+    }
+
+    private void addCopy(final Members.Node node, final Members list) throws IOException
+    {
+        venue.addNode(node, list, placement -> placement.property(NodeSetting.COPIES_FROM.key(), one.toString()));
+    }
+
+    private Run run(final String... words)
+    {
+        return Run.of(Stream.concat(Stream.of(words),
+            Stream.of("--config", venue.nodeConfig(0).toString(), "--timeout", "2m", "--json")).toArray(String[]::new));
+    }
+
+    private JsonNode json(final String... words) throws IOException
+    {
+        final Run run = run(words);
+        assertEquals(0, run.status(), run.err());
+        return run.json();
+    }
+}

@@ -1,0 +1,134 @@
+package io.gavel.ops.venue;
+
+import io.gavel.cluster.config.NodeContext;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.Run;
+import io.gavel.venue.Members;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class VenueHostsTest
+{
+    @TempDir
+    private Path dir;
+
+    @Test
+    void shouldLeaveNoHostThePasswordsOfPeopleOrTheAuthoritysKey() throws IOException
+    {
+        init("--hosts=a,b,c", "--standby=d", "--wireguard");
+        new VenueFolder(dir.resolve("a")).forgetFirstStart();
+        final List<String> secrets = Stream.concat(VenueFile.read(dir.resolve(VenueFile.NAME)).passwords().values().stream(),
+            Stream.of(Files.readAllLines(dir.resolve("authority/authority.key")).get(2), privateKey(dir))).toList();
+
+        assertEquals(5, secrets.size());
+        for (final String host : List.of("a", "b", "c", "d"))
+        {
+            try (Stream<Path> files = Files.walk(dir.resolve(host)))
+            {
+                for (final Path file : files.filter(Files::isRegularFile).toList())
+                {
+                    assertTrue(secrets.stream().noneMatch(Files.readString(file)::contains), file::toString);
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldWriteANewHostLikeTheOthersAndShutTheOldOneOut() throws IOException
+    {
+        init("--hosts=a,b,c", "--standby=d", "--wireguard=10.9.8.0/24", "--orders-per-day=1e8");
+        final Members before = node("a", 0).members();
+        final Members standby = node("a", 0).standby();
+        final String oldKey = Tunnels.publicKey(privateKey(dir.resolve("b")));
+        assertEquals("10.9.8.1:9000,10.9.8.2:9000,10.9.8.3:9000", before.toString());
+        assertTrue(Files.readString(dir.resolve("d/gavel0.conf")).contains(oldKey));
+
+        final VenueHosts hosts = new VenueHosts(dir);
+        final Members after = Members.parse(before.toString().replace("10.9.8.2", hosts.addressOf("e")));
+        hosts.add("e", after.nodes().get(1), after, before);
+        hosts.connect();
+        assertEquals(before, node("e", 1).copiesFrom());
+        assertEquals(node("a", 0).followerKeys().current(), node("e", 1).followerKeys().current());
+        assertEquals(-1, Files.mismatch(dir.resolve("a/secrets/master.key"), dir.resolve("e/secrets/master.key")));
+        assertEquals(Files.readString(dir.resolve("b/processes.yaml")).replace("--host b", "--host e")
+            .replace("--connection 1", "--connection 4").lines().sorted().toList(),
+            Files.readAllLines(dir.resolve("e/processes.yaml")).stream().sorted().toList());
+
+        hosts.setMembers(after, standby);
+        assertEquals(List.of(after, after, after), List.of(node("c", 2).members(), node("d", 0).copiesFrom(),
+            GatewayContext.load(dir.resolve("a/gateway.properties")).conclude().members()));
+        assertEquals(after.toString(), VenueFile.read(dir.resolve(VenueFile.NAME)).members());
+        assertEquals(List.of(Members.NONE, standby), List.of(node("e", 1).copiesFrom(), node("e", 1).standby()));
+        assertFalse(new VenueFolder(dir.resolve("b")).exists());
+        assertFalse(Files.readString(dir.resolve("d/gavel0.conf")).contains(oldKey));
+        assertTrue(Files.readString(dir.resolve("d/gavel0.conf")).contains(Tunnels.publicKey(privateKey(dir.resolve("e")))));
+    }
+
+    @Test
+    void shouldGiveAHostThatIsReplacedUnderItsNameAnotherKey() throws IOException
+    {
+        init("--hosts=a,b,c", "--wireguard");
+        final Members members = node("a", 0).members();
+        final String oldKey = privateKey(dir.resolve("a"));
+
+        final VenueHosts hosts = new VenueHosts(dir);
+        hosts.add("a", members.nodes().get(0), members, members);
+        hosts.connect();
+
+        assertNotEquals(oldKey, privateKey(dir.resolve("a")));
+        assertFalse(Files.exists(dir.resolve("a/secrets/operator.password")) || Files.exists(dir.resolve("a/market.yaml")));
+    }
+
+    @Test
+    void shouldComputeThePublicKeyOfRfc7748()
+    {
+        assertEquals(base64("8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a"),
+            Tunnels.publicKey(base64("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a")));
+    }
+
+    @Test
+    void shouldRewriteOnlyTheKeysOfAFileAsPeopleSaveIt() throws IOException
+    {
+        final Path file = Files.writeString(dir.resolve("node.properties"),
+            "\uFEFF# mine\r\n  gavel.members = a:9000,\\\r\n  b:9000\r\ngavel.members.previous=x\r\ngavel.standby:s\r\nk=v");
+
+        VenueFolder.rewrite(file, Map.of("gavel.members", "c:9000", "gavel.standby", ""));
+
+        assertEquals(List.of("# mine", "gavel.members.previous=x", "k=v", "gavel.members=c:9000"), Files.readAllLines(file));
+    }
+
+    private void init(final String... options)
+    {
+        final Run run = Run.of(Stream.concat(Stream.of("init", dir.toString()), Stream.of(options)).toArray(String[]::new));
+        assertEquals(0, run.status(), run.err());
+    }
+
+    private NodeContext node(final String host, final int id)
+    {
+        return NodeContext.load(dir.resolve(host).resolve("node" + id + ".properties")).concludeSettings();
+    }
+
+    private static String privateKey(final Path folder) throws IOException
+    {
+        return Files.readString(folder.resolve(Tunnels.FILE_NAME)).split("PrivateKey = ")[1].substring(0, 44);
+    }
+
+    private static String base64(final String hex)
+    {
+        return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
+    }
+}
