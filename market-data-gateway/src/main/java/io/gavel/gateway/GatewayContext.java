@@ -292,7 +292,7 @@ public final class GatewayContext
 
     Duration drain()
     {
-        final long ms = Units.time(settings.text(DRAIN, "3s"), TimeUnit.MILLISECONDS, 6, "ms", "s", "m");
+        final long ms = Units.time(settings.text(DRAIN, "2s"), TimeUnit.MILLISECONDS, 6, "ms", "s", "m");
         settings.check(Units.MALFORMED != ms, DRAIN, "a time such as 500ms or 20s");
         return Duration.ofMillis(ms);
     }

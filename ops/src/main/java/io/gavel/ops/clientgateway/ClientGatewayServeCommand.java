@@ -117,7 +117,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
         description = "How long a request waits for the venue (default: ${DEFAULT-VALUE}).")
     private Duration patience;
 
-    @Option(names = "--drain", defaultValue = "3s", paramLabel = "DURATION", description = "After SIGTERM, how long " +
+    @Option(names = "--drain", defaultValue = "2s", paramLabel = "DURATION", description = "After SIGTERM, how long " +
         "requests may take to end, and FIX sessions to log out (default: ${DEFAULT-VALUE}).")
     private Duration drain;
 
