@@ -36,7 +36,8 @@ public final class SyncedFiles
         final Path draft = file.resolveSibling(UUID.randomUUID() + ".tmp");
         try
         {
-            Files.write(Files.createFile(draft, attributes), content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.write(Files.createFile(draft, attributes), content,
+                StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         }
         finally

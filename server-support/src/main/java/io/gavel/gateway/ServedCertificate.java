@@ -9,8 +9,8 @@ import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyManagementException;
@@ -126,7 +126,7 @@ public final class ServedCertificate extends SSLContext
         }
         catch (final IOException | GeneralSecurityException | RuntimeException e)
         {
-            final String reason = (e instanceof NoSuchFileException ? "no such file: " : "") + e.getMessage();
+            final String reason = (e instanceof FileSystemException ? "cannot read " : "") + e.getMessage();
             if (!reason.equals(refusal))
             {
                 LOGGER.log(Level.WARNING, "keeping the last certificate, as the new one cannot be used: " + reason);
@@ -199,8 +199,9 @@ public final class ServedCertificate extends SSLContext
     /** What a person has to see to, as a clause. It names no file. Empty for a server without TLS, which has null. */
     public static Optional<String> warning(final SSLContext tls)
     {
-        return of(tls).flatMap(served -> ending("certificate", served.end(), NOTICE)
-            .or(() -> Optional.ofNullable(served.refusal).map(any -> "the new certificate files cannot be used"))
+        return of(tls).flatMap(served -> Optional.ofNullable(served.refusal)
+            .map(any -> "the new certificate files cannot be used")
+            .or(() -> ending("certificate", served.end(), NOTICE))
             .or(() -> served.authorityEnd().flatMap(end -> ending("certificate's authority", end, AUTHORITY_NOTICE))));
     }
 

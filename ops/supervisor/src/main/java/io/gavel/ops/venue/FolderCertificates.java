@@ -98,7 +98,7 @@ final class FolderCertificates
         return servers;
     }
 
-    /** What clients trust: the certificates of all folders' files. */
+    /** What clients trust: the certificates of all folders' files, and the servers' self-signed ones. */
     List<X509Certificate> trusted() throws IOException
     {
         final List<X509Certificate> all = new ArrayList<>();
@@ -106,6 +106,8 @@ final class FolderCertificates
         {
             all.addAll(CertifiedKey.certificates(file));
         }
+        servers().stream().filter(server -> server.isStore() && server.isSelfSigned())
+            .forEach(server -> all.add(server.certificate()));
         return all.stream().distinct().toList();
     }
 
