@@ -164,6 +164,11 @@ public final class Examples
         release participant bob --participant risk --why "bob fixed it, by phone"
         credential operator
         credential follower --new
+        certificate show venue
+        certificate renew venue
+        certificate renew venue --days 90 --new-keys
+        certificate authority venue
+        kit alice --from venue --to alice-kit
         match --input flow.csv --output reports.csv
         match --random --seeds 100
         replay-itch 01302020.NASDAQ_ITCH50.gz --symbol AAPL
