@@ -94,19 +94,25 @@ class CertificateCommandTest
         final WebServer.Settings settings = new WebServer.Settings();
         settings.tls = Certificates.forJdk(Certificates.selfSigned(secrets, "127.0.0.1"));
         final Path trust = Files.copy(secrets.resolve("self-signed.pem"), dir.resolve("certificates.pem"));
-        final Path oldClient = Files.copy(trust, dir.resolve("old.pem"));
         try (WebServer server = new WebServer(settings, id -> null, requests -> List.of()))
         {
-            assertHas(run(2, "renew", dir, "--new-keys").err(), "would lock out");
-            assertHas(run(0, "renew", dir, "--days=900").err(), "clients need the new");
-            awaitServed(server, oldClient, CertifiedKey.certificates(trust).get(0));
+            assertHas(run(2, "renew", dir).err(), "would lock out");
+            assertHas(run(0, "renew", dir, "--self-signed").err(), "clients need the new");
+            final X509Certificate selfSigned = CertifiedKey.certificates(trust).get(0);
+            awaitServed(server, trust, selfSigned);
 
             run(0, "authority", dir);
+            awaitServed(server, trust, selfSigned);
             run(0, "renew", dir);
             final X509Certificate issued = CertifiedKey.readStore(secrets.resolve("self-signed.p12")).certificate();
-            awaitServed(server, dir.resolve("authority/authority.pem"), issued);
             awaitServed(server, trust, issued);
-            awaitServed(server, oldClient, issued);
+
+            // A client that has only the authority's old certificate goes on after it is extended.
+            final Path before = Files.copy(dir.resolve("authority/authority.pem"), dir.resolve("before.pem"));
+            run(0, "authority", dir, "--days=9000");
+            awaitServed(server, dir.resolve("authority/authority.pem"), issued);
+            run(0, "renew", dir);
+            awaitServed(server, before, CertifiedKey.readStore(secrets.resolve("self-signed.p12")).certificate());
         }
     }
 

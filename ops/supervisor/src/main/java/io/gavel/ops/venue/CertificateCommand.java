@@ -131,11 +131,19 @@ public final class CertificateCommand extends CommandGroup
         @Option(names = "--new-keys", description = "Make new keys too. Each host then needs its new key as well.")
         private boolean hasNewKeys;
 
+        @Option(names = "--self-signed", description = "Renew self-signed certificates without an authority. " +
+            "No client can connect then until it has the new certificates.pem.")
+        private boolean staysSelfSigned;
+
         @Override
         void run(final FolderCertificates folder, final List<Server> servers) throws IOException
         {
             output.checkRange("--days", days, 1, DAYS_MAX);
             final Authority authority = folder.authority();
+            if (staysSelfSigned && (hasNewKeys || authority != null))
+            {
+                throw output.wrongArgument("--self-signed is for a venue without an authority, and keeps the keys");
+            }
             final List<X509Certificate> trusted = folder.trusted();
             // All are signed before the first is written, so a refusal changes nothing.
             final List<Server> renewed = new ArrayList<>();
@@ -167,7 +175,7 @@ public final class CertificateCommand extends CommandGroup
             {
                 folder.trust(trusted, renewed.stream().map(Server::certificate).toList());
                 output.progress("warning: clients need the new " + directory.resolve(VenueFolder.CERTIFICATES) +
-                    ", as the certificates are self-signed; ./gavel certificate authority spares them that next time");
+                    " to connect, and client gateways with --groups-trust need a restart");
             }
             else
             {
@@ -189,10 +197,10 @@ public final class CertificateCommand extends CommandGroup
                 throw output.wrongArgument("the authority of " + server.file() + " is not in " + directory +
                     ": renew in the folder that has authority/, and copy the file here");
             }
-            if (hasNewKeys)
+            if (!staysSelfSigned)
             {
-                throw output.wrongArgument("--new-keys would lock out all who trust a self-signed certificate: " +
-                    "first run ./gavel certificate authority " + directory);
+                throw output.wrongArgument("renewing a self-signed certificate would lock out all who trust it: " +
+                    "first run ./gavel certificate authority " + directory + ", or give --self-signed");
             }
             return Authority.extend(server.certified(), Duration.ofDays(days));
         }
@@ -239,7 +247,7 @@ public final class CertificateCommand extends CommandGroup
             final Path trust = directory.resolve(VenueFolder.CERTIFICATES);
             output.print(Output.object().put("ends", end(authority).toString()).put("trust", trust.toString()),
                 "The authority in " + place + " is valid until " + end(authority) + ".\nGive " + trust +
-                " to all clients and hosts. Then run:\n  ./gavel certificate renew " + directory);
+                " to all clients and hosts. Once they have read it, run:\n  ./gavel certificate renew " + directory);
         }
     }
 }
