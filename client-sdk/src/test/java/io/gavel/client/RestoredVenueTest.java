@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A connection meets a venue that was restored from a backup. */
@@ -72,6 +74,24 @@ class RestoredVenueTest
     {
         client.transport().disconnect();
         client.connected();
+    }
+
+    @Test
+    void shouldSendNothingToARegionThatHasBeenReplaced()
+    {
+        final SimulatedClient client = process(true);
+        client.now(buy(client, "kept"));
+        final Runnable oldRegion = venue.leaveBehind();
+        venue.backUp().run();
+        reconnect(client);
+        client.now(buy(client, "in-the-new-region"));
+
+        oldRegion.run();
+        client.transport().disconnect();
+        final CompletableFuture<ExecutionReport> next = buy(client, "next");
+        client.runUntil(next::isDone);
+
+        assertTrue(assertThrows(CompletionException.class, next::join).getMessage().contains("has been replaced"));
     }
 
     @Test

@@ -55,6 +55,14 @@ final class SimulatedVenue implements EngineOutput, VenueSide
         };
     }
 
+    /** What it returns brings the venue back as it is now, without an epoch, as a region that was given up. */
+    Runnable leaveBehind()
+    {
+        final Exchange copy = new Exchange(this, NodeBuild.newestBehaviour());
+        exchange.writeSnapshot(copy::onSnapshotRecord);
+        return () -> exchange = copy;
+    }
+
     /** Log time goes on by itself. */
     void letPass(final long elapsedNs)
     {

@@ -68,7 +68,8 @@ final class NodeRunner implements NodeHost
             seat = new Seat(seat.nodeId(), context.members(), seat.earlier(), seat.standby(), seat.logFloor(),
                 seat.heldFor(), seat.changedMs());
         }
-        if (!seat.isRetired() && !(seat.members().equals(context.members()) && seat.standby().equals(context.standby())))
+        if (!seat.isRetired() &&
+            !(seat.members().equals(context.members()) && seat.standby().equals(context.standby())))
         {
             out.println("node " + seat.nodeId() + " has the members " + seat.members() + " and the standby region '" +
                 seat.standby() + "', as ./gavel members has set them, and not those of its configuration");

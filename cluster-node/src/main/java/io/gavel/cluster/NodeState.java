@@ -1,6 +1,8 @@
 package io.gavel.cluster;
 
-/** What a node's process is doing. In any state but the first it takes no part in the venue, and has that as its role. */
+/**
+ * What a node's process is doing. In any state but the first it takes no part in the venue, and has that as its role.
+ */
 public enum NodeState
 {
     RUNNING(""),

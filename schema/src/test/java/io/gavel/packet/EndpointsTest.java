@@ -32,7 +32,8 @@ class EndpointsTest
     @ParameterizedTest
     @CsvSource({"true, 1203", "false, 8192"})
     @Timeout(60)
-    void shouldCutLongFramesOnlyForAReceiverThatJoinsThem(final boolean joins, final int longestExpected) throws Exception
+    void shouldCutLongFramesOnlyForAReceiverThatJoinsThem(final boolean joins, final int longestExpected)
+        throws Exception
     {
         final AtomicInteger longest = new AtomicInteger();
         final MediaDriver.Context sending = driver("sender").mtuLength(Packets.NETWORK_LENGTH)

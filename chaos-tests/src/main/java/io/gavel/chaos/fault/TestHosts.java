@@ -119,7 +119,8 @@ public final class TestHosts implements AutoCloseable
             run(host, host == count ? "sysctl -w net.ipv4.ip_forward=1" :
                 "ip route add " + network.bridgeAddress() + " dev " + tunnel(host));
         }
-        SystemCommand.run("ip", "route", "add", address(0).replaceFirst("\\d+$", "0/24"), "via", network.address(count));
+        SystemCommand.run(
+            "ip", "route", "add", address(0).replaceFirst("\\d+$", "0/24"), "via", network.address(count));
     }
 
     private static void awaitFile(final Path file)
@@ -154,7 +155,8 @@ public final class TestHosts implements AutoCloseable
         for (final String end : List.of(NEAR_END, FAR_END))
         {
             SystemCommand.run("ip", "tuntap", "add", end, "mode", "tap");
-            SystemCommand.run("ip", "link", "set", end, "master", end.equals(FAR_END) ? FAR_BRIDGE : network.bridge(), "up");
+            SystemCommand.run(
+                "ip", "link", "set", end, "master", end.equals(FAR_END) ? FAR_BRIDGE : network.bridge(), "up");
         }
         IntStream.range(firstHost, count).forEach(
             host -> SystemCommand.run("ip", "link", "set", BridgedNetwork.name(host), "master", FAR_BRIDGE));

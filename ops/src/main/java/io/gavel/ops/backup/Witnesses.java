@@ -65,14 +65,14 @@ public final class Witnesses
     {
         if (seen.isEmpty())
         {
-            return "MAY BE LOST: all that the venue answered after event " + keptEventSeq + ". No gateway has said how " +
-                "far it had got.";
+            return "MAY BE LOST: all that the venue answered after event " + keptEventSeq +
+                ". No gateway has said how far it had got.";
         }
         final String who = seen.entrySet().stream().map(each -> each.getKey() + " has seen event " + each.getValue())
             .collect(Collectors.joining("; "));
         return lostEvents(keptEventSeq) > 0 ?
-            "LOST: at least " + lostEvents(keptEventSeq) + " events after event " + keptEventSeq + ", with their orders " +
-            "and trades: " + who + "." :
+            "LOST: at least " + lostEvents(keptEventSeq) + " events after event " + keptEventSeq +
+            ", with their orders and trades: " + who + "." :
             "No loss is known: " + who + ". One that was cut off may have missed the last events.";
     }
 }

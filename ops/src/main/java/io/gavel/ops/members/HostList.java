@@ -31,7 +31,8 @@ record HostList(List<String> names, Members members)
             }
             names.add(parts[0]);
             final String host = hosts == null ? parts[0] : hosts.addressOf(parts[0]);
-            final List<Members.Node> there = present.nodes().stream().filter(node -> node.host().equalsIgnoreCase(host) &&
+            final List<Members.Node> there =
+                present.nodes().stream().filter(node -> node.host().equalsIgnoreCase(host) &&
                 (parts.length == 1 || parts[1].equals(Integer.toString(node.basePort())))).toList();
             if (there.size() > 1)
             {
@@ -40,7 +41,8 @@ record HostList(List<String> names, Members members)
             nodes.add(there.isEmpty() ? host + ":" + (parts.length > 1 ? parts[1] : present.nodes().get(0).basePort()) :
                 new Members(there).toString());
         }
-        return new HostList(names, output.checked(String.join(",", given), () -> Members.parse(String.join(",", nodes))));
+        return new HostList(
+            names, output.checked(String.join(",", given), () -> Members.parse(String.join(",", nodes))));
     }
 
     /** Writes the folders of some of its nodes, or says how they are to be configured, and what to do next. */

@@ -71,7 +71,8 @@ record MemberChange(Nodes nodes, Seat seat)
         final Members members = seat.members();
         final int leaderId = Nodes.leader(members).document().path("nodeId").asInt();
         final List<Members.Node> running =
-            NodePage.of(members.nodes()).stream().filter(page -> NodeState.RUNNING == page.state()).map(NodePage::node).toList();
+            NodePage.of(members.nodes()).stream().filter(page -> NodeState.RUNNING == page.state()).map(NodePage::node)
+            .toList();
         final List<NodePage> held = new ArrayList<>();
         for (final int turn : List.of(0, 1, 2))
         {
@@ -113,7 +114,9 @@ record MemberChange(Nodes nodes, Seat seat)
         }
     }
 
-    /** One at a time, the leader last. Until then they would send clients to the address that they were started with. */
+    /**
+     * One at a time, the leader last. Until then they would send clients to the address that they were started with.
+     */
     void restart(final Members members, final List<Members.Node> stale) throws InterruptedException
     {
         final NodeStatus leader = Nodes.leader(members);
@@ -139,7 +142,8 @@ record MemberChange(Nodes nodes, Seat seat)
             .skip(Math.max(0, seat.earlier().size() - 1)).flatMap(list -> list.nodes().stream())
             .filter(node -> members.idOf(node) < 0)).toList());
         final List<NodePage> behind = pages.stream().filter(page -> NodeState.PREPARED == page.state() ||
-            !Nodes.isCopy(page) && NodeState.RETIRED != page.state() && page.seat().changedMs() < seat.changedMs()).toList();
+            !Nodes.isCopy(page) && NodeState.RETIRED != page.state() && page.seat().changedMs() < seat.changedMs())
+            .toList();
         final boolean isLed = VenueStatus.askOnly(members).leader().isPresent();
         for (final NodePage page : behind)
         {

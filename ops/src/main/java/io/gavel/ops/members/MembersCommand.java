@@ -100,7 +100,8 @@ public final class MembersCommand extends CommandGroup
                 final String region = seat.members().idOf(node) >= 0 ? "venue" : "standby";
                 final String state = status.map(NodeStatus::role).orElse("UNREACHABLE");
                 final Long log = status.map(NodeStatus::logPosition).filter(position -> position >= 0).orElse(null);
-                final String note = status.flatMap(any -> NodePage.of(node)).map(page -> page.text("problem")).orElse("");
+                final String note =
+                    status.flatMap(any -> NodePage.of(node)).map(page -> page.text("problem")).orElse("");
                 table.row(region, node.nodeId(), node.address(), state, log, note);
                 document.withArrayProperty("nodes").addObject().put("region", region).put("nodeId", node.nodeId())
                     .put("address", node.address()).put("state", state).put("logPosition", log).put("note", note);
@@ -139,7 +140,8 @@ public final class MembersCommand extends CommandGroup
             final Members members = seat.members();
             if (!members.hasSameNodes(target))
             {
-                final List<Members.Node> staying = members.nodes().stream().filter(node -> target.idOf(node) >= 0).toList();
+                final List<Members.Node> staying =
+                    members.nodes().stream().filter(node -> target.idOf(node) >= 0).toList();
                 if (staying.isEmpty())
                 {
                     throw output.wrongArgument("none of " + members + " would stay: move in two steps");
@@ -155,7 +157,8 @@ public final class MembersCommand extends CommandGroup
         }
 
         // Other machines can't copy a venue that they can't reach.
-        private Duration leaveLoopback(final Seat seat, final Members.Node first) throws IOException, InterruptedException
+        private Duration leaveLoopback(final Seat seat, final Members.Node first)
+            throws IOException, InterruptedException
         {
             if (!FreePorts.isLocal(first.host()) || first.host().startsWith("127."))
             {
@@ -232,7 +235,8 @@ public final class MembersCommand extends CommandGroup
             }
             final Seat seat = settledSeat();
             final Members members = seat.members();
-            final HostList list = isNone ? new HostList(List.of(), Members.NONE) : HostList.parse(given, members, hosts, output);
+            final HostList list =
+                isNone ? new HostList(List.of(), Members.NONE) : HostList.parse(given, members, hosts, output);
             requireApart(members, list.members());
             requireRunning(members.nodes());
             list.introduce(list.members().nodes(), members, hosts, output);

@@ -21,7 +21,8 @@ record NodePage(Members.Node node, Properties keys)
     /** Of those that answer, in their order. All are asked at once. */
     static List<NodePage> of(final List<Members.Node> nodes)
     {
-        return nodes.stream().map(node -> CompletableFuture.supplyAsync(() -> of(node), task -> new Thread(task).start()))
+        return nodes.stream()
+            .map(node -> CompletableFuture.supplyAsync(() -> of(node), task -> new Thread(task).start()))
             .toList().stream().flatMap(page -> page.join().stream()).toList();
     }
 

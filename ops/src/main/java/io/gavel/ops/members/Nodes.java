@@ -56,7 +56,8 @@ final class Nodes
         List<Members.Node> asked = configured.nodes();
         while (true)
         {
-            final List<Seat> seats = NodePage.of(asked).stream().filter(page -> !isCopy(page)).map(NodePage::seat).toList();
+            final List<Seat> seats =
+                NodePage.of(asked).stream().filter(page -> !isCopy(page)).map(NodePage::seat).toList();
             final Seat found = seats.stream().max(Comparator.comparingLong(Seat::changedMs)
                 .thenComparing(seat -> !seat.isRetired()).thenComparing(Seat::isHeld)).orElse(newest);
             if (found == null || newest != null && found.changedMs() <= newest.changedMs())
@@ -75,7 +76,8 @@ final class Nodes
     }
 
     /** Has nodes take a step side by side, and returns their pages once all have. */
-    List<NodePage> order(final List<Members.Node> nodes, final NodeOrder.Step step, final Function<Members.Node, Seat> seats)
+    List<NodePage> order(
+        final List<Members.Node> nodes, final NodeOrder.Step step, final Function<Members.Node, Seat> seats)
         throws InterruptedException
     {
         final List<String> tickets = new ArrayList<>();
@@ -89,7 +91,8 @@ final class Nodes
             final Seat seat = seats.apply(node);
             // A venue's only node may move to another address of its machine.
             final boolean moves = NodeOrder.Step.TAKE == step && !seat.isRetired();
-            pages.add(awaitDone(moves ? seat.members().nodes().get(seat.nodeId()) : node, step, tickets.get(pages.size())));
+            pages.add(awaitDone(
+                moves ? seat.members().nodes().get(seat.nodeId()) : node, step, tickets.get(pages.size())));
         }
         return pages;
     }
@@ -97,7 +100,8 @@ final class Nodes
     /** The same for a step that needs no seat. */
     List<NodePage> order(final List<Members.Node> nodes, final NodeOrder.Step step) throws InterruptedException
     {
-        final Seat any = new Seat(0, new Members(List.of(new Members.Node(0, "none", 9000))), List.of(), Members.NONE, 0,
+        final Seat any =
+            new Seat(0, new Members(List.of(new Members.Node(0, "none", 9000))), List.of(), Members.NONE, 0,
             Members.NONE, 0);
         return order(nodes, step, node -> any);
     }
@@ -113,7 +117,8 @@ final class Nodes
         try
         {
             final HttpURLConnection http = (HttpURLConnection)URI.create(
-                "http://" + node.host() + ":" + node.statusPort() + NodeOrder.PATH).toURL().openConnection(Proxy.NO_PROXY);
+                "http://" + node.host() + ":" + node.statusPort() + NodeOrder.PATH).toURL()
+                .openConnection(Proxy.NO_PROXY);
             http.setConnectTimeout(POST_TIMEOUT_MS);
             http.setReadTimeout(POST_TIMEOUT_MS);
             http.setDoOutput(true);

@@ -71,14 +71,16 @@ public final class PromoteCommand extends MachinesCommand
         unfenced.stream().map(Members.Node::address).forEach(document.putArray("unfenced")::add);
         output.print(document, "The venue trades on " + standby + ", in a new epoch that follows event " + eventSeq +
             ".\n" + witnesses.text(eventSeq) + (unfenced.isEmpty() ? "\nAll old nodes are stopped for good." :
-            "\nNot reached: " + addresses(unfenced) + ". If they still run, they stop once they reach the new region. " +
-            "Until then, keep clients away from them.") + (copies.size() == standby.nodes().size() ? "" :
+            "\nNot reached: " + addresses(unfenced) + ". If they still run, they stop once they reach the new " +
+            "region. Until then, keep clients away from them.") + (copies.size() == standby.nodes().size() ? "" :
             "\nNot every new node took part: give the others their places by ./gavel members replace.") +
-            "\nRepeat the halts and the changes of access that were lost, and point the venue's name to the new hosts.");
+            "\nRepeat the halts and the changes of access that were lost, and point the venue's name to the new " +
+            "hosts.");
         return 0;
     }
 
-    private void check(final Seat old, final Members standby, final List<NodePage> pages, final List<Members.Node> copies)
+    private void check(
+        final Seat old, final Members standby, final List<NodePage> pages, final List<Members.Node> copies)
         throws InterruptedException
     {
         if (pages.stream().anyMatch(page -> !Nodes.isCopy(page)))

@@ -145,7 +145,8 @@ class MembersCommandTest
     {
         try (GavelClient operator = venue.connectOperator())
         {
-            VenueOptions.done(operator.operator().addParticipant("p" + participants, "secret".toCharArray(), Role.TRADER));
+            VenueOptions.done(
+                operator.operator().addParticipant("p" + participants, "secret".toCharArray(), Role.TRADER));
             assertEquals(++participants, VenueOptions.await(operator.operator().participants()).size());
         }
     }

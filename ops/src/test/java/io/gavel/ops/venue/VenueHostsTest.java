@@ -31,7 +31,8 @@ class VenueHostsTest
     {
         init("--hosts=a,b,c", "--standby=d", "--wireguard");
         new VenueFolder(dir.resolve("a")).forgetFirstStart();
-        final List<String> secrets = Stream.concat(VenueFile.read(dir.resolve(VenueFile.NAME)).passwords().values().stream(),
+        final List<String> secrets =
+            Stream.concat(VenueFile.read(dir.resolve(VenueFile.NAME)).passwords().values().stream(),
             Stream.of(Files.readAllLines(dir.resolve("authority/authority.key")).get(2), privateKey(dir))).toList();
 
         assertEquals(5, secrets.size());
@@ -75,7 +76,8 @@ class VenueHostsTest
         assertEquals(List.of(Members.NONE, standby), List.of(node("e", 1).copiesFrom(), node("e", 1).standby()));
         assertFalse(new VenueFolder(dir.resolve("b")).exists());
         assertFalse(Files.readString(dir.resolve("d/gavel0.conf")).contains(oldKey));
-        assertTrue(Files.readString(dir.resolve("d/gavel0.conf")).contains(Tunnels.publicKey(privateKey(dir.resolve("e")))));
+        assertTrue(Files.readString(dir.resolve("d/gavel0.conf"))
+            .contains(Tunnels.publicKey(privateKey(dir.resolve("e")))));
     }
 
     @Test
@@ -90,7 +92,8 @@ class VenueHostsTest
         hosts.connect();
 
         assertNotEquals(oldKey, privateKey(dir.resolve("a")));
-        assertFalse(Files.exists(dir.resolve("a/secrets/operator.password")) || Files.exists(dir.resolve("a/market.yaml")));
+        assertFalse(Files.exists(dir.resolve("a/secrets/operator.password")) ||
+            Files.exists(dir.resolve("a/market.yaml")));
     }
 
     @Test
@@ -104,16 +107,19 @@ class VenueHostsTest
     void shouldRewriteOnlyTheKeysOfAFileAsPeopleSaveIt() throws IOException
     {
         final Path file = Files.writeString(dir.resolve("node.properties"),
-            "\uFEFF# mine\r\n  gavel.members = a:9000,\\\r\n  b:9000\r\ngavel.members.previous=x\r\ngavel.standby:s\r\nk=v");
+            "\uFEFF# mine\r\n  gavel.members = a:9000,\\\r\n  b:9000\r\n" +
+            "gavel.members.previous=x\r\ngavel.standby:s\r\nk=v");
 
         VenueFolder.rewrite(file, Map.of("gavel.members", "c:9000", "gavel.standby", ""));
 
-        assertEquals(List.of("# mine", "gavel.members.previous=x", "k=v", "gavel.members=c:9000"), Files.readAllLines(file));
+        assertEquals(
+            List.of("# mine", "gavel.members.previous=x", "k=v", "gavel.members=c:9000"), Files.readAllLines(file));
     }
 
     private void init(final String... options)
     {
-        final Run run = Run.of(Stream.concat(Stream.of("init", dir.toString()), Stream.of(options)).toArray(String[]::new));
+        final Run run =
+            Run.of(Stream.concat(Stream.of("init", dir.toString()), Stream.of(options)).toArray(String[]::new));
         assertEquals(0, run.status(), run.err());
     }
 

@@ -108,7 +108,8 @@ class VenueWatchTest
         nodes[0].put("standbyLagMs", 30_000);
         assertVerdict(0, Level.OK, HEALTHY);
         nodes[0].put("standbyLagMs", 30_001);
-        assertVerdict(1, Level.WARNING, "The standby region is behind or silent: a promotion would lose what it lacks.");
+        assertVerdict(
+            1, Level.WARNING, "The standby region is behind or silent: a promotion would lose what it lacks.");
     }
 
     @Test

@@ -108,7 +108,8 @@ final class HostDrills
 
     static Members members(final DrillStage stage, final int... hosts)
     {
-        return Members.parse(IntStream.of(hosts).mapToObj(host -> address(stage, host)).collect(Collectors.joining(",")));
+        return Members.parse(
+            IntStream.of(hosts).mapToObj(host -> address(stage, host)).collect(Collectors.joining(",")));
     }
 
     private static String address(final DrillStage stage, final int host)

@@ -63,7 +63,8 @@ final class RegionLoss
                 hosts.addFarRegion(NODES, DELAY_MS);
                 HostDrills.place(hosts, context, NODES);
                 context.standbyForClients(IntStream.range(NODES, 2 * NODES)
-                    .mapToObj(host -> hosts.address(host) + ":" + TestHosts.NODE_PORT).collect(Collectors.joining(",")));
+                    .mapToObj(host -> hosts.address(host) + ":" + TestHosts.NODE_PORT)
+                    .collect(Collectors.joining(",")));
             }, "cc");
     }
 

@@ -70,7 +70,8 @@ public final class SmallPackets
     {
         return new Drill(NAME, WHAT + ", on a venue that " + older.name() + " made", BOUND_SECONDS,
             stage -> run(stage, older)).venuePerRound(() -> venueOf(older)).clients(HostDrills.clients())
-            .onHosts(3, (hosts, context) -> IntStream.range(0, 3).forEach(host -> hosts.place(host, context.node(host))));
+            .onHosts(3, (hosts, context) -> IntStream.range(0, 3)
+            .forEach(host -> hosts.place(host, context.node(host))));
     }
 
     private static VenueContext venueOf(final Build older)

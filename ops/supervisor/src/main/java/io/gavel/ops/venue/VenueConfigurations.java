@@ -141,7 +141,8 @@ final class VenueConfigurations
     {
         if (context.withGateway)
         {
-            VenueFolder.rewrite(directory.path().resolve("gateway.properties"), Map.of("gavel.members", list.toString()));
+            VenueFolder.rewrite(
+                directory.path().resolve("gateway.properties"), Map.of("gavel.members", list.toString()));
         }
         if (clientGateway != null)
         {
