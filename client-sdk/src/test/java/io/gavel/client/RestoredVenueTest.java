@@ -89,9 +89,10 @@ class RestoredVenueTest
         oldRegion.run();
         client.transport().disconnect();
         final CompletableFuture<ExecutionReport> next = buy(client, "next");
-        client.runUntil(next::isDone);
+        client.runAfter(1_000_000_000L);
 
-        assertTrue(assertThrows(CompletionException.class, next::join).getMessage().contains("has been replaced"));
+        assertTrue(assertThrows(CompletionException.class, () -> next.getNow(null)).getMessage()
+            .contains("has been replaced"));
     }
 
     @Test

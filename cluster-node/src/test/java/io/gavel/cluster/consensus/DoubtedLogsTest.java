@@ -46,6 +46,7 @@ class DoubtedLogsTest
     void shouldNotStandWithLessLogThanTheVenueHadWhenItsMembersChanged()
     {
         begin("Ss-");
+        assertEquals("plain", candidacy("Ss-"));
         doubts.logFloor(members[0].logPosition() + 32);
         assertEquals("none", candidacy("Ss-"));
         doubts.logFloor(members[0].logPosition());
