@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,9 @@ class KitCommandTest
     void shouldListAllHostsAndHoldOnlyThePasswordThatIsAskedFor() throws IOException
     {
         assertEquals(0, Run.of("init", dir.resolve("venue").toString(), "--hosts=a,b,c").status());
+        // Host a stands for a standby region.
+        Files.copy(dir.resolve("venue/b/venue.properties"), dir.resolve("venue/venue.properties"), REPLACE_EXISTING);
+        Files.writeString(dir.resolve("venue/a/venue.properties"), "gavel.members=a:9000");
 
         for (final String refused : List.of("operator", "gateway", "carol", "../secrets/bob"))
         {
@@ -35,7 +39,7 @@ class KitCommandTest
         assertEquals(0, kit("alice", "--with-password").status());
 
         final VenueFile file = VenueFile.read(dir.resolve("kit/venue.properties"));
-        assertEquals("tls://a:8443,tls://b:8443,tls://c:8443", file.members());
+        assertEquals("tls://b:8443,tls://c:8443,tls://a:8443", file.members());
         assertEquals(List.of("alice"), List.copyOf(file.passwords().keySet()));
         assertTrue(kit("alice", "--json").err().contains("is there already"));
     }

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,16 +139,23 @@ public final class KitCommand extends GavelCommand
         }
     }
 
-    /** Those beside a node come first, as a client tries the addresses in their order. */
-    private static List<FolderProcess> gateways(final List<VenueFolder> machines) throws IOException
+    /** A standby region has other members than the venue. Its gateways come last, as clients try them in order. */
+    private List<FolderProcess> gateways(final List<VenueFolder> machines) throws IOException
     {
-        final List<List<FolderProcess>> all = new ArrayList<>();
+        final List<FolderProcess> all = new ArrayList<>();
+        final List<FolderProcess> standby = new ArrayList<>();
         for (final VenueFolder machine : machines)
         {
-            all.add(FolderProcess.read(machine.path().resolve(VenueFolder.PROCESSES)));
+            (members(machine).equals(members(new VenueFolder(from))) ? all : standby)
+                .addAll(FolderProcess.read(machine.path().resolve(VenueFolder.PROCESSES)));
         }
-        all.sort(Comparator.comparing(here -> here.stream().noneMatch(each -> each.is(FolderProcess.NODE))));
-        return all.stream().flatMap(List::stream).filter(each -> each.is(FolderProcess.CLIENT_GATEWAY)).toList();
+        all.addAll(standby);
+        return all.stream().filter(each -> each.is(FolderProcess.CLIENT_GATEWAY)).toList();
+    }
+
+    private static String members(final VenueFolder folder) throws IOException
+    {
+        return Files.exists(folder.venueFile()) ? VenueFile.read(folder.venueFile()).members() : "";
     }
 
     private List<String> addresses(final List<FolderProcess> gateways, final String scheme, final String portOption)
