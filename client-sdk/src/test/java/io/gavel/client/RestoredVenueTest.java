@@ -13,12 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A connection meets a venue that was restored from a backup. */
@@ -87,12 +85,9 @@ class RestoredVenueTest
         client.now(buy(client, "in-the-new-region"));
 
         oldRegion.run();
-        client.transport().disconnect();
-        final CompletableFuture<ExecutionReport> next = buy(client, "next");
-        client.runAfter(1_000_000_000L);
+        reconnect(client);
 
-        assertTrue(assertThrows(CompletionException.class, () -> next.getNow(null)).getMessage()
-            .contains("has been replaced"));
+        assertTrue(client.core().session().terminalCause().getMessage().contains("has been replaced"));
     }
 
     @Test
