@@ -43,8 +43,8 @@ public final class PromoteCommand extends MachinesCommand
         final Members standby = old.standby().nodes().isEmpty() ? standbyOf(configured) : old.standby();
         if (standby.nodes().isEmpty() || standby.nodes().stream().anyMatch(node -> old.members().idOf(node) >= 0))
         {
-            throw new CommandFailure(old.members() + " has no standby region, or is the promoted one already: see " +
-                "./gavel members list. To go on from a backup, run ./gavel restore");
+            throw new CommandFailure(old.members() + " has no standby region that is known here, or is the promoted " +
+                "one already: give a standby node's --config. To go on from a backup, run ./gavel restore");
         }
         final List<NodePage> pages = NodePage.of(standby.nodes());
         final List<Members.Node> copies = pages.stream()

@@ -198,6 +198,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return slots.get(node.address()).data;
     }
 
+    /** The configuration of a node that is no member, or not yet. */
+    public Path configOf(final Members.Node node)
+    {
+        return slots.get(node.address()).process.config();
+    }
+
     /** The members as clients are given them: with the standby region, if the venue is to have one. */
     public String clientMembers()
     {
