@@ -289,13 +289,11 @@ final class NodeRunner implements NodeHost
         return "";
     }
 
-    // Majorities of two sizes need not overlap, so a node that runs keeps its id and the number of its peers.
     private boolean mayTake(final Seat next)
     {
         return switch (state)
         {
-            case RUNNING, WAITING -> next.isRetired() ||
-                next.nodeId() == seat.nodeId() && next.members().nodes().size() == seat.members().nodes().size();
+            case RUNNING, WAITING -> next.isRetired() || seat.fits(next);
             case HELD -> true;
             case PREPARED -> !next.isRetired();
             case RETIRED -> next.isRetired();

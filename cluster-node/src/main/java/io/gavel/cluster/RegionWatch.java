@@ -57,15 +57,30 @@ final class RegionWatch
             wantedEvents = eventPosition;
             wantedNs = System.nanoTime();
         }
-        // The standby region may know this venue by an earlier list. And a venue can return to a list that it has had.
         final Stream<Members> successors = Stream.concat(
-            standby.stream()
-            .flatMap((page) -> seat.lists().flatMap((own) -> KnownMembers.successor(own, page).stream())),
-            peers.stream().filter((page) -> figure(page, "changedMs") > seat.changedMs())
+            standby.stream().flatMap((page) -> promoted(seat, page).stream()),
+            peers.stream().filter((page) -> isNewer(page, seat))
             .flatMap((page) -> KnownMembers.successor(seat.members(), page).stream()));
         return new Findings(successors.filter((list) -> list.idOf(self) < 0).findFirst(),
             seat.standby().nodes().isEmpty() || hasMajority ||
             peers.stream().anyMatch((page) -> "true".equals(page.getProperty("elected"))));
+    }
+
+    /**
+     * The members of a standby region that has taken over from this node's. It may know that region by an earlier list.
+     * A region that this one has itself replaced may still tell of the time before.
+     */
+    static Optional<Members> promoted(final Seat seat, final Properties page)
+    {
+        final boolean isNews = isNewer(page, seat) && !NodeState.RETIRED.name().equals(page.getProperty("state"));
+        return seat.lists().flatMap((own) -> KnownMembers.successor(own, page).stream())
+            .filter((list) -> isNews || seat.lists().noneMatch(list::hasSameNodes)).findFirst();
+    }
+
+    // A venue can return to a list that it has had.
+    private static boolean isNewer(final Properties page, final Seat seat)
+    {
+        return figure(page, "changedMs") > seat.changedMs();
     }
 
     /** For how long the standby region has lacked something, or its majority has been silent. */

@@ -122,6 +122,12 @@ public record Seat(
         return !heldFor.nodes().isEmpty();
     }
 
+    /** Whether a node may take the other seat while it runs: majorities of two sizes need not overlap. */
+    public boolean fits(final Seat other)
+    {
+        return nodeId == other.nodeId && members.nodes().size() == other.members.nodes().size();
+    }
+
     /** The seat of this id in a list that follows the present one. */
     public Seat next(final int newId, final Members newMembers, final long newLogFloor)
     {

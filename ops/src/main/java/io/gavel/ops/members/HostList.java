@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Machines as an operator names them: {@code HOST}, or {@code HOST:PORT} as in a list of members.
@@ -49,14 +50,24 @@ record HostList(List<String> names, Members members)
     void introduce(final List<Members.Node> added, final Members venue, final VenueHosts hosts, final Output output)
         throws IOException
     {
+        for (final Members.Node node : added)
+        {
+            if (hosts != null && Stream.of(members, venue).flatMap(list -> list.nodes().stream())
+                .anyMatch(other -> other.host().equalsIgnoreCase(node.host()) && other.basePort() != node.basePort()))
+            {
+                throw output.wrongArgument(
+                    names.get(node.nodeId()) + " would have two nodes, and a host's folder has one");
+            }
+        }
         final List<String> steps = new ArrayList<>();
         for (final Members.Node node : added)
         {
             final String name = names.get(node.nodeId());
             final Path folder = hosts == null ? null : hosts.add(name, node, members, venue);
-            if (NodePage.of(node).filter(Nodes::isCopy).isEmpty())
+            if (NodePage.of(node).filter(page -> page.text("problem").isEmpty()).isEmpty())
             {
-                steps.add(folder != null ? "Copy " + folder + " to " + name + ", and run ./gavel up on it there." :
+                steps.add(folder != null ?
+                    "Copy " + folder + " to " + name + ", and run ./gavel up on it there, in place of any that runs." :
                     "Start a node on " + name + " with a blank data directory, and gavel.node.id=" + node.nodeId() +
                     " gavel.members=" + members + " gavel.copies.from=" + venue);
             }

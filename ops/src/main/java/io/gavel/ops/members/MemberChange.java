@@ -40,14 +40,12 @@ record MemberChange(Nodes nodes, Seat seat)
         nodes.tell("stopping the venue");
         final long startNs = System.nanoTime();
         final List<NodePage> held = hold(target, staying);
-        final long executed = held.stream().mapToLong(page -> page.figure("executedPosition")).max().orElseThrow();
-        final long term = held.stream().mapToLong(page -> page.figure("term")).max().orElseThrow();
-        if (held.stream().anyMatch(page -> page.figure("executedPosition") < 0) || held.stream().noneMatch(page ->
-            staying.contains(page.node()) && page.figure("term") == term && page.figure("logPosition") >= executed))
+        final long executed = held.stream().mapToLong(page -> page.figure("executedPosition")).max().orElse(-1);
+        if (!mayGoOn(members, staying, held, executed))
         {
-            resume();
-            throw new CommandFailure("no node that stays had all that the venue had executed when it stopped, so the " +
-                "venue goes on with its members: give the command again");
+            nodes.order(Stream.concat(held.stream().map(NodePage::node), joining.stream()).toList(), Step.RESUME);
+            throw new CommandFailure("too few nodes stopped, or none that stays had all that the venue had executed, " +
+                "so the venue goes on with its members: see ./gavel status, and give the command again");
         }
 
         final Seat next = seat.next(Seat.RETIRED, target, Math.max(1, executed));
@@ -62,6 +60,17 @@ record MemberChange(Nodes nodes, Seat seat)
             node -> next);
         nodes.awaitCaughtUp(target, target.nodes());
         return stop;
+    }
+
+    /** Whether the old list can elect nobody any more, and the new one has all that was executed. */
+    static boolean mayGoOn(
+        final Members members, final List<Members.Node> staying, final List<NodePage> held, final long executed)
+    {
+        final long term = held.stream().mapToLong(page -> page.figure("term")).max().orElse(-1);
+        return held.size() >= members.majority() && held.stream().map(NodePage::node).toList().containsAll(staying) &&
+            held.stream().allMatch(page -> page.figure("executedPosition") >= 0) &&
+            held.stream().filter(page -> staying.contains(page.node()))
+            .anyMatch(page -> page.figure("term") == term && page.figure("logPosition") >= executed);
     }
 
     // Those that leave go first, so that what is committed from then on is on those that stay. The leader goes last,
@@ -137,33 +146,58 @@ record MemberChange(Nodes nodes, Seat seat)
      */
     boolean resume() throws InterruptedException
     {
+        final boolean hasFinished = finish();
+        final List<NodePage> stopped = NodePage.of(seat.members().nodes()).stream()
+            .filter(page -> NodeState.HELD == page.state() || NodeState.WAITING == page.state()).toList();
+        stopped.stream().map(NodePage::seat).filter(Seat::isHeld).forEach(this::requireNoneHasBegun);
+        nodes.order(stopped.stream().map(NodePage::node).toList(), Step.RESUME);
+        return hasFinished || !stopped.isEmpty();
+    }
+
+    /** Gives the newest seat to the nodes of its list, and of the list before, that lack it. */
+    private boolean finish() throws InterruptedException
+    {
         final Members members = seat.members();
-        final List<NodePage> pages = NodePage.of(Stream.concat(members.nodes().stream(), seat.earlier().stream()
-            .skip(Math.max(0, seat.earlier().size() - 1)).flatMap(list -> list.nodes().stream())
-            .filter(node -> members.idOf(node) < 0)).toList());
-        final List<NodePage> behind = pages.stream().filter(page -> NodeState.PREPARED == page.state() ||
-            !Nodes.isCopy(page) && NodeState.RETIRED != page.state() && page.seat().changedMs() < seat.changedMs())
-            .toList();
         final boolean isLed = VenueStatus.askOnly(members).leader().isPresent();
+        final List<NodePage> behind = NodePage.of(Stream.concat(members.nodes().stream(), seat.earlier().stream()
+            .skip(Math.max(0, seat.earlier().size() - 1)).flatMap(list -> list.nodes().stream())
+            .filter(node -> members.idOf(node) < 0)).toList()).stream().filter(page -> switch (page.state())
+            {
+                case PREPARED -> members.idOf(page.node()) >= 0;
+                // With a leader, it waits to replace a node.
+                case STANDBY -> members.idOf(page.node()) >= 0 && !isLed && !seat.isHeld();
+                case RETIRED -> false;
+                default -> page.seat().changedMs() < seat.changedMs();
+            }).toList();
         for (final NodePage page : behind)
         {
-            final boolean isInDoubt = NodeState.PREPARED == page.state() && (isLed || 0 == seat.logFloor());
-            nodes.order(List.of(page.node()), isInDoubt ? Step.TAKE_IN_DOUBT : Step.TAKE,
-                node -> seat.heldFor(Members.NONE).withId(members.idOf(node)));
-        }
-
-        final List<NodePage> stopped = NodePage.of(members.nodes()).stream()
-            .filter(page -> NodeState.HELD == page.state() || NodeState.WAITING == page.state()).toList();
-        for (final NodePage page : stopped)
-        {
-            for (final Members.Node node : filter(members, each -> page.seat().heldFor().idOf(each) >= 0))
+            final List<Members.Node> node = List.of(page.node());
+            final Seat own = seat.heldFor(Members.NONE).withId(members.idOf(page.node()));
+            final boolean isCopy = Nodes.isCopy(page);
+            if (NodeState.STANDBY == page.state())
             {
-                NodePage.of(node).orElseThrow(() -> new CommandFailure(node.address() + " does not answer, and may " +
-                    "have begun with the new members: start it, and give this command again"));
+                nodes.order(node, Step.PREPARE);
             }
+            else if (!isCopy && NodeState.HELD != page.state() && !own.isRetired() && !page.seat().fits(own))
+            {
+                nodes.order(node, Step.HOLD, any -> own.heldFor(members));
+            }
+            // Only a node that was prepared for this very change is sure to have promised nothing before.
+            final boolean isSure = NodeState.PREPARED == page.state() && !isLed && seat.logFloor() > 0;
+            nodes.order(node, isCopy && !isSure ? Step.TAKE_IN_DOUBT : Step.TAKE, any -> own);
         }
-        nodes.order(stopped.stream().map(NodePage::node).toList(), Step.RESUME);
-        return !behind.isEmpty() || !stopped.isEmpty();
+        return !behind.isEmpty();
+    }
+
+    // The nodes that stay get their seats first. One that leaves the loopback address is not in both lists.
+    private void requireNoneHasBegun(final Seat held)
+    {
+        final List<Members.Node> staying = filter(held.members(), node -> held.heldFor().idOf(node) >= 0);
+        for (final Members.Node node : staying.isEmpty() ? held.members().nodes() : staying)
+        {
+            NodePage.of(node).orElseThrow(() -> new CommandFailure(node.address() + " does not answer, and may have " +
+                "begun with the new members: start it, and give this command again"));
+        }
     }
 
     private static List<Members.Node> filter(final Members members, final Predicate<Members.Node> test)

@@ -63,10 +63,27 @@ public final class MembersCommand extends CommandGroup
 
         void requireApart(final Members members, final Members standby)
         {
-            if (members.nodes().stream().anyMatch(node -> standby.idOf(node) >= 0))
+            // A host's folder has one node.
+            if (members.nodes().stream().anyMatch(node -> standby.idOf(node) >= 0 ||
+                hosts != null &&
+                standby.nodes().stream().anyMatch(other -> other.host().equalsIgnoreCase(node.host()))))
             {
-                throw output.wrongArgument("a node can't be both among the members, " + members +
+                throw output.wrongArgument("a host can't be both among the members, " + members +
                     ", and in the standby region, " + standby);
+            }
+        }
+
+        /** A node that has been a member keeps its files, and so does not copy. */
+        void requireBlank(final List<Members.Node> added)
+        {
+            for (final NodePage page : NodePage.of(added))
+            {
+                if (!Nodes.isCopy(page))
+                {
+                    throw new CommandFailure("the node at " + page.node().address() + " is " + page.state() + ", and " +
+                        "not a blank one: stop it and move its data away, or point the name to the new machine. " +
+                        "Nothing was changed");
+                }
             }
         }
 
@@ -147,10 +164,13 @@ public final class MembersCommand extends CommandGroup
                     throw output.wrongArgument("none of " + members + " would stay: move in two steps");
                 }
                 requireRunning(staying);
-                list.introduce(target.nodes().stream().filter(node -> members.idOf(node) < 0).toList(), members, hosts,
-                    output);
+                final List<Members.Node> added =
+                    target.nodes().stream().filter(node -> members.idOf(node) < 0).toList();
+                requireBlank(added);
+                list.introduce(added, members, hosts, output);
                 stop = stop.plus(new MemberChange(nodes, seat).set(target, target::idOf));
             }
+            Nodes.leader(target);
             return conclude(target, seat.standby(), Output.object().put("stopMs", stop.toMillis()),
                 "The members are " + target + "." + (stop.isZero() ? " Nothing had to change." :
                 " The venue stood still for " + "%.1f".formatted(stop.toMillis() / 1e3) + " s, and lost nothing."));
@@ -205,11 +225,7 @@ public final class MembersCommand extends CommandGroup
             final Members.Node added = list.members().nodes().get(id);
             requireApart(list.members(), seat.standby());
             requireRunning(members.nodes().stream().filter(node -> !node.equals(old)).toList());
-            if (NodePage.of(added).filter(page -> !Nodes.isCopy(page)).isPresent())
-            {
-                throw new CommandFailure("a node that is no blank one answers at " + added.address() + ": stop it " +
-                    "and move its data directory away, or point the name to the new machine. Nothing was changed");
-            }
+            requireBlank(List.of(added));
             list.introduce(List.of(added), members, hosts, output);
             new MemberChange(nodes, seat).replace(old, list.members());
             return conclude(list.members(), seat.standby(), Output.object(),
@@ -239,6 +255,7 @@ public final class MembersCommand extends CommandGroup
                 isNone ? new HostList(List.of(), Members.NONE) : HostList.parse(given, members, hosts, output);
             requireApart(members, list.members());
             requireRunning(members.nodes());
+            requireBlank(list.members().nodes());
             list.introduce(list.members().nodes(), members, hosts, output);
             // First, so that no region can be promoted of which the nodes don't know.
             nodes.order(members.nodes(), Step.TAKE, node -> seat.withId(node.nodeId()).withStandby(list.members()));

@@ -107,6 +107,25 @@ class MembersCommandTest
     }
 
     @Test
+    void shouldFinishAnInterruptedChangeWhoseNewNodesHaveNoSeats() throws Exception
+    {
+        final Seat seat = Nodes.newestSeat(one).orElseThrow();
+        final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
+        addCopy(three.nodes().get(1), three);
+        addCopy(three.nodes().get(2), three);
+        nodes.awaitCopies(one, three.nodes().subList(1, 3));
+        nodes.order(three.nodes().subList(1, 2), Step.PREPARE);
+        addParticipant();
+        final long executed =
+            nodes.order(one.nodes(), Step.HOLD, node -> seat.heldFor(three)).get(0).figure("executedPosition");
+        nodes.order(one.nodes(), Step.TAKE, node -> seat.next(0, three, executed));
+
+        assertEquals(three.toString(), json("members", "resume").path("members").asText());
+        venue.setMembers(three);
+        addParticipant();
+    }
+
+    @Test
     void shouldFenceTheOldRegionAndBeginAnEpochInTheNewOne() throws Exception
     {
         final Members standby = Members.parse(freeAddress());

@@ -101,7 +101,7 @@ public final class VenueHosts
     {
         final VenueFolder folder = new VenueFolder(directory.resolve(host));
         final Path file = folder.path().resolve("node" + node.nodeId() + ".properties");
-        if (folder.exists() && Files.exists(file) && isCopying(settings(file), node, members))
+        if (folder.exists() && Files.exists(file) && isCopying(settings(file), node, members, copiesFrom))
         {
             return folder.path();
         }
@@ -135,9 +135,10 @@ public final class VenueHosts
         }
     }
 
-    private static boolean isCopying(final NodeContext settings, final Members.Node node, final Members members)
+    private static boolean isCopying(
+        final NodeContext settings, final Members.Node node, final Members members, final Members venue)
     {
-        return !settings.copiesFrom().nodes().isEmpty() && settings.members().equals(members) &&
+        return settings.copiesFrom().hasSameNodes(venue) && settings.members().equals(members) &&
             settings.node().equals(node);
     }
 
