@@ -1,4 +1,5 @@
-# Three nodes, each on a machine of its own. docs/operating/containers.md has the steps.
+# Deprecated: the chart in ops/deploy/helm runs the whole venue. docs/operating/kubernetes.md has the steps for both.
+# Three nodes, each on a machine of its own.
 apiVersion: v1
 kind: ConfigMap
 metadata:

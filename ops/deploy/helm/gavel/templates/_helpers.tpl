@@ -1,0 +1,273 @@
+{{- define "gavel.members" -}}
+{{- range $id := until (int .Values.nodes.count) -}}
+{{ if $id }},{{ end }}{{ $.Release.Name }}-node-{{ $id }}.{{ $.Release.Name }}-node:9000
+{{- end -}}
+{{- end }}
+
+{{- define "gavel.secrets" -}}
+{{ .Values.secrets.existing | default (print .Release.Name "-secrets") }}
+{{- end }}
+
+{{/* Takes the root and a component. */}}
+{{- define "gavel.labels" -}}
+app.kubernetes.io/name: gavel, app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
+{{- if rest . }}, app.kubernetes.io/component: {{ last . }}{{ end }}
+{{- end }}
+
+{{- define "gavel.peer" -}}
+podSelector: {matchLabels: { {{- include "gavel.labels" . -}} }}
+{{- end }}
+
+{{- define "gavel.properties" -}}
+{{- range $key, $value := . }}
+{{- if not (kindIs "invalid" $value) }}
+{{ $key }}={{ $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Where commands and servers find the venue. It has no password. */}}
+{{- define "gavel.venue" -}}
+gavel.members={{ include "gavel.members" . }}
+gavel.gateway.url=http://{{ .Release.Name }}-market-data:8080/
+{{- if .Values.clientGateways.plainToo }}
+{{- $urls := list }}
+{{- range .Values.clientGateways.groups }}
+{{- $urls = append $urls (printf "http://%s-gateway-%s-0.%s-gateway-pods:8091/" $.Release.Name .name $.Release.Name) }}
+{{- end }}
+gavel.client.gateway.url={{ first $urls }}
+gavel.client.gateway.other.urls={{ rest $urls | join "," }}
+{{- end }}
+{{- with .Values.reporter.database }}
+gavel.reports={{ . }}
+{{- end }}
+{{- end }}
+
+{{/* The start of a job's script. */}}
+{{- define "gavel.awaitLeader" -}}
+until curl -fsS --max-time 2 -o /dev/null http://{{ .Release.Name }}-node:9006/health/ready; do sleep 2; done
+{{- end }}
+
+{{/*
+The template of a pod. It takes:
+  root, component, values   the chart's root, the kind of process, and that kind's values
+  args                      of gavel, or with script of that bash script
+  labels                    beyond those of the component
+  files                     keys of the ConfigMap, for /etc/gavel
+  secrets, optionalSecrets  file names in /etc/gavel, and the keys of the venue's Secret that they hold
+  env, secretEnv            variables, and their values or their keys in that Secret
+  mounts                    directories, and the Secrets that they hold
+  usesDatabase              whether it gets the passwords for PostgreSQL
+  ports                     by name. With one named metrics it is a server, which has probes and a volume.
+  restartOn                 a text whose change replaces the pod
+  spec                      further fields of the pod
+*/}}
+{{- define "gavel.pod" -}}
+{{- $root := .root }}
+{{- $secret := include "gavel.secrets" $root }}
+{{- $isServer := hasKey (.ports | default dict) "metrics" }}
+{{- $mounts := deepCopy (.mounts | default dict) }}
+{{- $env := merge (dict "GAVEL_VENUE" "/etc/gavel/venue.properties") (.env | default dict) }}
+{{- with .values.heap }}
+{{- $_ := set $env "GAVEL_JAVA_OPTS" (print (ternary (print "-Xms" . " ") "" (eq $.component "node")) "-Xmx" .) }}
+{{- end }}
+{{- if and .usesDatabase $root.Values.secrets.postgres }}
+{{- $_ := set $mounts "/etc/postgres" $root.Values.secrets.postgres }}
+{{- $_ := set $env "PGPASSFILE" "/etc/postgres/pgpass" }}
+{{- end -}}
+metadata:
+  labels: { {{- include "gavel.labels" (list $root .component) }}{{ with .labels }}, {{ . }}{{ end -}} }
+  annotations:
+    gavel/configuration: {{ .restartOn | default "" | sha256sum | quote }}
+    {{- with .values.podAnnotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  {{- $spec := dict "automountServiceAccountToken" false "enableServiceLinks" false }}
+  {{- mergeOverwrite $spec (pick .values "nodeSelector" "tolerations" "priorityClassName") (.spec | default dict) | toYaml | nindent 2 }}
+  {{- with $root.Values.imagePullSecrets }}
+  imagePullSecrets: [{{ range . }}{name: {{ quote . }}}, {{ end }}]
+  {{- end }}
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 10001
+    runAsGroup: 10001
+    fsGroup: 10001
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile: {type: RuntimeDefault}
+  {{- if $isServer }}
+  topologySpreadConstraints:
+    {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
+    - topologyKey: {{ . }}
+      maxSkew: 1
+      whenUnsatisfiable: ScheduleAnyway
+      labelSelector:
+        matchLabels: { {{- include "gavel.labels" (list $root $.component) }}{{ with $.labels }}, {{ . }}{{ end -}} }
+    {{- end }}
+  {{- end }}
+  containers:
+    - name: {{ .component }}
+      image: {{ $root.Values.image | quote }}
+      {{- with .script }}
+      command:
+        - bash
+        - -ec
+        - |
+          {{- . | trim | nindent 10 }}
+        - bash
+      {{- end }}
+      args: {{ .args | default list | toJson }}
+      env:
+        - name: POD_IP
+          valueFrom:
+            fieldRef: {fieldPath: status.podIP}
+        {{- range $name, $value := $env }}
+        - {name: {{ $name }}, value: {{ quote $value }}}
+        {{- end }}
+        {{- range $name, $key := .secretEnv }}
+        - name: {{ $name }}
+          valueFrom:
+            secretKeyRef: {name: {{ $secret }}, key: {{ $key }}}
+        {{- end }}
+      {{- if $isServer }}
+      ports:
+        {{- range $name, $port := .ports }}
+        - {name: {{ $name }}, containerPort: {{ $port }}}
+        {{- end }}
+      # The port opens only after files are checked and loaded.
+      startupProbe:
+        httpGet: {path: /health/live, port: metrics}
+        periodSeconds: 2
+        timeoutSeconds: 2
+        failureThreshold: 900
+      # Needs no majority of the nodes: a restart would not bring them back.
+      livenessProbe:
+        httpGet: {path: /health/live, port: metrics}
+        timeoutSeconds: 5
+        failureThreshold: 6
+      readinessProbe:
+        httpGet: {path: /health/ready, port: metrics}
+        periodSeconds: 2
+        timeoutSeconds: 2
+      {{- end }}
+      resources: {{ toJson .values.resources }}
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: {drop: [ALL]}
+      terminationMessagePolicy: FallbackToLogsOnError
+      # No subPath: Kubernetes would not update such a file.
+      volumeMounts:
+        - {name: data, mountPath: /var/lib/gavel}
+        - {name: shm, mountPath: /dev/shm}
+        - {name: tmp, mountPath: /tmp}
+        {{- if .files }}
+        - {name: configuration, mountPath: /etc/gavel, readOnly: true}
+        {{- end }}
+        {{- range $path, $_ := $mounts }}
+        - {name: {{ base $path }}, mountPath: {{ $path }}, readOnly: true}
+        {{- end }}
+  volumes:
+    {{- if not $isServer }}
+    - {name: data, emptyDir: {}}
+    {{- end }}
+    - {name: shm, emptyDir: {medium: Memory, sizeLimit: {{ .values.shm }}}}
+    - {name: tmp, emptyDir: {}}
+    {{- if .files }}
+    - name: configuration
+      projected:
+        defaultMode: 288 # r--r-----
+        sources:
+          - configMap:
+              name: {{ $root.Release.Name }}-files
+              items: [{{ range .files }}{key: {{ . }}, path: {{ . }}}, {{ end }}]
+          {{- range $kind, $files := pick . "secrets" "optionalSecrets" }}
+          - secret:
+              name: {{ $secret }}
+              optional: {{ eq $kind "optionalSecrets" }}
+              items: [{{ range $path, $key := $files }}{key: {{ $key }}, path: {{ $path }}}, {{ end }}]
+          {{- end }}
+    {{- end }}
+    {{- range $path, $name := $mounts }}
+    - {name: {{ base $path }}, secret: {secretName: {{ $name }}, defaultMode: 288}}
+    {{- end }}
+{{- end }}
+
+{{/*
+A server's StatefulSet. Beyond what its pod takes, it takes:
+  name, service   after the release's name; by default the component
+  replicas        none where an autoscaler sets them
+  set             further fields
+*/}}
+{{- define "gavel.server" -}}
+{{- $labels := print (include "gavel.labels" (list .root .component)) (ternary (print ", " .labels) "" (hasKey . "labels")) -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ .root.Release.Name }}-{{ .name | default .component }}
+  labels: { {{- $labels -}} }
+spec:
+  serviceName: {{ .root.Release.Name }}-{{ .service | default .component }}
+  {{- with .replicas }}
+  replicas: {{ . }}
+  {{- end }}
+  # Started in order, the first node would wait for a majority, and the second for the first.
+  podManagementPolicy: Parallel
+  {{- with .set }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+  selector:
+    matchLabels: { {{- $labels -}} }
+  template:
+    {{- include "gavel.pod" . | nindent 4 }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: data}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .root.Values.storageClass }}
+        storageClassName: {{ . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ .values.storage }}}
+{{- if .hasBudget }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ .root.Release.Name }}-{{ .name | default .component }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { {{- $labels -}} }
+{{- end }}
+{{- end }}
+
+{{/* A Service. It takes root, component, name, ports, and perhaps labels, values (a type and annotations) and spec. */}}
+{{- define "gavel.service" -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .root.Release.Name }}-{{ .name | default .component }}
+  labels: { {{- include "gavel.labels" (list .root .component) -}} }
+  {{- with (.values).annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
+spec:
+  {{- with (.values).type }}
+  type: {{ . }}
+  {{- if ne . "ClusterIP" }}
+  # Limits and API keys go by the client's address, which only this keeps.
+  externalTrafficPolicy: Local
+  {{- end }}
+  {{- end }}
+  {{- with .spec }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+  selector: { {{- include "gavel.labels" (list .root .component) }}{{ with .labels }}, {{ . }}{{ end -}} }
+  ports:
+    {{- range $name, $port := .ports }}
+    - {name: {{ $name }}, port: {{ $port }}}
+    {{- end }}
+{{- end }}

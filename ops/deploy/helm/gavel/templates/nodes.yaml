@@ -1,0 +1,37 @@
+{{- define "gavel.nodeScript" -}}
+# A node binds the address of its own name, which may be missing or that of the pod before.
+until getent ahostsv4 "$HOSTNAME.{{ .Release.Name }}-node" | grep -qwF "$POD_IP"; do
+  echo "waiting until $HOSTNAME.{{ .Release.Name }}-node is $POD_IP"
+  sleep 1
+done
+(
+  umask 077
+  {
+    cat /etc/gavel/node.properties
+    echo "gavel.node.id=${HOSTNAME##*-}"
+    for file in /etc/gavel/gavel.*; do echo "${file##*/}=$(cat "$file")"; done
+  } >/tmp/node.properties
+)
+exec gavel "$@"
+{{- end }}
+
+{{- $spec := dict }}
+{{- if .Values.nodes.separateMachines }}
+{{- $nodes := (include "gavel.peer" (list . "node") | fromYaml).podSelector }}
+{{- $_ := set $spec "affinity" (dict "podAntiAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution"
+  (list (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $nodes)))) }}
+{{- end -}}
+# The number of nodes is in the selector, which the API server lets nobody change.
+# No pod restarts by itself: a rolling update would not leave the leader for last.
+{{ include "gavel.server" (dict "root" . "component" "node" "values" .Values.nodes
+  "replicas" .Values.nodes.count "labels" (printf "gavel/nodes: '%v'" .Values.nodes.count) "hasBudget" true
+  "set" (dict "updateStrategy" (dict "type" "OnDelete")) "spec" $spec
+  "script" (include "gavel.nodeScript" .) "args" (list "node" "--config" "/tmp/node.properties")
+  "files" (list "node.properties" "venue.properties") "restartOn" (toJson .Values.nodes.settings)
+  "secrets" (dict "gavel.operator.verifier" "operator.verifier" "gavel.follower.key" "follower.key")
+  "optionalSecrets" (dict "gavel.follower.key.previous" "follower.key.previous")
+  "ports" (dict "metrics" 9006)) }}
+---
+# A node is ready only after an election, for which the others must find it.
+{{ include "gavel.service" (dict "root" . "component" "node" "ports" (dict "status" 9006)
+  "spec" (dict "clusterIP" "None" "publishNotReadyAddresses" true)) }}

@@ -1,0 +1,56 @@
+{{- $name := .Release.Name }}
+{{- $metrics := list "--metrics-host" "0.0.0.0" "--metrics-port" }}
+{{- $follower := dict "GAVEL_FOLLOWER_KEY" "follower.key" }}
+{{- $database := .Values.reporter.database }}
+{{- $common := dict "root" . "replicas" 1 "files" (list "venue.properties") }}
+
+{{- if .Values.console.enabled }}
+{{- $args := list "console" "--data" "/var/lib/gavel/console" "--host" "0.0.0.0" "--port" "8070"
+  "--tls-certificate" "/etc/tls/tls.crt" "--tls-key" "/etc/tls/tls.key" }}
+{{- if .Values.backup.enabled }}
+{{- $args = concat $args (list "--backup" (printf "http://%s-backup:9104" $name)) }}
+{{- end }}
+---
+{{ include "gavel.server" (merge (dict "component" "console" "values" .Values.console
+  "args" (concat $args $metrics (list "9103") .Values.console.args) "restartOn" (include "gavel.venue" .)
+  "mounts" (dict "/etc/tls" (.Values.console.tlsSecret | default (print $name "-console-tls")))
+  "secretEnv" $follower "usesDatabase" $database "ports" (dict "https" 8070 "metrics" 9103)) $common) }}
+---
+# Staff need the console most while the venue is not well.
+{{ include "gavel.service" (dict "root" . "component" "console" "values" .Values.console.service
+  "ports" (dict "https" 8070) "spec" (dict "publishNotReadyAddresses" true)) }}
+{{- end }}
+
+{{- if .Values.reporter.enabled }}
+{{- $args := concat (list "reporter" "--data" "/var/lib/gavel/reporter") (ternary (list "--database" $database) list (ne $database "")) }}
+---
+{{ include "gavel.server" (merge (dict "component" "reporter" "values" .Values.reporter
+  "args" (concat $args $metrics (list "9106") .Values.reporter.args)
+  "secretEnv" $follower "usesDatabase" $database "ports" (dict "metrics" 9106)) $common) }}
+{{- end }}
+
+{{- if .Values.backup.enabled }}
+{{- $args := list "backup" "--dir" "/var/lib/gavel/backup" "--password-file" "/etc/gavel/operator.password" "--any-node" }}
+---
+{{ include "gavel.server" (merge (dict "component" "backup" "values" .Values.backup
+  "args" (concat $args $metrics (list "9104") .Values.backup.args)
+  "secrets" (dict "operator.password" "operator.password") "ports" (dict "metrics" 9104)) $common) }}
+---
+{{ include "gavel.service" (dict "root" . "component" "backup" "ports" (dict "status" 9104)
+  "spec" (dict "publishNotReadyAddresses" true)) }}
+{{- end }}
+
+{{- if .Values.cli.enabled }}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ $name }}-cli
+spec:
+  selector:
+    matchLabels: { {{- include "gavel.labels" (list . "cli") -}} }
+  template:
+    {{- include "gavel.pod" (merge (dict "component" "cli" "values" .Values.cli
+      "script" "trap 'exit 0' TERM; sleep infinity & wait" "usesDatabase" $database
+      "secretEnv" (dict "GAVEL_PASSWORD" "operator.password")) $common) | nindent 4 }}
+{{- end }}

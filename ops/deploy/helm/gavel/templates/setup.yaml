@@ -1,0 +1,42 @@
+{{- $name := .Release.Name }}
+{{- $common := dict "root" . "values" .Values.cli "spec" (dict "restartPolicy" "Never")
+  "script" (print (include "gavel.awaitLeader" .) "\nexec gavel \"$@\"") "secretEnv" (dict "GAVEL_PASSWORD" "operator.password") }}
+{{- $passwords := dict }}
+{{- range .Values.clientGateways.groups }}
+{{- $_ := set $passwords (printf "gateway-%s.password" .name) "gateway.password" }}
+{{- end }}
+{{- $pod := include "gavel.pod" (merge (dict "component" "setup" "files" (list "venue.properties" "gateways.yaml") "secrets" $passwords
+  "args" (list "apply" "/etc/gavel/gateways.yaml" "--secrets" "/etc/gavel" "--connection" "12" "--why" "helm")) $common) -}}
+# Adds the gateways' participants. It is no hook, because --wait runs those only when the gateways are ready.
+# A Job can't be changed, so each version has a name of its own.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}-setup-{{ sha256sum $pod | trunc 8 }}
+spec:
+  template:
+    {{- $pod | nindent 4 }}
+
+{{- /* Applying the same file again would take back what operators have changed since. So the Job stays as a record. */}}
+{{- $checksum := sha256sum .Values.market.file }}
+{{- $last := lookup "batch/v1" "Job" .Release.Namespace (print $name "-market") }}
+{{- $isApplied := and .Release.IsUpgrade (dig "status" "succeeded" 0 $last) (eq $checksum (dig "metadata" "annotations" "gavel/market" "" $last)) }}
+{{- if and .Values.market.file (not $isApplied) }}
+{{- $given := .Values.market.passwords }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}-market
+  annotations:
+    gavel/market: {{ quote $checksum }}
+    helm.sh/hook: post-install,post-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation
+spec:
+  backoffLimit: 1
+  template:
+    {{- include "gavel.pod" (merge (dict "component" "market" "files" (list "venue.properties" "market.yaml")
+      "mounts" (ternary (dict "/etc/passwords" $given) dict (ne $given ""))
+      "args" (list "apply" "/etc/gavel/market.yaml" "--secrets" (ternary "/etc/passwords" "/tmp/passwords" (ne $given ""))
+        "--connection" "11" "--why" "helm")) $common) | nindent 4 }}
+{{- end }}

@@ -1,0 +1,148 @@
+# docs/operating/kubernetes.md explains these. values.schema.json refuses any other key.
+
+# Required: the image that you built from ops/deploy/docker/Dockerfile, such as registry.example.com/gavel:0.3.0.
+image: ""
+imagePullSecrets: []
+# Of all volumes. Empty for the cluster's default.
+storageClass: ""
+
+secrets:
+  # A Secret with operator.password, operator.verifier, follower.key, gateway.password and master.key.
+  # Without one, the first install makes RELEASE-secrets.
+  existing: ""
+  # A Secret with the key pgpass, in the form of ~/.pgpass, for the pods that use a database.
+  postgres: ""
+
+market:
+  # The text of a market file: --set-file market.file=market.yaml
+  file: ""
+  # A Secret with NAME.password for each of its participants. Without one, set their passwords afterwards.
+  passwords: ""
+
+# Each process also takes nodeSelector, tolerations, priorityClassName and podAnnotations.
+nodes:
+  # It can't change after the install.
+  count: 3
+  # False lets nodes share a machine, which then takes the venue with it.
+  separateMachines: true
+  heap: 4g
+  # The size of /dev/shm. It counts as memory, beside the heap and the page cache.
+  shm: 4Gi
+  storage: 100Gi
+  resources:
+    requests: {cpu: "4", memory: 10Gi}
+    limits: {memory: 10Gi}
+  # Keys of docs/reference/configuration.md. Write the values as strings.
+  settings:
+    gavel.profile: production
+    gavel.durability: sync
+    # Set these two to null if the pod has ten CPUs for itself, under the CPU manager's static policy.
+    gavel.cpu.pin: none
+    gavel.idle: backoff
+    # A pod can't raise net.core.rmem_max and wmem_max. Set this to null if the machines allow 2m.
+    gavel.socket.buffer.length: 128k
+    # With these, a session takes 6 MiB of /dev/shm.
+    gavel.ingress.term.length: 1m
+    gavel.egress.term.length: 1m
+
+marketData:
+  replicas: 2
+  # Takes the place of replicas. Needs an adapter that serves gavel_http_connections as a metric of pods.
+  autoscaling:
+    enabled: false
+    minReplicas: 2
+    maxReplicas: 8
+    connections: 5000
+  # How long a gateway that is told to stop goes on serving its clients.
+  drainSeconds: 20
+  heap: 1g
+  shm: 2Gi
+  storage: 20Gi
+  resources:
+    requests: {cpu: "1", memory: 2Gi}
+    limits: {memory: 4Gi}
+  settings: {}
+
+clientGateways:
+  # Each group may also have records, the JDBC URL of a PostgreSQL database of its own, and args.
+  groups:
+    - {name: main, serves: all, replicas: 2}
+  # How long a gateway that is told to stop goes on serving its clients.
+  drainSeconds: 20
+  # A Secret with tls.crt and tls.key, and ca.crt if there are several groups. Empty for the venue's own authority.
+  tlsSecret: ""
+  # The names and addresses by which clients come, for the certificate of the venue's own authority.
+  hosts: []
+  # Serves without TLS on the same ports too. Without that, status and the console don't watch the client gateways.
+  plainToo: true
+  service: {type: ClusterIP, annotations: {}}
+  heap: 1g
+  shm: 2Gi
+  storage: 20Gi
+  resources:
+    requests: {cpu: "2", memory: 2Gi}
+    limits: {memory: 4Gi}
+  # Further options of the command, such as [--trusted-proxies, 10.1.0.0/16].
+  args: []
+
+console:
+  enabled: true
+  tlsSecret: ""
+  hosts: []
+  service: {type: ClusterIP, annotations: {}}
+  heap: 512m
+  shm: 2Gi
+  storage: 2Gi
+  resources:
+    requests: {cpu: 250m, memory: 1Gi}
+    limits: {memory: 3Gi}
+  args: []
+
+reporter:
+  enabled: true
+  # The JDBC URL of a PostgreSQL database for the ledger. Without one, no other pod can read the reports.
+  database: ""
+  heap: 512m
+  shm: 2Gi
+  storage: 100Gi
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 3Gi}
+  args: []
+
+backup:
+  enabled: true
+  heap: 256m
+  shm: 2Gi
+  # What the backup keeps by default fits into this.
+  storage: 600Gi
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 3Gi}
+  args: []
+
+# A pod that has the operator's password, for kubectl exec. The jobs take its resources and its place too.
+cli:
+  enabled: true
+  shm: 2Gi
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 3Gi}
+
+# Each list has the peers of a NetworkPolicy. An empty one admits nobody from outside the venue.
+networkPolicy:
+  enabled: true
+  # To the client gateways.
+  clients: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: "::/0"}}, {namespaceSelector: {}}]
+  # To the console.
+  staff: [{namespaceSelector: {matchLabels: {gavel/staff: "true"}}}]
+  # To metrics and probes.
+  monitoring: [{namespaceSelector: {matchLabels: {gavel/monitoring: "true"}}}]
+  # To the nodes: your own programs inside the venue, such as a drop copy.
+  programs: []
+
+# A PodMonitor and a PrometheusRule, which need the Prometheus operator.
+monitoring:
+  enabled: false
+  # By which your Prometheus selects the two.
+  labels: {}
