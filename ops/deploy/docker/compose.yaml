@@ -1,5 +1,5 @@
 # Three nodes, both gateways, the console, the reporter and a backup on one machine.
-# docs/operating/containers.md has the steps.
+# "docker compose up --wait" starts them. docs/operating/containers.md has the rest.
 name: gavel
 
 x-gavel: &gavel
@@ -15,10 +15,26 @@ x-gavel: &gavel
   configs: [venue]
   environment:
     GAVEL_VENUE: /venue
+  depends_on:
+    secrets: {condition: service_completed_successfully}
+
+x-event-reader: &event-reader
+  <<: *gavel
+  entrypoint: [bash, -ec, 'GAVEL_FOLLOWER_KEY=$$(</secrets/follower/key) && export GAVEL_FOLLOWER_KEY && exec gavel "$$@"', bash]
+  depends_on: &nodes
+    node0: {condition: service_started}
+    node1: {condition: service_started}
+    node2: {condition: service_started}
+
+x-operator: &operator
+  <<: *gavel
+  restart: "no"
+  entrypoint: [bash, -ec, 'GAVEL_PASSWORD=$$(</secrets/operator/password) && export GAVEL_PASSWORD && exec gavel "$$@"', bash]
 
 x-node: &node
   <<: *gavel
-  command: node --config /node
+  entrypoint: [bash, -ec, '(umask 077 && cat /node /secrets/node/keys >/tmp/node) && exec gavel "$$@"', bash]
+  command: node --config /tmp/node
   configs: [node]
   healthcheck:
     test: curl -fsS http://$$HOSTNAME:9006/health/ready
@@ -26,72 +42,124 @@ x-node: &node
     start_period: 5m
 
 services:
+  # Makes the secrets that are missing. Each has a volume, which only the services that need it mount.
+  # A value in .env takes the place of the stored one.
+  secrets:
+    <<: *gavel
+    # In a checkout, after ./gavel dist. Compose builds only if there is no image yet.
+    build: {context: ../../../target/dist, dockerfile: ../../ops/deploy/docker/Dockerfile}
+    restart: "no"
+    depends_on: {}
+    network_mode: none
+    environment:
+      OPERATOR_PASSWORD: ${OPERATOR_PASSWORD:-}
+      OPERATOR_VERIFIER: ${OPERATOR_VERIFIER:-}
+      DOOR_PASSWORD: ${DOOR_PASSWORD:-}
+      MASTER_KEY: ${MASTER_KEY:-}
+      FOLLOWER_KEY: ${GAVEL_FOLLOWER_KEY:-}
+    entrypoint:
+      - bash
+      - -ec
+      - |
+        set -o pipefail
+        umask 077
+        cd /secrets
+        put() { printf '%s\n' "$$2" >"$$1.new"; sync "$$1.new"; mv "$$1.new" "$$1"; }
+        keep() {
+          local value=$$2
+          [ -n "$$value" ] || [ ! -e "$$1" ] || return 0
+          [ -n "$$value" ] || value=$$("$${@:3}")
+          put "$$1" "$$value"
+        }
+        verifier() { gavel credential operator <operator/password | cut -d= -f2-; }
+        keep operator/password "$$OPERATOR_PASSWORD" openssl rand -hex 32
+        keep door/door.password "$$DOOR_PASSWORD" openssl rand -hex 32
+        keep master/key "$$MASTER_KEY" openssl rand -hex 32
+        keep follower/key "$$FOLLOWER_KEY" openssl rand -hex 32
+        keep node/verifier "$$OPERATOR_VERIFIER" verifier
+        put node/keys "gavel.operator.verifier=$$(<node/verifier)"$$'\n'"gavel.follower.key=$$(<follower/key)"
+    volumes:
+      - secret-operator:/secrets/operator
+      - secret-door:/secrets/door
+      - secret-master:/secrets/master
+      - secret-follower:/secrets/follower
+      - secret-node:/secrets/node
   node0:
     <<: *node
     hostname: node0
     environment:
       GAVEL_JAVA_OPTS: -Xmx1g -Dgavel.node.id=0
-    volumes: ["node0:/var/lib/gavel"]
+    volumes: ["node0:/var/lib/gavel", "secret-node:/secrets/node:ro"]
   node1:
     <<: *node
     hostname: node1
     environment:
       GAVEL_JAVA_OPTS: -Xmx1g -Dgavel.node.id=1
-    volumes: ["node1:/var/lib/gavel"]
+    volumes: ["node1:/var/lib/gavel", "secret-node:/secrets/node:ro"]
   node2:
     <<: *node
     hostname: node2
     environment:
       GAVEL_JAVA_OPTS: -Xmx1g -Dgavel.node.id=2
-    volumes: ["node2:/var/lib/gavel"]
+    volumes: ["node2:/var/lib/gavel", "secret-node:/secrets/node:ro"]
+  # Adds the participant as which the client gateway logs on, unless the venue has it.
+  setup:
+    <<: *operator
+    command: apply /gateways.yaml --secrets /secrets/door --connection 12 --why compose
+    configs: [venue, gateways.yaml]
+    depends_on:
+      node0: {condition: service_healthy, required: false}
+      node1: {condition: service_healthy, required: false}
+      node2: {condition: service_healthy, required: false}
+    volumes: ["secret-operator:/secrets/operator:ro", "secret-door:/secrets/door:ro"]
   # Event readers name themselves to the nodes after their host, so that must outlast a container.
   gateway:
-    <<: *gavel
+    <<: *event-reader
     hostname: gateway
     command: gateway --config /gateway
     configs: [gateway]
-    environment: &event-reader
-      GAVEL_VENUE: /venue
-      GAVEL_FOLLOWER_KEY: ${GAVEL_FOLLOWER_KEY:-}
-    volumes: ["gateway:/var/lib/gavel"]
+    volumes: ["gateway:/var/lib/gavel", "secret-follower:/secrets/follower:ro"]
   client-gateway:
     <<: *gavel
     hostname: client-gateway
     command: >-
       client-gateway serve --data data --host 0.0.0.0 --port 8091 --market-data http://gateway:8080/
-      --participant door --password-file /run/secrets/door --master-key-file /run/secrets/master-key
+      --participant door --password-file /secrets/door/door.password --master-key-file /secrets/master/key
       --reports /reports --plain-networks 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
-    secrets: [door, master-key]
+    depends_on:
+      setup: {condition: service_completed_successfully}
+    healthcheck:
+      test: curl -fsS http://127.0.0.1:8091/v1/health
+      interval: 5s
+      start_period: 5m
     ports: ["127.0.0.1:8091:8091"]
-    volumes: ["client-gateway:/var/lib/gavel", "reports:/reports"]
+    volumes:
+      - client-gateway:/var/lib/gavel
+      - reports:/reports
+      - secret-door:/secrets/door:ro
+      - secret-master:/secrets/master:ro
   console:
-    <<: *gavel
+    <<: *event-reader
     command: console --data data --host 0.0.0.0 --port 8070 --tls-self-signed
-    environment: *event-reader
     ports: ["127.0.0.1:8070:8070"]
-    volumes: ["console:/var/lib/gavel", "reports:/reports"]
+    volumes: ["console:/var/lib/gavel", "reports:/reports", "secret-follower:/secrets/follower:ro"]
   # Its volume shares a disk with the nodes', so it pauses before they would refuse orders.
   reporter:
-    <<: *gavel
+    <<: *event-reader
     hostname: reporter
     command: reporter --data /reports --space-min 2g
-    environment: *event-reader
-    volumes: ["reports:/reports"]
+    volumes: ["reports:/reports", "secret-follower:/secrets/follower:ro"]
   backup:
     <<: *gavel
     hostname: backup
-    command: backup --dir data --password-file /run/secrets/operator
-    secrets: [operator]
-    volumes: ["backup:/var/lib/gavel"]
+    command: backup --dir data --password-file /secrets/operator/password
+    depends_on: *nodes
+    volumes: ["backup:/var/lib/gavel", "secret-operator:/secrets/operator:ro"]
   # The operator's command line: docker compose run --rm cli status
   cli:
-    <<: *gavel
+    <<: *operator
     profiles: [cli]
-    restart: "no"
-    environment:
-      GAVEL_VENUE: /venue
-      GAVEL_PASSWORD: ${OPERATOR_PASSWORD:?see docs/operating/containers.md}
-    volumes: ["reports:/reports"]
+    volumes: ["reports:/reports", "secret-operator:/secrets/operator:ro"]
 
 configs:
   node:
@@ -100,8 +168,6 @@ configs:
       gavel.data.dir=/var/lib/gavel/data
       gavel.durability=sync
       gavel.mtu=1408
-      gavel.operator.verifier=${OPERATOR_VERIFIER:?see docs/operating/containers.md}
-      gavel.follower.key=${GAVEL_FOLLOWER_KEY:-}
   # Only the client gateway reaches it, and that limits each client.
   gateway:
     content: |
@@ -117,10 +183,21 @@ configs:
       gavel.gateway.url=http://gateway:8080/
       gavel.client.gateway.url=http://client-gateway:8091/
       gavel.reports=/reports
+  gateways.yaml:
+    content: |
+      participants: [{name: door, role: GATEWAY}]
 
-secrets:
-  operator: {environment: OPERATOR_PASSWORD}
-  door: {environment: DOOR_PASSWORD}
-  master-key: {environment: MASTER_KEY}
-
-volumes: {node0: {}, node1: {}, node2: {}, gateway: {}, client-gateway: {}, console: {}, reports: {}, backup: {}}
+volumes:
+  node0:
+  node1:
+  node2:
+  gateway:
+  client-gateway:
+  console:
+  reports:
+  backup:
+  secret-operator:
+  secret-door:
+  secret-master:
+  secret-follower:
+  secret-node:
