@@ -31,6 +31,11 @@ jobs:
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
+      # .ci/run takes Helm and the servers of Kubernetes from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       # Without GAVEL_JAVA_HOME, the launcher would run commands on the newest JDK that it finds.
       - run: GAVEL_JAVA_HOME="$JAVA_HOME" .ci/run
       - if: failure()

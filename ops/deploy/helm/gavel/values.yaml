@@ -23,8 +23,12 @@ market:
 nodes:
   # It can't change after the install.
   count: 3
+  # Takes the place of the image above, so that an upgrade can begin with the nodes.
+  image: ""
   # False lets nodes share a machine, which then takes the venue with it.
   separateMachines: true
+  # The ids of nodes whose pods wait instead of starting them, so that you can work on their files.
+  held: []
   heap: 4g
   # The size of /dev/shm. It counts as memory, beside the heap and the page cache.
   shm: 4Gi

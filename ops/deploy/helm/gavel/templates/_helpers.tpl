@@ -107,7 +107,7 @@ spec:
   {{- end }}
   containers:
     - name: {{ .component }}
-      image: {{ $root.Values.image | quote }}
+      image: {{ .values.image | default $root.Values.image | quote }}
       {{- with .script }}
       command:
         - bash

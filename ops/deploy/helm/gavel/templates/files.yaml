@@ -11,6 +11,7 @@ data:
     gavel.members={{ include "gavel.members" . }}
     gavel.data.dir=/var/lib/gavel/node
     {{- include "gavel.properties" .Values.nodes.settings | trim | nindent 4 }}
+  held-nodes: {{ join "\n" .Values.nodes.held | toJson }}
   gateway.properties: |
     gavel.members={{ include "gavel.members" . }}
     gavel.gateway.http.host=0.0.0.0

@@ -1,4 +1,5 @@
 {{- define "gavel.nodeScript" -}}
+trap 'exit 143' TERM
 # A node binds the address of its own name, which may be missing or that of the pod before.
 until getent ahostsv4 "$HOSTNAME.{{ .Release.Name }}-node" | grep -qwF "$POD_IP"; do
   echo "waiting until $HOSTNAME.{{ .Release.Name }}-node is $POD_IP"
@@ -12,6 +13,10 @@ done
     for file in /etc/gavel/gavel.*; do echo "${file##*/}=$(cat "$file")"; done
   } >/tmp/node.properties
 )
+while grep -qx "${HOSTNAME##*-}" /etc/gavel/held-nodes; do
+  echo "waiting, as nodes.held has this node"
+  sleep 5
+done
 exec gavel "$@"
 {{- end }}
 
@@ -27,7 +32,7 @@ exec gavel "$@"
   "replicas" .Values.nodes.count "labels" (printf "gavel/nodes: '%v'" .Values.nodes.count) "hasBudget" true
   "set" (dict "updateStrategy" (dict "type" "OnDelete")) "spec" $spec
   "script" (include "gavel.nodeScript" .) "args" (list "node" "--config" "/tmp/node.properties")
-  "files" (list "node.properties" "venue.properties") "restartOn" (toJson .Values.nodes.settings)
+  "files" (list "node.properties" "held-nodes" "venue.properties") "restartOn" (toJson .Values.nodes.settings)
   "secrets" (dict "gavel.operator.verifier" "operator.verifier" "gavel.follower.key" "follower.key")
   "optionalSecrets" (dict "gavel.follower.key.previous" "follower.key.previous")
   "ports" (dict "metrics" 9006)) }}

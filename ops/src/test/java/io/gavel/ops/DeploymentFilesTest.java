@@ -22,13 +22,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-/** The build has no systemd, Docker or Kubernetes. So the code reads the commands and settings of their files here. */
+/** Reads the commands and settings of the deployment files, without the programs that run them. */
 class DeploymentFilesTest
 {
     private static final String COMPOSE = "docker/compose.yaml";
     private static final String KUBERNETES = "kubernetes/nodes.yaml";
     private static final String PAGE = "../../docs/operating/deploy.md";
     private static final String CONTAINERS_PAGE = "../../docs/operating/containers.md";
+    private static final String KUBERNETES_PAGE = "../../docs/operating/kubernetes.md";
+    private static final String SYSTEMD_PAGE = "../../docs/operating/systemd.md";
 
     @TempDir
     private Path dir;
@@ -51,15 +53,15 @@ class DeploymentFilesTest
     {
         find(COMPOSE, "command: (?:>-\\s+)?(.*(?:\\n +--.*)*)").forEach(this::assertParses);
         find(KUBERNETES, "exec gavel (.*)").forEach(this::assertParses);
-        for (final String page : List.of(PAGE, CONTAINERS_PAGE))
+        for (final String page : List.of(PAGE, CONTAINERS_PAGE, KUBERNETES_PAGE, SYSTEMD_PAGE))
         {
-            find(page, "^ {3}.* (?:gavel|cli) ([a-z][^<>|\\n]*)").forEach(this::assertParses);
+            find(page, "^ {3}.* (?:gavel|--rm cli) ([a-z][^<>|;\\n]*)").forEach(this::assertParses);
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "etc/node.properties; (?s)(.+); " + PAGE + "; status on port (\\d+)",
+        "etc/node.properties; (?s)(.+); " + SYSTEMD_PAGE + "; status on port (\\d+)",
         COMPOSE + "; node:\\s+content: .((?:\\n {6}.*)+); " + COMPOSE + "; (\\d+)/health",
         KUBERNETES + "; node.properties: .((?:\\n {4}.*)+); " + KUBERNETES + "; containerPort: (\\d+)" })
     void shouldConfigureANodeWithItsStatusWhereItIsAskedFor(

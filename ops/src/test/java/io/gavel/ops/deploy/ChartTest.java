@@ -1,0 +1,210 @@
+package io.gavel.ops.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.gavel.cluster.config.NodeSetting;
+import io.gavel.gateway.GatewayContext;
+import io.gavel.ops.Run;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.venue.VenueFile;
+import io.gavel.process.Subprocess;
+import io.gavel.suite.Prerequisites;
+import io.gavel.text.TextFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** What Helm makes of the chart without a cluster. */
+@Tag("slow")
+class ChartTest
+{
+    static final Path CHART = Path.of("deploy/helm/gavel").toAbsolutePath();
+
+    private static final String DATABASE = "jdbc:postgresql://database/gavel?user=gavel";
+    private static final String[] EVERYTHING = { "market.file=assets: []", "market.passwords=traders",
+        "secrets.postgres=pgpass", "reporter.database=" + DATABASE, "imagePullSecrets={registry}" };
+
+    @TempDir
+    private Path dir;
+
+    @BeforeEach
+    void requireHelm()
+    {
+        Prerequisites.requireProgram("helm", "kubernetes-helm of conda-forge");
+    }
+
+    @Test
+    void shouldHaveOnlyCommandsAndSettingsThatGavelKnows() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render(EVERYTHING);
+        final List<String> commands = new ArrayList<>();
+        for (final JsonNode object : objects.values())
+        {
+            final String[] words = Output.JSON.convertValue(
+                object.at("/spec/template/spec/containers/0").get("args"), String[].class);
+            if (null != words && words.length > 0)
+            {
+                Run.parse(words);
+                commands.add(words[0]);
+            }
+        }
+        assertEquals(List.of("apply", "apply", "backup", "console", "client-gateway", "client-gateway", "gateway",
+            "node", "reporter"), commands);
+
+        for (final Map.Entry<String, JsonNode> file : objects.get("ConfigMap v-files").path("data").properties())
+        {
+            Files.writeString(dir.resolve(file.getKey()), file.getValue().asText());
+        }
+        GatewayContext.load(dir.resolve("gateway.properties"));
+        assertEquals(DATABASE, VenueFile.read(dir.resolve("venue.properties")).reports());
+        TextFile.properties(dir.resolve("node.properties")).stringPropertyNames()
+            .forEach(key -> assertNotNull(NodeSetting.byKey(key), key));
+    }
+
+    @Test
+    void shouldGiveEachPodOnlyTheSecretsOfItsProcess() throws IOException, InterruptedException
+    {
+        final Map<String, String> secrets = new TreeMap<>();
+        for (final JsonNode object : render(EVERYTHING).values())
+        {
+            final JsonNode pod = object.at("/spec/template/spec");
+            if (!pod.isMissingNode())
+            {
+                final TreeSet<String> given = new TreeSet<>(pod.findValuesAsText("secretName"));
+                Stream.of("secret", "secretKeyRef").flatMap(kind -> pod.findValues(kind).stream())
+                    .forEach(source -> given.addAll(source.findValuesAsText("key")));
+                secrets.put(pod.at("/containers/0/name").asText(), String.join(" ", given));
+            }
+        }
+
+        assertEquals(Map.of(
+            "node", "follower.key follower.key.previous operator.verifier",
+            "market-data", "follower.key",
+            "client-gateway", "gateway.password master.key master.key.previous pgpass v-gateway-tls",
+            "console", "follower.key pgpass v-console-tls",
+            "reporter", "follower.key pgpass",
+            "backup", "operator.password",
+            "cli", "operator.password pgpass",
+            "setup", "gateway.password operator.password",
+            "market", "operator.password traders",
+            "secrets", ""), secrets);
+    }
+
+    @Test
+    void shouldMakeNoSecretsWhereAllAreNamed() throws IOException, InterruptedException
+    {
+        final String all =
+            render("secrets.existing=mine", "clientGateways.tlsSecret=public", "console.tlsSecret=staff").toString();
+
+        Stream.of("v-secrets", "-tls\"", "Role").forEach(word -> assertFalse(all.contains(word), word));
+        Stream.of("\"mine\"", "\"public\"", "\"staff\"").forEach(word -> assertTrue(all.contains(word), word));
+    }
+
+    @Test
+    void shouldHaveTheAlertRulesOfEveryOtherDeployment() throws IOException, InterruptedException
+    {
+        final Object rules = new Yaml().load(Files.readString(Path.of("deploy/monitoring/alerts.yml")));
+
+        assertEquals(Output.JSON.valueToTree(rules),
+            render("monitoring.enabled=true").get("PrometheusRule v").get("spec"));
+    }
+
+    @Test
+    void shouldLeaveTheNumberOfMarketDataGatewaysToTheAutoscaler() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("marketData.autoscaling.enabled=true");
+
+        assertFalse(objects.get("StatefulSet v-market-data").get("spec").has("replicas"));
+        final String metric =
+            objects.get("HorizontalPodAutoscaler v-market-data").at("/spec/metrics/0/pods/metric/name").asText();
+        assertTrue(Files.readString(Path.of("../docs/reference/metrics.md")).contains("`" + metric + "`"), metric);
+    }
+
+    @Test
+    void shouldLetAnUpgradeBeginWithTheNodes() throws IOException, InterruptedException
+    {
+        final Map<String, JsonNode> objects = render("nodes.image=gavel:new");
+
+        assertEquals(List.of("gavel:new"), objects.get("StatefulSet v-node").findValuesAsText("image"));
+        assertEquals(List.of("gavel:test"), objects.get("StatefulSet v-reporter").findValuesAsText("image"));
+    }
+
+    @Test
+    void shouldAdmitNobodyByAnEmptyListOfPeers() throws IOException, InterruptedException
+    {
+        final JsonNode policy = render("networkPolicy.staff=[]").get("NetworkPolicy v-console").get("spec");
+
+        assertEquals("[\"Ingress\"]", policy.get("policyTypes").toString());
+        assertTrue(policy.path("ingress").isEmpty(), policy.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "image= | image",
+        "node.count=3 | node",
+        "nodes.replicas=5 | replicas",
+        "nodes.count=2 | count",
+        "nodes.heap=4Gi | heap",
+        "backup.shm=64Mi | shm",
+        "nodes.settings.gavel\\.members=a:9000 | gavel.members",
+        "reporter.database=" + DATABASE + "&password=x | database",
+        "marketData.autoscaling.minReplicas=9 | above maxReplicas",
+        "market.file=fixSessions: [] | fix session add",
+        "clientGateways.groups=[{\"name\":\"a\",\"serves\":\"all\",\"replicas\":14}] | replicas",
+        "clientGateways.groups=[{\"name\":\"a\",\"serves\":\"1\",\"replicas\":1}," +
+            "{\"name\":\"a\",\"serves\":\"2\",\"replicas\":1}] | twice" })
+    void shouldRefuseAWrongValue(final String value, final String reason) throws IOException, InterruptedException
+    {
+        final Subprocess.Result result = template(value);
+
+        assertTrue(0 != result.status() && result.output().replaceFirst("(?s).*?Error:", "").contains(reason),
+            result.output());
+    }
+
+    /** By kind and name. */
+    private Map<String, JsonNode> render(final String... values) throws IOException, InterruptedException
+    {
+        final Subprocess.Result result = template(values);
+        assertEquals(0, result.status(), result.output());
+        final Map<String, JsonNode> objects = new TreeMap<>();
+        try (Stream<Path> files = Files.list(dir.resolve("gavel/templates")))
+        {
+            for (final Path file : files.toList())
+            {
+                for (final Object document : new Yaml().loadAll(Files.readString(file)))
+                {
+                    final JsonNode object = Output.JSON.valueToTree(document);
+                    objects.put(object.path("kind").asText() + " " + object.at("/metadata/name").asText(), object);
+                }
+            }
+        }
+        return objects;
+    }
+
+    private Subprocess.Result template(final String... values) throws IOException, InterruptedException
+    {
+        final Subprocess helm = new Subprocess("helm", "template", "v", CHART.toString(),
+            "--output-dir", dir.toString(), "--values", Containers.resource("values.yaml").toString());
+        Stream.of(values)
+            .forEach(value -> helm.arguments(List.of(value.contains("=[") ? "--set-json" : "--set", value)));
+        return helm.call(Containers.TIMEOUT);
+    }
+}
