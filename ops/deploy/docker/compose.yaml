@@ -167,7 +167,6 @@ configs:
       gavel.members=node0:9000,node1:9000,node2:9000
       gavel.data.dir=/var/lib/gavel/data
       gavel.durability=sync
-      gavel.mtu=1408
   # Only the client gateway reaches it, and that limits each client.
   gateway:
     content: |

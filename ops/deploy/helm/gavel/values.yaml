@@ -57,8 +57,8 @@ marketData:
     minReplicas: 2
     maxReplicas: 8
     connections: 5000
-  # How long a gateway that is told to stop goes on serving its clients.
-  drainSeconds: 20
+  # How long at most a gateway that is told to stop waits for what is under way.
+  drainSeconds: 15
   heap: 1g
   shm: 2Gi
   storage: 20Gi
@@ -71,8 +71,8 @@ clientGateways:
   # Each group may also have records, the JDBC URL of a PostgreSQL database of its own, and args.
   groups:
     - {name: main, serves: all, replicas: 2}
-  # How long a gateway that is told to stop goes on serving its clients.
-  drainSeconds: 20
+  # How long at most a gateway that is told to stop waits for what is under way.
+  drainSeconds: 15
   # A Secret with tls.crt and tls.key, and ca.crt if there are several groups. Empty for the venue's own authority.
   tlsSecret: ""
   # The names and addresses by which clients come, for the certificate of the venue's own authority.

@@ -84,6 +84,9 @@ metadata:
     {{- end }}
 spec:
   {{- $spec := dict "automountServiceAccountToken" false "enableServiceLinks" false }}
+  {{- if hasKey .values "drainSeconds" }}
+  {{- $_ := set $spec "terminationGracePeriodSeconds" (add .values.drainSeconds 30) }}
+  {{- end }}
   {{- mergeOverwrite $spec (pick .values "nodeSelector" "tolerations" "priorityClassName") (.spec | default dict) | toYaml | nindent 2 }}
   {{- with $root.Values.imagePullSecrets }}
   imagePullSecrets: [{{ range . }}{name: {{ quote . }}}, {{ end }}]
@@ -149,6 +152,12 @@ spec:
         httpGet: {path: /health/ready, port: metrics}
         periodSeconds: 2
         timeoutSeconds: 2
+      {{- end }}
+      {{- if hasKey .values "drainSeconds" }}
+      # A gateway closes its ports at SIGTERM, and Services take a moment to stop sending clients there.
+      lifecycle:
+        preStop:
+          exec: {command: [sleep, "5"]}
       {{- end }}
       resources: {{ toJson .values.resources }}
       securityContext:

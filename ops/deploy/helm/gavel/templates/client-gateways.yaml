@@ -29,7 +29,6 @@ exec gavel "$@" --connection "${HOSTNAME##*-}"
 ---
 {{ include "gavel.server" (dict "root" $ "component" "client-gateway" "values" $values "hasBudget" true
   "name" (print "gateway-" .name) "service" "gateway-pods" "labels" (printf "gavel/group: %q" .name) "replicas" .replicas
-  "spec" (dict "terminationGracePeriodSeconds" (add $values.drainSeconds 30))
   "script" (include "gavel.clientGatewayScript" $) "args" (concat $args $values.args (.args | default list))
   "files" (list "venue.properties" "groups.txt")
   "secrets" (dict "gateway.password" "gateway.password" "master.key" "master.key")

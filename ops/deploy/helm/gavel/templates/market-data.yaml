@@ -2,7 +2,6 @@
 {{- $scaling := $values.autoscaling }}
 {{- include "gavel.server" (dict "root" . "component" "market-data" "values" $values "hasBudget" true
   "replicas" (ternary nil $values.replicas $scaling.enabled)
-  "spec" (dict "terminationGracePeriodSeconds" (add $values.drainSeconds 30))
   "args" (list "gateway" "--config" "/etc/gavel/gateway.properties")
   "files" (list "gateway.properties" "venue.properties")
   "restartOn" (toJson (list $values.settings $scaling.enabled $values.drainSeconds))

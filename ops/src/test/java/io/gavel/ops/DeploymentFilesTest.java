@@ -62,7 +62,7 @@ class DeploymentFilesTest
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "etc/node.properties; (?s)(.+); " + SYSTEMD_PAGE + "; status on port (\\d+)",
-        COMPOSE + "; node:\\s+content: .((?:\\n {6}.*)+); " + COMPOSE + "; (\\d+)/health",
+        COMPOSE + "; node:\\s+content: .((?:\\n {6}.*)+); " + COMPOSE + "; HOSTNAME:(\\d+)/health",
         KUBERNETES + "; node.properties: .((?:\\n {4}.*)+); " + KUBERNETES + "; containerPort: (\\d+)" })
     void shouldConfigureANodeWithItsStatusWhereItIsAskedFor(
         final String file, final String settings, final String askingFile, final String port) throws IOException

@@ -35,7 +35,8 @@ final class Containers implements AutoCloseable
     private static final String USER = "10001";
     private static final int HOSTS_BYTES = 16_384;
 
-    private final String network = System.getenv().getOrDefault("HOSTS_NET", "gavel" + ProcessHandle.current().pid());
+    private final String network =
+        System.getenv().getOrDefault("HOSTS_NET", "gavel") + ProcessHandle.current().pid();
     private final Path dir;
     private final List<String> namespaces = new ArrayList<>();
     private final List<Container> containers = new CopyOnWriteArrayList<>();
