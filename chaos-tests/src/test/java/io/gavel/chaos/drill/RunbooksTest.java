@@ -93,7 +93,9 @@ class RunbooksTest
     private static List<List<String>> runbooks() throws IOException
     {
         final List<List<String>> runbooks = new ArrayList<>();
-        for (final String line : Files.readAllLines(Path.of("../docs/operating/runbooks.md")))
+        for (final String line : (Files.readString(Path.of("../docs/operating/runbooks-hosts.md")) +
+            Files.readString(Path.of("../docs/operating/runbooks.md")).replaceFirst("(?s).*?\n## ", "## ")).lines()
+            .toList())
         {
             if (line.startsWith("## Messages"))
             {

@@ -85,6 +85,8 @@ class ReleasedNamesTest
             scan(list, "market-data", WORD, sources("server-support", part));
         }
         scan(list, "sandbox", WORD, sources("ops", "ops/sandbox/SandboxRoutes.java"));
+        // The broker's settings have their TLS made there.
+        scan(list, "broker-settings", Pattern.compile("\"(TLS)\""), sources("server-support", "gateway"));
         scan(list, "broker-settings", WORD, sources("broker", "broker/web/SettingsFile.java"));
         list.check();
     }

@@ -141,12 +141,15 @@ public final class SmallPackets
 
     private static void sweep(final DrillStage stage, final GavelClient maker, final GavelClient taker) throws Exception
     {
+        final long makerAccountId = maker.accounts().join().get(0).accountId();
+        final long takerAccountId = taker.accounts().join().get(0).accountId();
         CompletableFuture.allOf(IntStream.range(0, FILLS)
-            .mapToObj(i -> maker.placeOrder(NewOrder.limit(SYMBOL, Side.SELL, 1, "1.00")))
+            .mapToObj(i -> maker.placeOrder(NewOrder.limit(SYMBOL, Side.SELL, 1, "1.00").account(makerAccountId)))
             .toArray(CompletableFuture[]::new)).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         final long before = stage.status(stage.awaitLeader()).document().path("trades").asLong();
         stage.fault("one order takes " + FILLS + " others");
-        taker.placeOrder(NewOrder.limit(SYMBOL, Side.BUY, FILLS, "1.00")).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        taker.placeOrder(NewOrder.limit(SYMBOL, Side.BUY, FILLS, "1.00").account(takerAccountId))
+            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         stage.awaitNewAnswer();
         final long fills = stage.status(stage.awaitLeader()).document().path("trades").asLong() - before;
         stage.check(fills >= FILLS, "expected " + FILLS + " fills, actual " + fills);
