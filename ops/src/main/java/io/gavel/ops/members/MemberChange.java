@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 /** Changes the members of a venue that runs. Nothing that it has executed is lost, so no epoch begins. */
 record MemberChange(Nodes nodes, Seat seat)
 {
+    // Gateways read the events of two nodes. They take so long to turn to one that has just started.
+    private static final long READERS_SECONDS = 3;
+
     /**
      * Stops all nodes, and starts those of another list.
      *
@@ -132,6 +136,7 @@ record MemberChange(Nodes nodes, Seat seat)
         for (final Members.Node node : stale.stream()
             .sorted(Comparator.comparing(each -> each.nodeId() == leader.document().path("nodeId").asInt())).toList())
         {
+            TimeUnit.SECONDS.sleep(READERS_SECONDS);
             nodes.tell("restarting " + node.address());
             nodes.order(List.of(node), Step.RESTART);
             nodes.awaitCaughtUp(members, members.nodes());

@@ -160,11 +160,14 @@ public final class SmallPackets
     private static void addGateways(final DrillStage stage) throws Exception
     {
         final LocalVenue venue = stage.venue();
-        stage.progress("starting a blank market data gateway, and a second client gateway");
+        stage.progress("starting both gateways anew, with blank directories");
         venue.killGateway();
         IoUtil.delete(venue.directory().resolve("gateway").toFile(), false);
         venue.restartGateway();
         GatewayStatus.awaitEvent(venue.gatewayUri(), stage.status(stage.awaitLeader()).eventSeq(), PATIENCE);
-        venue.addClientGateway("second", stage.load().operator()).kill();
+        venue.clientGateway().kill();
+        IoUtil.delete(venue.clientGateway().data().toFile(), false);
+        venue.clientGateway().restart();
+        venue.clientGateway().awaitReady(PATIENCE);
     }
 }
