@@ -24,7 +24,6 @@ public final class LocalDriver implements AutoCloseable
     /** A leader whose machine has sent nothing for so long, no heartbeat either, is gone. */
     static final long IMAGE_LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
-
     /** Within one machine a packet may be large, and each costs two calls of the system. */
     public static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
 

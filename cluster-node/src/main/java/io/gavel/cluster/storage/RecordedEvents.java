@@ -92,10 +92,11 @@ final class RecordedEvents implements AutoCloseable
         }
     }
 
-    /** The log has ended: there must be no more events than it made. */
+    /** The log has ended: there must be no more events than it made. A backup copies the two apart, and may have. */
     void end(final long eventSeq)
     {
-        if (!isEnded && !isBroken && null != messages && messages.next() && !isBroken)
+        if (!storage.recordingLog().isOfBackup() && !isEnded && !isBroken && null != messages && messages.next() &&
+            !isBroken)
         {
             onFault(messages.faultHere("no event behind event " + eventSeq + ", the last that the log makes",
                 "another message of events"));
