@@ -60,7 +60,7 @@ public final class GavelClient implements AutoCloseable
         this(core, new ClOrdIds(System.currentTimeMillis(), connectionId), Message.ONESELF, 0, false);
     }
 
-    private GavelClient(
+    GavelClient(
         final ClientCore core, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs,
         final boolean isView)
     {

@@ -6,18 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gavel.client.journal.SessionJournal;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Listeners;
+import io.gavel.client.transport.Message;
 import io.gavel.schema.RejectReason;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A client without a thread: the test runs its duty cycle, and owns its clock. */
 final class SimulatedClient
 {
+    private static final AtomicLong NEXT_ID_MS = new AtomicLong(System.currentTimeMillis());
+
     private final SimulatedTransport transport;
     private final SessionJournal journal;
     private final ClientCore core;
@@ -62,7 +66,9 @@ final class SimulatedClient
             .conclude();
         journal = journals.apply(settings);
         core = new ClientCore(settings, transport, new Listeners(settings), journal);
-        client = new GavelClient(core, settings.connectionId());
+        // Two clients of a test may be made within a millisecond, which no real logon allows.
+        client = new GavelClient(core, new ClOrdIds(NEXT_ID_MS.addAndGet(1_000), settings.connectionId()),
+            Message.ONESELF, 0, false);
     }
 
     /** Tells both listeners of everything. */

@@ -47,7 +47,8 @@ public final class Jvm
     {
         this.main = main;
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(flag -> flag.startsWith("--") || flag.startsWith("-XX:TieredStopAtLevel")).forEach(inherited::add);
+            .filter(flag -> flag.matches("(--|-XX:TieredStopAtLevel|-Dsun\\.net\\.inetaddr).*"))
+            .forEach(inherited::add);
         if (Boolean.getBoolean(QUICK_START))
         {
             flags(SHORT_LIVED);

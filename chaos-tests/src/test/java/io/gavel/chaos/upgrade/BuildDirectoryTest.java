@@ -84,7 +84,7 @@ class BuildDirectoryTest
     @Test
     void shouldRefuseABuildForAnotherDrill()
     {
-        assertRefused("leader-kill", directory, "--from is only for the drill rolling-upgrade");
+        assertRefused("leader-kill", directory, "--from is only for the drills rolling-upgrade and small-packets");
     }
 
     private static void assertRefused(final Path from, final String words)

@@ -1,20 +1,29 @@
 package io.gavel.chaos.drill.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
 import io.gavel.chaos.drill.Drill;
 import io.gavel.chaos.drill.DrillStage;
 import io.gavel.chaos.upgrade.Build;
 import io.gavel.client.GavelClient;
 import io.gavel.client.GavelOperator;
 import io.gavel.client.NewOrder;
+import io.gavel.events.TypedEvents;
+import io.gavel.gateway.feed.EventFeed;
 import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.Patience;
 import io.gavel.ops.venue.Shares;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.venue.VenueFile;
 import io.gavel.ops.watch.VenueStatus;
+import io.gavel.ops.watch.VenueWatch;
 import io.gavel.packet.PathProbe;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Members;
 import org.agrona.IoUtil;
@@ -24,9 +33,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import static io.gavel.ops.cli.VenueOptions.done;
 
@@ -40,6 +52,7 @@ public final class SmallPackets
     private static final String SYMBOL = "SWEEP";
     private static final int FILLS = 1_000;
     private static final int BOUND_SECONDS = 5;
+    private static final long POLL_MS = 500;
     private static final int ETHERNET_MTU = 1_500;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -110,6 +123,29 @@ public final class SmallPackets
         stage.load().awaitAnswersOfEach(20);
         VenueStatus.ask(stage.venue().members(), null).stalls()
             .ifPresent(paths -> stage.check(false, "data made no progress between " + paths));
+        stallOldReader(stage);
+    }
+
+    /** A driver as earlier releases have it can't join pieces, so it stands still at the first sweep. */
+    private static void stallOldReader(final DrillStage stage) throws InterruptedException
+    {
+        try (DriverDirectory directory = DriverDirectory.create();
+            MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(directory.path())
+            .threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true).dirDeleteOnStart(true));
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+            AgentRunner reader = new AgentRunner(new SleepingMillisIdleStrategy(1),
+                error -> stage.progress("the old reader failed: " + error), null, new EventFeed(new EventFeed.Context()
+                .aeron(aeron).members(stage.venue().members()).credentials(stage.venue().follower())
+                .listener(new TypedEvents()))))
+        {
+            AgentRunner.startOnThread(reader);
+            final VenueWatch watch =
+                new VenueWatch(new VenueFile(stage.venue().members().toString(), null, null, Map.of(), null));
+            final String said = new Patience(PATIENCE, POLL_MS)
+                .poll(() -> watch.poll().verdict().sentence(), sentence -> sentence.contains("no progress"));
+            stage.check(said.contains("no progress"), "expected status to name a reader's stall, actual: " + said);
+            stage.result("with a reader that can't join pieces, status says: " + said);
+        }
     }
 
     private static void upgrade(final DrillStage stage) throws Exception
