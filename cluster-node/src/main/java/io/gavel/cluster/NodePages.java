@@ -2,6 +2,7 @@ package io.gavel.cluster;
 
 import io.gavel.cluster.config.NodeOrder;
 import io.gavel.cluster.config.Seat;
+import io.gavel.monitoring.LogFormat;
 import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.MonitorServer.Page;
@@ -90,7 +91,8 @@ final class NodePages implements Monitored
     {
         final Seat seat = runner.seat();
         return Page.json(200, "{\"nodeId\":" + seat.nodeId() + NodeStatus.json(seat) + ",\"role\":\"" + runner.state() +
-            "\",\"logPosition\":" + runner.figures().logPosition() + ",\"errors\":0,\"pid\":" +
+            "\",\"copiesFrom\":" + LogFormat.quote(runner.copiesFrom().toString()) +
+            ",\"logPosition\":" + runner.figures().logPosition() + ",\"errors\":0,\"pid\":" +
             ProcessHandle.current().pid() + "}");
     }
 

@@ -405,6 +405,12 @@ final class NodeRunner implements NodeHost
         return NodeState.RUNNING == state && !context.members().hasSameNodes(seat.members());
     }
 
+    /** No nodes unless it copies. */
+    Members copiesFrom()
+    {
+        return null == copy ? Members.NONE : context.copiesFrom();
+    }
+
     boolean isStandingBy()
     {
         return NodeState.STANDBY == state && context.copiesFrom().idOf(context.node()) < 0;

@@ -26,7 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -179,10 +181,21 @@ public final class KeyCommand extends CommandGroup
             {
                 throw output.wrongArgument("name the client gateway by --url https://host:port, or give --sealing-key");
             }
-            return NodeStatus.json(gateway.resolve("/v1/sealing-key"), url == null ? venue.trust(output) : null)
-                .map(answer -> answer.path("sealingKey").textValue())
-                .orElseThrow(() -> new CommandFailure("no sealing key from " + gateway +
-                    ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key"));
+            final SSLContext trust = url == null ? venue.trust(output) : null;
+            for (final URI each : Stream.concat(Stream.of(gateway),
+                url == null ? venue.venue(output).otherGroups().stream() : Stream.empty()).toList())
+            {
+                // A file that names a certificate to trust is of gateways that serve TLS on the same port.
+                final URI asked = trust == null ? each : URI.create(each.toString().replaceFirst("^http:", "https:"));
+                final Optional<String> key = NodeStatus.json(asked.resolve("/v1/sealing-key"), trust)
+                    .map(answer -> answer.path("sealingKey").textValue());
+                if (key.isPresent())
+                {
+                    return key.get();
+                }
+            }
+            throw new CommandFailure("no sealing key from " + gateway +
+                ": see that a client gateway runs there and its certificate is trusted, or give --sealing-key");
         }
     }
 

@@ -27,7 +27,12 @@ final class VenueChecks
 
     static List<Finding> nodes(final Members members) throws InterruptedException
     {
-        final VenueStatus status = VenueStatus.ask(members, null);
+        final VenueStatus asked = VenueStatus.ask(members, null);
+        // On a standby host, the paths that count lead to the venue.
+        final Optional<String> copied = asked.answers().stream().anyMatch(NodeStatus::isRunning) ? Optional.empty() :
+            asked.answers().stream().map(node -> node.document().path("copiesFrom").asText())
+            .filter(list -> !list.isEmpty()).findFirst();
+        final VenueStatus status = copied.isEmpty() ? asked : VenueStatus.ask(Members.parse(copied.get()), null);
         final List<Finding> findings = new ArrayList<>(strictness(status));
         status.differingMembers().ifPresent(lists -> findings.add(new Finding("member lists", Finding.Level.PROBLEM,
             lists + ": two leaders could be elected", Verdict.MEMBERS_MEND)));
@@ -37,8 +42,12 @@ final class VenueChecks
             "data makes no progress between " + paths, Verdict.PACKETS_MEND)));
         for (final Members.Node node : status.members().nodes())
         {
-            status.nodes().get(node.nodeId()).filter(NodeStatus::isRunning)
-                .ifPresent(answer -> findings.add(path(node, answer.document().path("mtu").asInt())));
+            final Optional<NodeStatus> answer = status.nodes().get(node.nodeId()).filter(NodeStatus::isRunning);
+            if (!status.answers().isEmpty() || copied.isPresent())
+            {
+                findings.add(answer.isPresent() ? path(node, answer.get().document().path("mtu").asInt()) :
+                    Finding.unknown("path to node " + node.nodeId(), node.host() + " is down, or out of reach"));
+            }
         }
         return findings;
     }

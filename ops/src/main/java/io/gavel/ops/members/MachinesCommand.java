@@ -1,11 +1,17 @@
 package io.gavel.ops.members;
 
+import io.gavel.cluster.backup.BackupException;
+import io.gavel.cluster.backup.NodeArchives;
+import io.gavel.cluster.backup.NodeCopy;
 import io.gavel.cluster.config.ConfigurationException;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.Seat;
 import io.gavel.ops.cli.CommandFailure;
 import io.gavel.ops.cli.GavelCommand;
 import io.gavel.ops.venue.VenueHosts;
+import io.gavel.ops.watch.Consumers;
+import io.gavel.ops.watch.VenueStatus;
+import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import picocli.CommandLine.Option;
 
@@ -103,12 +109,30 @@ abstract class MachinesCommand extends GavelCommand
             "release: see ./gavel status, and upgrade all nodes before you change them"));
     }
 
-    /** Writes the lists into the operator's folder, if there is one. */
-    void writeLists(final Members members, final Members standby) throws IOException
+    /** Writes the lists into the operator's folder, if there is one. Returns whether tunnels have been dropped. */
+    boolean writeLists(final Members members, final Members standby) throws IOException
     {
-        if (hosts != null)
+        return hosts != null && hosts.setMembers(members, standby, true);
+    }
+
+    /** The nodes would keep their log for the copy of a node that has joined. */
+    void forgetCopies(final Members members) throws InterruptedException
+    {
+        final Consumers known = Consumers.of(VenueStatus.askOnly(members));
+        final List<String> names = members.nodes().stream().map(node -> NodeCopy.consumerName(node.address()))
+            .filter(name -> known.find(name).isPresent()).toList();
+        if (names.isEmpty())
         {
-            hosts.setMembers(members, standby);
+            return;
+        }
+        try (NodeArchives archives =
+            new NodeArchives(members, ArchiveCredentials.ofNode(configured.operatorVerifier())))
+        {
+            names.forEach(name -> members.nodes().forEach(node -> archives.forgetConsumer(node, name)));
+        }
+        catch (final BackupException e)
+        {
+            output.progress("run ./gavel consumer forget for " + String.join(", ", names) + ": " + e.getMessage());
         }
     }
 }

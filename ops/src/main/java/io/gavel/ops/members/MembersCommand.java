@@ -88,12 +88,13 @@ public final class MembersCommand extends CommandGroup
         }
 
         int conclude(final Members members, final Members standby, final ObjectNode document, final String text)
-            throws IOException
+            throws IOException, InterruptedException
         {
-            writeLists(members, standby);
+            final boolean hasDroppedTunnels = writeLists(members, standby);
+            forgetCopies(members);
             output.print(document.put("members", members.toString()).put("standby", standby.toString()), text +
                 (hosts == null ? "\nWrite the new list into your configurations, before the old nodes are all gone." :
-                hosts.hasTunnels() ? "\nLoad each folder's gavel0.conf anew, to shut out hosts that have left." : ""));
+                hasDroppedTunnels ? "\nLoad each folder's gavel0.conf anew, to shut out hosts that have left." : ""));
             return 0;
         }
     }
@@ -259,7 +260,6 @@ public final class MembersCommand extends CommandGroup
             list.introduce(list.members().nodes(), members, hosts, output);
             // First, so that no region can be promoted of which the nodes don't know.
             nodes.order(members.nodes(), Step.TAKE, node -> seat.withId(node.nodeId()).withStandby(list.members()));
-            writeLists(members, list.members());
             nodes.awaitCopies(members, list.members().nodes());
             return conclude(members, list.members(), Output.object(), isNone ? "The venue has no standby region." :
                 "The standby region is " + list.members() + ", and has caught up.");

@@ -64,7 +64,11 @@ public final class PromoteCommand extends MachinesCommand
         final long eventSeq = prepared.stream().mapToLong(page -> page.figure("eventSeq")).max().orElseThrow();
         nodes.order(copies, Step.TAKE, node -> next.withId(node.nodeId()).withLogFloor(logEnd));
         nodes.awaitCaughtUp(standby, copies);
-        writeLists(standby, Members.NONE);
+        if (hosts != null)
+        {
+            // The old region learns of the promotion through the tunnels.
+            hosts.setMembers(standby, Members.NONE, false);
+        }
 
         final ObjectNode document = Output.object().put("members", standby.toString()).put("logPosition", logEnd)
             .put("eventSeq", eventSeq).setAll(witnesses.document(eventSeq));

@@ -14,6 +14,7 @@ import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.FreePorts;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.ops.venue.VenueContext;
+import io.gavel.ops.watch.Consumers;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.schema.Role;
 import io.gavel.venue.Members;
@@ -72,6 +73,7 @@ class MembersCommandTest
         venue.setMembers(three);
         addParticipant();
         assertEquals(three, VenueStatus.ask(one, null).members());
+        assertEquals(List.of(), Consumers.of(VenueStatus.askOnly(three)).rows());
 
         final Members last = Members.parse(three.nodes().get(2).address());
         json("members", "set", last.toString());
@@ -131,6 +133,7 @@ class MembersCommandTest
         final Members standby = Members.parse(freeAddress());
         addCopy(standby.nodes().get(0), standby);
         json("members", "standby", standby.toString());
+        assertTrue(Run.of("doctor", "--members", standby.toString()).out().contains("bytes pass to 127.0.0.1"));
         assertTrue(run("promote", "--yes").err().contains("has a leader"));
         assertTrue(run("promote", "--even-if-trading").err().contains("confirm it by --yes"));
 

@@ -69,7 +69,8 @@ class VenueHostsTest
             .replace("--connection 1", "--connection 4").lines().sorted().toList(),
             Files.readAllLines(dir.resolve("e/processes.yaml")).stream().sorted().toList());
 
-        hosts.setMembers(after, standby);
+        assertTrue(hosts.setMembers(after, standby, true));
+        assertEquals("10.9.8.2", new VenueHosts(dir).addressOf("b"));
         assertEquals(List.of(after, after, after), List.of(node("c", 2).members(), node("d", 0).copiesFrom(),
             GatewayContext.load(dir.resolve("a/gateway.properties")).conclude().members()));
         assertEquals(after.toString(), VenueFile.read(dir.resolve(VenueFile.NAME)).members());
@@ -94,6 +95,20 @@ class VenueHostsTest
         assertNotEquals(oldKey, privateKey(dir.resolve("a")));
         assertFalse(Files.exists(dir.resolve("a/secrets/operator.password")) ||
             Files.exists(dir.resolve("a/market.yaml")));
+    }
+
+    @Test
+    void shouldKeepTheTunnelsByWhichAnOldRegionLearnsOfAPromotion() throws IOException
+    {
+        init("--hosts=a", "--standby=d", "--wireguard");
+        final Members promoted = node("d", 0).members();
+
+        assertFalse(new VenueHosts(dir).setMembers(promoted, Members.NONE, false));
+        assertFalse(new VenueHosts(dir).setMembers(promoted, Members.NONE, true));
+
+        assertTrue(Files.readString(dir.resolve("d/gavel0.conf")).contains("Endpoint = a:"));
+        assertTrue(Files.readString(dir.resolve(VenueFile.NAME)).contains("gavel.trust=certificates.pem"));
+        assertEquals("http://d:8091/", VenueFile.read(dir.resolve(VenueFile.NAME)).clientGateway().toString());
     }
 
     @Test

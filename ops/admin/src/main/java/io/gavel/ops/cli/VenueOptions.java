@@ -247,9 +247,8 @@ public final class VenueOptions
         try
         {
             read = VenueFile.read(path);
-            trust = !Gateways.areIn(read.members()) ? null :
-                Optional.ofNullable(TextFile.properties(path).getProperty(TRUST))
-                    .map(file -> path.resolveSibling(TextFile.strip(file))).orElse(null);
+            trust = Optional.ofNullable(TextFile.properties(path).getProperty(TRUST))
+                .map(file -> path.resolveSibling(TextFile.strip(file))).orElse(null);
         }
         catch (final TextException e)
         {
@@ -425,7 +424,7 @@ public final class VenueOptions
     {
         return new GavelClient.Context()
             .members(venue(output).members())
-            .tls(trust(output))
+            .tls(Gateways.areIn(venue(output).members()) ? trust(output) : null)
             .participant(name)
             .connectionId(connectionId(output, otherwise))
             .errorHandler(error -> output.progress("client: " + Errors.describe(error)))

@@ -21,10 +21,12 @@ final class NetworkFindings
         {
             final NodeState state = node.status().state();
             final String sentence = "Node " + node.nodeId() + " " + state.meaning() + ".";
-            return new Verdict(level(sample), sentence, List.of("Node " + node.nodeId() + " is " + state + "."),
+            return new Verdict(NodeState.STANDBY == state ? Verdict.Level.WARNING : level(sample), sentence,
+                List.of("Node " + node.nodeId() + " is " + state + "."),
                 switch (state)
                 {
-                    case STANDBY -> "In a standby region that is as it should be. Else run ./gavel members replace.";
+                    case STANDBY -> "In a standby region that is as it should be: for the venue, give --members " +
+                        node.status().document().path("copiesFrom").asText() + ". Else run ./gavel members replace.";
                     case WAITING -> "Start the standby region, or mend the link. If you know that it has not been " +
                         "promoted, run ./gavel members resume.";
                     case RETIRED -> "Stop its machine, and give this command the present members.";

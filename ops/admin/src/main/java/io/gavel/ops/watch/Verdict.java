@@ -53,6 +53,11 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
 
     static Verdict of(final Sample sample)
     {
+        if (!sample.status().answers().isEmpty() && reachable(sample).findAny().isEmpty())
+        {
+            // No node runs, so all else that could be found follows from what they do instead.
+            return NetworkFindings.idleNodes(sample).findFirst().orElseThrow();
+        }
         // In the order of their urgency.
         final List<Verdict> findings = Stream.of(
             NetworkFindings.idleNodes(sample), members(sample), divergence(sample), NetworkFindings.stalls(sample),
@@ -101,7 +106,8 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         if (answering == 0)
         {
             return Stream.of(critical("No node answers: the venue is down, or can't be reached from here.", count,
-                "Check this machine's network. Then start all nodes, in any order. Delete nothing."));
+                "Check this machine's network. Then start all nodes, in any order. Delete nothing. " +
+                "If their region is lost for good and has a standby, see ./gavel promote --help."));
         }
         if (answering < sample.quorum())
         {

@@ -230,8 +230,8 @@ public final class InitCommand extends GavelCommand
             "Wrote a venue into " + directory + ".\n" + market + "Start it:\n  ./gavel up " + directory :
             "Wrote a folder for each machine. Keep " + directory + " on your own machine: it has the operator's " +
             "password and the certificate authority, and commands take it as --venue.\n" + market +
-            (tunnelNetwork == null ? "" : "Each folder, and yours, has its tunnels. Start them first, as root, by " +
-            "wg-quick up ./" + Tunnels.FILE_NAME + "\n") +
+            (tunnelNetwork == null ? "" : "Each folder, and yours, has its tunnels in " + Tunnels.FILE_NAME +
+            ". Start them first, as docs/operating/network.md says.\n") +
             "Copy each machine's folder to it, and start it there:\n" +
             folders.stream().map(folder -> "  ./gavel up " + folder).collect(Collectors.joining("\n")));
     }

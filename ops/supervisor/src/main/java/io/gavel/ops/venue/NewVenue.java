@@ -4,6 +4,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
@@ -175,6 +176,7 @@ public final class NewVenue
         final VenueFile ofFirst = VenueFile.read(first.venueFile());
         new VenueFile(members.toString(), null, ofFirst.clientGateway(), secrets.passwords(), VenueSecrets.TRADER, null,
             null, ofFirst.otherGroups()).write(directory.resolve(VenueFile.NAME));
+        VenueFolder.rewrite(directory.resolve(VenueFile.NAME), Map.of(VenueOptions.TRUST, VenueFolder.CERTIFICATES));
         Files.writeString(directory.resolve(VenueFolder.CERTIFICATES), authority.certificatePem());
         return folders;
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.SecureRandom;
@@ -17,10 +18,10 @@ import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The WireGuard tunnels between all hosts of a venue and the operator's machine. Each folder has one file for
@@ -31,6 +32,7 @@ final class Tunnels
     /** Its name is that of the interface. */
     static final String FILE_NAME = "gavel0.conf";
     static final String USUAL_NETWORK = "10.77.0.0/24";
+    private static final String REMOVED = FILE_NAME + ".removed";
     private static final int PORT = 51_820;
     private static final int OPERATOR = 254;
     // With WireGuard's 80 bytes it fits a path of 1,280. The nodes fit their packets to it.
@@ -42,6 +44,8 @@ final class Tunnels
     private final Peer operator;
     // By the host's name.
     private final Map<String, Peer> hosts = new LinkedHashMap<>();
+    // The addresses of hosts that were removed. A tunnel that is up keeps its address when it is loaded anew.
+    private final Map<String, String> former = new LinkedHashMap<>();
 
     private record Peer(String address, String privateKey)
     {
@@ -60,38 +64,50 @@ final class Tunnels
     }
 
     /** Those of an operator's folder; null where the venue has none. */
-    static Tunnels read(final Path directory, final List<String> hostNames) throws IOException
+    static Tunnels read(final Path directory) throws IOException
     {
         if (!Files.exists(directory.resolve(FILE_NAME)))
         {
             return null;
         }
-        final Tunnels tunnels = new Tunnels(directory, peer(directory));
-        for (final String name : hostNames)
+        final Tunnels tunnels = new Tunnels(directory, peer(directory.resolve(FILE_NAME)));
+        try (Stream<Path> folders = Files.list(directory))
         {
-            tunnels.hosts.put(name, peer(directory.resolve(name)));
+            for (final Path folder : folders.sorted().toList())
+            {
+                final String name = folder.getFileName().toString();
+                if (Files.exists(folder.resolve(FILE_NAME)))
+                {
+                    tunnels.hosts.put(name, peer(folder.resolve(FILE_NAME)));
+                }
+                else if (Files.exists(folder.resolve(REMOVED)))
+                {
+                    tunnels.former.put(name, peer(folder.resolve(REMOVED)).address);
+                }
+            }
         }
         return tunnels;
     }
 
-    private static Peer peer(final Path folder) throws IOException
+    private static Peer peer(final Path file) throws IOException
     {
-        final Properties keys = TextFile.properties(folder.resolve(FILE_NAME));
+        final Properties keys = TextFile.properties(file);
         final Peer peer = new Peer(
             keys.getProperty("Address", "").strip().replace("/24", ""), keys.getProperty("PrivateKey", "").strip());
         if (!peer.address.matches("(\\d{1,3}\\.){3}\\d{1,3}") || !peer.privateKey.matches("[A-Za-z0-9+/]{43}="))
         {
-            throw new CommandFailure(folder.resolve(FILE_NAME) + ": expected an Address and a PrivateKey");
+            throw new CommandFailure(file + ": expected an Address and a PrivateKey");
         }
         return peer;
     }
 
-    /** A host's address in the tunnels. A new host is given the lowest one that is free, and a key. */
+    /** A host's address in the tunnels. A new host is given a key, and the address that it once had or a free one. */
     String addressOf(final String host)
     {
-        return hosts.computeIfAbsent(host, added -> new Peer(IntStream.range(1, OPERATOR)
-            .mapToObj(number -> operator.address.replaceFirst("\\d+$", Integer.toString(number)))
-            .filter(address -> hosts.values().stream().noneMatch(peer -> peer.address.equals(address))).findFirst()
+        return hosts.computeIfAbsent(host, added -> new Peer(former.containsKey(host) ? former.get(host) :
+            IntStream.range(1, OPERATOR)
+            .mapToObj(last -> operator.address.replaceFirst("\\d+$", Integer.toString(last)))
+            .filter(address -> !has(address) && !former.containsValue(address)).findFirst()
             .orElseThrow(() -> new CommandFailure("the tunnels' network has no free address")), newKey())).address;
     }
 
@@ -107,9 +123,11 @@ final class Tunnels
         hosts.put(host, new Peer(addressOf(host), newKey()));
     }
 
-    void remove(final String host)
+    void remove(final String host) throws IOException
     {
-        hosts.remove(host);
+        former.put(host, hosts.remove(host).address);
+        final Path folder = directory.resolve(host);
+        Files.move(folder.resolve(FILE_NAME), folder.resolve(REMOVED), StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Writes the file of the operator, and of each host that has a folder. */

@@ -5,6 +5,7 @@ import io.gavel.cluster.config.NodeSetting;
 import io.gavel.gateway.Authority;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.text.TextFile;
 import io.gavel.venue.Members;
 
@@ -42,8 +43,7 @@ public final class VenueHosts
     public VenueHosts(final Path directory) throws IOException
     {
         this.directory = directory;
-        tunnels = Files.isDirectory(directory) && !new VenueFolder(directory).exists() ? Tunnels.read(
-            directory, folders().stream().map(folder -> folder.path().getFileName().toString()).toList()) : null;
+        tunnels = new VenueFolder(directory).exists() ? null : Tunnels.read(directory);
     }
 
     /** Whether a text can name a machine, and so a folder. */
@@ -113,12 +113,16 @@ public final class VenueHosts
         final NewVenue venue =
             new NewVenue(settingsOf(model, processes), ports, VenueSecrets.of(model), authority(model));
         final int connection = freeConnection();
+        final String certificates = Files.readString(directory.resolve(VenueFolder.CERTIFICATES));
+        for (int id = 0; id <= NewVenue.CONNECTION_MAX; id++)
+        {
+            Files.deleteIfExists(folder.path().resolve("node" + id + ".properties"));
+        }
         folder.forgetFirstStart();
         Files.deleteIfExists(folder.path().resolve(VenueFolder.MARKET));
         venue.write(folder, new NewVenue.Machine(host, List.of(node), connection, members, copiesFrom, Members.NONE),
             List.of(host));
-        Files.copy(directory.resolve(VenueFolder.CERTIFICATES), folder.path().resolve(VenueFolder.CERTIFICATES),
-            StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(folder.path().resolve(VenueFolder.CERTIFICATES), certificates);
         if (tunnels != null)
         {
             tunnels.renewKey(host);
@@ -224,11 +228,15 @@ public final class VenueHosts
     }
 
     /**
-     * Writes the lists into all folders. A host that is in neither loses its tunnels, and its {@code processes.yaml}
-     * is renamed, so that nothing takes it for a host any more.
+     * Writes the lists into all folders. The {@code processes.yaml} of a host that is in neither is renamed, so that
+     * nothing takes it for a host any more.
+     *
+     * @param shutsOut whether such a host also loses its tunnels.
+     * @return whether one has.
      */
-    public void setMembers(final Members members, final Members standby) throws IOException
+    public boolean setMembers(final Members members, final Members standby, final boolean shutsOut) throws IOException
     {
+        boolean hasShutOut = false;
         for (final VenueFolder folder : folders())
         {
             boolean isUsed = folder.path().equals(directory);
@@ -247,7 +255,13 @@ public final class VenueHosts
             }
             if (!isUsed)
             {
-                remove(folder);
+                final Path processes = folder.path().resolve(VenueFolder.PROCESSES);
+                Files.move(processes, Path.of(processes + ".removed"), StandardCopyOption.REPLACE_EXISTING);
+                if (tunnels != null && shutsOut)
+                {
+                    tunnels.remove(folder.path().getFileName().toString());
+                    hasShutOut = true;
+                }
             }
         }
         final Path operators = directory.resolve(VenueFile.NAME);
@@ -256,6 +270,7 @@ public final class VenueHosts
             setOperatorsFile(operators, members);
         }
         connect();
+        return hasShutOut;
     }
 
     private void setOperatorsFile(final Path file, final Members members) throws IOException
@@ -267,17 +282,9 @@ public final class VenueHosts
             first = members.idOf(settings(folder.nodeFiles().get(0)).node()) == 0 ?
                 VenueFile.read(folder.venueFile()) : first;
         }
+        final String trust = TextFile.properties(file).getProperty(VenueOptions.TRUST, "");
         new VenueFile(members.toString(), old.gateway(), first.clientGateway(), old.passwords(),
             old.defaultParticipant(), old.fixDirectory(), old.reports(), first.otherGroups()).write(file);
-    }
-
-    private void remove(final VenueFolder folder) throws IOException
-    {
-        final Path processes = folder.path().resolve(VenueFolder.PROCESSES);
-        Files.move(processes, Path.of(processes + ".removed"), StandardCopyOption.REPLACE_EXISTING);
-        if (tunnels != null)
-        {
-            tunnels.remove(folder.path().getFileName().toString());
-        }
+        VenueFolder.rewrite(file, Map.of(VenueOptions.TRUST, trust));
     }
 }
