@@ -4,6 +4,7 @@ import io.gavel.client.journal.SessionJournal;
 import io.gavel.cluster.NodeBuild;
 import io.gavel.schema.Role;
 import io.gavel.schema.Side;
+import io.gavel.venue.Members;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,6 +182,20 @@ class RestoredVenueTest
 
         assertNull(client.core().session().terminalCause());
         assertEquals(2, client.now(buy(client, "later")).clientSeq());
+    }
+
+    @Test
+    void shouldOpenAJournalThatKnowsItsVenueUnderAnyAddresses()
+    {
+        final SimulatedClient client = process(true);
+        client.now(buy(client, "before-the-move"));
+        client.die();
+
+        try (SessionJournal journal = SessionJournal.open(directory.resolve("journal"),
+            new SessionJournal.Owner(Members.parse("elsewhere:9000"), "p" + alice, 0), 1024, false))
+        {
+            assertEquals(venue.exchange().venue().lineage().venueId(), journal.venueId());
+        }
     }
 
     @Test

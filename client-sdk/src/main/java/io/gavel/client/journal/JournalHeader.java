@@ -184,7 +184,8 @@ public final class JournalHeader
         final String members = buffer.getStringAscii(MEMBERS_OFFSET);
         final Set<String> common = new HashSet<>(List.of(members.split(",")));
         common.retainAll(List.of(owner.members().toString().split(",")));
-        if (common.isEmpty())
+        // One that knows its venue's id is checked by that at the logon, so the venue may move to any addresses.
+        if (common.isEmpty() && 0 == optionalWord(VENUE_OFFSET, "venue"))
         {
             throw new JournalException("journal " + file + " belongs to the venue at " + members +
                 ", and this is the venue at " + owner.members() + ": give each venue a journal of its own; where " +

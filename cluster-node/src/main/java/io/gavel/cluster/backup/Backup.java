@@ -24,6 +24,7 @@ import io.gavel.cluster.storage.StorageException;
 import io.gavel.cluster.storage.TailRepair;
 import io.gavel.engine.Behaviour;
 import io.gavel.packet.Packets;
+import io.gavel.packet.Stalls;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
@@ -69,6 +70,7 @@ public final class Backup implements AutoCloseable
     private final KnownMembers knownMembers;
     private final NodeFiles files;
     private final SetAsideCopies setAside;
+    private final Stalls stalls = new Stalls();
     private final AtomicLong refusedFrames = new AtomicLong();
     private DataDirectory directory;
     private AgentRunner watchRunner;
@@ -282,7 +284,7 @@ public final class Backup implements AutoCloseable
     {
         return driver(aeronDir, idle())
             .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS)
-            .receiveChannelEndpointSupplier(BoundedEndpoint.ofBackup(refusedFrames::incrementAndGet))
+            .receiveChannelEndpointSupplier(BoundedEndpoint.ofBackup(refusedFrames::incrementAndGet, stalls))
             .errorHandler(this::onError);
     }
 
@@ -378,6 +380,12 @@ public final class Backup implements AutoCloseable
     public synchronized BackupStatus status()
     {
         return null == lastStatus ? copied() : lastStatus;
+    }
+
+    /** Whether it has lately asked a node for the same bytes again and again. */
+    public boolean isPathStalled()
+    {
+        return !stalls.hosts(System.nanoTime()).isEmpty();
     }
 
     /** How many malformed datagrams it has dropped. */

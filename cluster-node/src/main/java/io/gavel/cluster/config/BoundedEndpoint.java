@@ -65,8 +65,14 @@ public final class BoundedEndpoint extends JoiningEndpoint
     /** The ports of a backup. */
     public static ReceiveChannelEndpointSupplier ofBackup(final Runnable onRefused)
     {
+        return ofBackup(onRefused, new Stalls());
+    }
+
+    /** The same for a backup that wants to know when a stream stalls. */
+    public static ReceiveChannelEndpointSupplier ofBackup(final Runnable onRefused, final Stalls stalls)
+    {
         return (channel, dispatcher, status, driver) -> new BoundedEndpoint(channel, dispatcher, status, driver,
-            new Stalls(), new Bounds(Datagrams.OF_BACKUP, () -> LogBufferDescriptor.TERM_MAX_LENGTH, onRefused));
+            stalls, new Bounds(Datagrams.OF_BACKUP, () -> LogBufferDescriptor.TERM_MAX_LENGTH, onRefused));
     }
 
     private static IntSupplier termLengthMax(

@@ -138,7 +138,7 @@ public final class BackupCommand extends ServerCommand
             }
             final VenueStatus status = VenueStatus.ask(members, null);
             final List<Path> setAsideBefore = report.backup().setAside();
-            report = report.next(backup.status(), status, Instant.now());
+            report = report.next(backup.status(), backup.isPathStalled(), status, Instant.now());
             report.backup().setAside().stream().filter(copy -> !setAsideBefore.contains(copy)).forEach(copy ->
                 output.progress("gavel backup: the venue has gone back, so a new copy begins. The old one has what " +
                 "the venue has lost, and is now " + copy));

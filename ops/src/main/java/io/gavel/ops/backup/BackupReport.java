@@ -24,7 +24,7 @@ import java.util.List;
  * @param eventsMoved    the same of the events.
  */
 record BackupReport(BackupStatus backup, long commitPosition, long eventPosition, Instant time, Instant logMoved,
-    Instant eventsMoved)
+    Instant eventsMoved, boolean isPathStalled)
 {
     /** The file in a backup's directory that tells how far it is: {@code ./gavel purge} reads it. */
     static final String FILE = "backup.json";
@@ -35,17 +35,18 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
     /** Of a backup that has just started. */
     static BackupReport first(final BackupStatus backup, final Instant now)
     {
-        return new BackupReport(backup, -1, -1, now, now, now);
+        return new BackupReport(backup, -1, -1, now, now, now, false);
     }
 
     /** The report that follows this one. */
-    BackupReport next(final BackupStatus copied, final VenueStatus venue, final Instant now)
+    BackupReport next(final BackupStatus copied, final boolean stallsOnPath, final VenueStatus venue, final Instant now)
     {
         final long committed = venue.highest(NodeStatus::commitPosition);
         final long recorded = venue.highest(node -> node.document().path("eventRecordedPosition").asLong(-1));
         return new BackupReport(copied, committed, recorded, now,
             copied.logPosition() != backup.logPosition() || copied.logPosition() >= committed ? now : logMoved,
-            copied.eventPosition() != backup.eventPosition() || copied.eventPosition() >= recorded ? now : eventsMoved);
+            copied.eventPosition() != backup.eventPosition() || copied.eventPosition() >= recorded ? now : eventsMoved,
+            stallsOnPath);
     }
 
     /** For how long the log or the events have been behind without moving, in seconds. */
@@ -54,10 +55,10 @@ record BackupReport(BackupStatus backup, long commitPosition, long eventPosition
         return Duration.between(logMoved.isBefore(eventsMoved) ? logMoved : eventsMoved, time).toSeconds();
     }
 
-    /** A backup that fetches a snapshot, or looks for a node, says so itself. */
+    /** Fetching a snapshot moves neither log nor events for long, so there only the path can tell. */
     boolean isStalled()
     {
-        return "BACKING_UP".equals(backup.state()) && stalledSeconds() >= STALLED_SECONDS;
+        return (isPathStalled || "BACKING_UP".equals(backup.state())) && stalledSeconds() >= STALLED_SECONDS;
     }
 
     /** How many bytes of the log are not copied yet: -1 where no node tells how far the venue is. */

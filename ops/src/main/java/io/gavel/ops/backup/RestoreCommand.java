@@ -159,13 +159,7 @@ public final class RestoreCommand extends GavelCommand
                     " cannot hold what is made from it: name other directories");
             }
         }
-        for (final URI gateway : gateways)
-        {
-            if (!"http".equals(gateway.getScheme()) || gateway.getHost() == null)
-            {
-                throw output.wrongArgument("--gateway " + gateway + ": expected http://host:port/");
-            }
-        }
+        Witnesses.check(gateways, output);
         return targets;
     }
 

@@ -1,5 +1,6 @@
 package io.gavel.ops.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gavel.ops.cli.Output;
 import io.gavel.ops.venue.NodeStatus;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Those that have seen a venue's events before it was lost. They show what a restore or a promotion lacks. */
@@ -15,6 +17,19 @@ public final class Witnesses
 {
     // The newest event of each, by its name.
     private final Map<String, Long> seen = new LinkedHashMap<>();
+
+    /** Refuses what can't be asked, before anything is done. */
+    public static void check(final List<URI> gateways, final Output output)
+    {
+        for (final URI gateway : gateways)
+        {
+            if (gateway.getHost() == null || !gateway.toString().matches("https?://.*"))
+            {
+                throw output.wrongArgument(
+                    "--gateway " + gateway + ": expected http://host:port/ or https://host:port/");
+            }
+        }
+    }
 
     /** A negative number says nothing. */
     public void add(final String name, final long eventSeq)
@@ -36,8 +51,12 @@ public final class Witnesses
     {
         try
         {
-            return NodeStatus.json(gateway.resolve("/v1/status")).map(status -> status.path("eventSeq").asLong(-1))
-                .orElse(-1L);
+            // The gateways of init serve both on one port, and the JVM does not trust their authority.
+            final URI status = gateway.resolve("/v1/status");
+            final URI plain = URI.create(status.toString().replaceFirst("^https:", "http:"));
+            final Optional<JsonNode> answer = NodeStatus.json(status);
+            return (answer.isPresent() || plain.equals(status) ? answer : NodeStatus.json(plain))
+                .map(told -> told.path("eventSeq").asLong(-1)).orElse(-1L);
         }
         catch (final InterruptedException e)
         {
@@ -51,11 +70,17 @@ public final class Witnesses
         return Math.max(0, seen.values().stream().mapToLong(Long::longValue).max().orElse(0) - keptEventSeq);
     }
 
-    /** {@code lostEventsMin} is null where nobody has said anything. */
+    /** One that has seen less than was kept had been cut off, and proves nothing. */
+    private boolean isAnyCurrent(final long keptEventSeq)
+    {
+        return seen.values().stream().anyMatch(eventSeq -> eventSeq >= keptEventSeq);
+    }
+
+    /** {@code lostEventsMin} is null where nobody can tell. */
     public ObjectNode document(final long keptEventSeq)
     {
-        final ObjectNode document =
-            Output.object().put("lostEventsMin", seen.isEmpty() ? null : Long.valueOf(lostEvents(keptEventSeq)));
+        final ObjectNode document = Output.object()
+            .put("lostEventsMin", isAnyCurrent(keptEventSeq) ? Long.valueOf(lostEvents(keptEventSeq)) : null);
         seen.forEach(document.putObject("witnesses")::put);
         return document;
     }
@@ -63,16 +88,16 @@ public final class Witnesses
     /** What is lost, or may be. */
     public String text(final long keptEventSeq)
     {
-        if (seen.isEmpty())
-        {
-            return "MAY BE LOST: all that the venue answered after event " + keptEventSeq +
-                ". No gateway has said how far it had got.";
-        }
         final String who = seen.entrySet().stream().map(each -> each.getKey() + " has seen event " + each.getValue())
             .collect(Collectors.joining("; "));
+        if (!isAnyCurrent(keptEventSeq))
+        {
+            return "MAY BE LOST: all that the venue answered after event " + keptEventSeq + ". " + (seen.isEmpty() ?
+                "No gateway has said how far it had got." : "Those that answer were behind themselves: " + who + ".");
+        }
         return lostEvents(keptEventSeq) > 0 ?
             "LOST: at least " + lostEvents(keptEventSeq) + " events after event " + keptEventSeq +
             ", with their orders and trades: " + who + "." :
-            "No loss is known: " + who + ". One that was cut off may have missed the last events.";
+            "No loss is known: " + who + ". If that was cut off together with the copy, later events may be lost.";
     }
 }

@@ -5,6 +5,7 @@ import io.gavel.ops.venue.VenueHosts;
 import io.gavel.venue.Members;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,10 @@ record HostList(List<String> names, Members members)
             nodes.add(there.isEmpty() ? host + ":" + (parts.length > 1 ? parts[1] : present.nodes().get(0).basePort()) :
                 new Members(there).toString());
         }
+        if (nodes.stream().distinct().count() < nodes.size())
+        {
+            throw output.wrongArgument(String.join(",", nodes) + " would have a node twice");
+        }
         return new HostList(
             names, output.checked(String.join(",", given), () -> Members.parse(String.join(",", nodes))));
     }
@@ -63,6 +68,10 @@ record HostList(List<String> names, Members members)
         for (final Members.Node node : added)
         {
             final String name = names.get(node.nodeId());
+            if (new InetSocketAddress(name, 0).isUnresolved())
+            {
+                steps.add("This machine does not know the name " + name + " yet. If it is a slip, press Ctrl-C.");
+            }
             final Path folder = hosts == null ? null : hosts.add(name, node, members, venue);
             if (NodePage.of(node).filter(page -> page.text("problem").isEmpty()).isEmpty())
             {

@@ -169,8 +169,7 @@ record MemberChange(Nodes nodes, Seat seat)
             .filter(node -> members.idOf(node) < 0)).toList()).stream().filter(page -> switch (page.state())
             {
                 case PREPARED -> members.idOf(page.node()) >= 0;
-                // With a leader, it waits to replace a node.
-                case STANDBY -> members.idOf(page.node()) >= 0 && !isLed && !seat.isHeld();
+                case STANDBY -> members.idOf(page.node()) >= 0 && !seat.isHeld();
                 case RETIRED -> false;
                 default -> page.seat().changedMs() < seat.changedMs();
             }).toList();

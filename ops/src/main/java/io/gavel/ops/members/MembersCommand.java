@@ -171,6 +171,13 @@ public final class MembersCommand extends CommandGroup
                 list.introduce(added, members, hosts, output);
                 stop = stop.plus(new MemberChange(nodes, seat).set(target, target::idOf));
             }
+            for (final NodePage page : NodePage.of(target.nodes()))
+            {
+                if (Nodes.isCopy(page))
+                {
+                    throw new CommandFailure(page.node().address() + " has no seat yet: run ./gavel members resume");
+                }
+            }
             Nodes.leader(target);
             return conclude(target, seat.standby(), Output.object().put("stopMs", stop.toMillis()),
                 "The members are " + target + "." + (stop.isZero() ? " Nothing had to change." :
@@ -287,7 +294,9 @@ public final class MembersCommand extends CommandGroup
                     .filter(page -> "true".equals(page.text("restartDue"))).map(NodePage::node).toList());
             }
             return conclude(seat.members(), seat.standby(), Output.object().put("wasUnfinished", wasUnfinished),
-                "The venue has a leader. " + running.size() + " of its members run: " + seat.members() + ".");
+                (!wasUnfinished ? "No change was unfinished." : seat.isHeld() ? "The change was taken back." :
+                "All nodes have their seats.") + " The members are " + seat.members() + ", and " + running.size() +
+                " of them run.");
         }
     }
 }

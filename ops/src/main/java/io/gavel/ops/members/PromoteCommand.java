@@ -37,6 +37,7 @@ public final class PromoteCommand extends MachinesCommand
     @Override
     int run() throws IOException, InterruptedException
     {
+        Witnesses.check(gateways, output);
         // The old nodes are retired already where an earlier call was interrupted.
         final Seat old = Nodes.newestSeat(configuredMembers()).filter(seat -> !seat.isRetired())
             .orElse(new Seat(0, configuredMembers(), List.of(), standbyOf(configured), 0, Members.NONE, 0));

@@ -12,10 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class BackupReportTest
 {
+    private static final VenueStatus VENUE = new VenueStatus(Members.parse("a:9000"), List.of(Optional.of(
+        new NodeStatus(Output.object().put("commitPosition", 1_000).put("eventRecordedPosition", 1_000)))),
+        Optional.empty(), false);
+
     private BackupReport report = BackupReport.first(copied(0, 0), Instant.EPOCH);
 
     @Test
@@ -28,13 +33,18 @@ class BackupReportTest
         assertEquals("BACKING_UP", stateAt(600, 1_000, 1_000));
     }
 
+    @Test
+    void shouldCallTheFetchingOfASnapshotStalledOnlyWhereItsPathIs()
+    {
+        final BackupStatus fetching = new BackupStatus("SNAPSHOT_RETRIEVE", 0, 0, 0, 0, List.of(), "");
+
+        assertFalse(report.next(fetching, false, VENUE, Instant.ofEpochSecond(60)).isStalled());
+        assertTrue(report.next(fetching, true, VENUE, Instant.ofEpochSecond(60)).isStalled());
+    }
+
     private String stateAt(final int seconds, final long log, final long events)
     {
-        final NodeStatus node =
-            new NodeStatus(Output.object().put("commitPosition", 1_000).put("eventRecordedPosition", 1_000));
-        report = report.next(copied(log, events),
-            new VenueStatus(Members.parse("a:9000"), List.of(Optional.of(node)), Optional.empty(), false),
-            Instant.ofEpochSecond(seconds));
+        report = report.next(copied(log, events), false, VENUE, Instant.ofEpochSecond(seconds));
         return report.document().path("state").asText();
     }
 

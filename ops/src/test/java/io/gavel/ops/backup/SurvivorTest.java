@@ -48,6 +48,9 @@ class SurvivorTest
 
             assertTrue(restore("--from", stale).contains("\nMAY BE LOST: all that the venue answered after event"));
             assertTrue(restore("--from", stale, "--gateway", gateway.toString()).contains("\nLOST: at least "));
+            final Witnesses cutOff = new Witnesses();
+            cutOff.add("a gateway", 80);
+            assertTrue(cutOff.text(84).startsWith("MAY BE LOST"));
             final String both = restore("--from", stale, "--also", current, "--gateway", gateway.toString());
             assertTrue(both.lines().anyMatch(line -> line.startsWith(current) && line.endsWith("the newest")), both);
             assertTrue(both.contains("\nNo loss is known: the gateway " + gateway), both);

@@ -25,8 +25,10 @@ final class NetworkFindings
                 List.of("Node " + node.nodeId() + " is " + state + "."),
                 switch (state)
                 {
-                    case STANDBY -> "In a standby region that is as it should be: for the venue, give --members " +
-                        node.status().document().path("copiesFrom").asText() + ". Else run ./gavel members replace.";
+                    case STANDBY -> sample.status().answers().stream().anyMatch(NodeStatus::isRunning) ?
+                        "Give it its seat by ./gavel members resume." :
+                        "In a standby region that is as it should be. For the venue, give --members " +
+                        node.status().document().path("copiesFrom").asText() + ".";
                     case WAITING -> "Start the standby region, or mend the link. If you know that it has not been " +
                         "promoted, run ./gavel members resume.";
                     case RETIRED -> "Stop its machine, and give this command the present members.";

@@ -56,7 +56,7 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
         if (!sample.status().answers().isEmpty() && reachable(sample).findAny().isEmpty())
         {
             // No node runs, so all else that could be found follows from what they do instead.
-            return NetworkFindings.idleNodes(sample).findFirst().orElseThrow();
+            return worstOf(NetworkFindings.idleNodes(sample).toList());
         }
         // In the order of their urgency.
         final List<Verdict> findings = Stream.of(
@@ -75,6 +75,11 @@ public record Verdict(Level level, String sentence, List<String> reasons, String
                 (sample.nodes().size() > 1 ? ", and all other nodes have caught up." : ". It is the only node.")),
                 "Nothing needs doing.");
         }
+        return worstOf(findings);
+    }
+
+    private static Verdict worstOf(final List<Verdict> findings)
+    {
         final Verdict worst = findings.get(0);
         return new Verdict(worst.level, worst.sentence,
             findings.stream().flatMap(finding -> finding.reasons.stream()).toList(), worst.nextStep);

@@ -93,7 +93,8 @@ final class FolderVenue implements AutoCloseable
         }
         final Members configured = NodeContext.load(config).concludeSettings().members();
         final Seat seat = Seat.stored(seatFiles.get(config).getParent(), configured).orElse(null);
-        if (seat == null || seat.isRetired())
+        // A held node has the list of before, which another node of this folder may have left behind already.
+        if (seat == null || seat.isRetired() || seat.isHeld())
         {
             return false;
         }
