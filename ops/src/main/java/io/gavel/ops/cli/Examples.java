@@ -76,7 +76,7 @@ public final class Examples
         strict off --why "one broker went back"
         upgrade --from /var/lib/gavel/node0 --to /var/lib/gavel/node0-new
         restore --from /var/backups/gavel --to node0,node1,node2
-        restore --from /var/backups/gavel --also survivor --to node0,node1,node2 --gateway http://host1:8091/
+        restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
         rebuild-node --config node1.properties
         members list --venue venue
         members set host1,host2,host3,host4,host5 --venue venue

@@ -52,8 +52,8 @@ class MembershipTest
         final String stored = "belongs to node 0 of " + old + ", but the configuration names ";
         final String confirmed = "gavel.members.previous=" + old;
 
-        assertRefused(config("node0", 0, hosts[0], confirmed), stored + "node 0 of " + hosts[0], "./gavel restore");
-        assertRefused(config("node0", 0, old + "," + spare, confirmed), stored, "./gavel restore");
+        assertRefused(config("node0", 0, hosts[0], confirmed), stored + "node 0 of " + hosts[0], "members set");
+        assertRefused(config("node0", 0, old + "," + spare, confirmed), stored, "members set");
         final String swapped = hosts[1] + "," + hosts[0] + "," + hosts[2];
         assertRefused(config("node0", 1, swapped, confirmed), stored + "node 1 of " + swapped, "gavel.node.id");
         assertRefused(config("node0", 0, hosts[0] + "," + spare, ""), stored, confirmed);

@@ -116,7 +116,8 @@ public final class SmallPackets
             addGateways(stage);
             final Path backup = RestoreWithGateways.backUp(stage, stage.venue().directory().resolve("backup"));
             final JsonNode verified = OperatorCommand.run(stage, "verify", backup.toString());
-            stage.check(verified.toString().contains("snapshots"), "expected a verified backup, actual " + verified);
+            stage.check(verified.at("/nodes/0/events").asLong() > 2 * FILLS,
+                "expected a verified backup, actual " + verified);
             CopyDrills.rebuildNode(stage);
             sweep(stage, maker, taker);
         }
