@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 /** Changes the members of a venue that runs. Nothing that it has executed is lost, so no epoch begins. */
 record MemberChange(Nodes nodes, Seat seat)
 {
-    // Gateways read the events of two nodes. They take so long to turn to one that has just started.
-    private static final long READERS_SECONDS = 3;
+    // A gateway reads the events of two nodes, and stands still if it loses both. It replaces one after up to three
+    // calls that time out in two seconds each.
+    private static final long READERS_SECONDS = 8;
 
     /**
      * Stops all nodes, and starts those of another list.
