@@ -314,6 +314,11 @@ public final class GavelNode implements AutoCloseable
         return status.isElected();
     }
 
+    boolean isLeader()
+    {
+        return "LEADER".equals(status.role());
+    }
+
     /** False where it does not lead, or where a snapshot is under way. */
     boolean requestSnapshot()
     {

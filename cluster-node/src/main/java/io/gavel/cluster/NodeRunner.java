@@ -280,13 +280,29 @@ final class NodeRunner implements NodeHost
             case HOLD -> hold(order.seat().heldFor());
             case TAKE, TAKE_IN_DOUBT -> take(order.seat(), NodeOrder.Step.TAKE_IN_DOUBT == order.step());
             case RESUME -> resume();
-            default ->
-            {
-                stopNode();
-                launch();
-            }
+            default -> restart();
         }
         return "";
+    }
+
+    /**
+     * A leader stays away until the others have had time to elect one of them. If it were elected again, it would
+     * close all sessions, as every leader does that has just started, and clients would need seconds to come back.
+     */
+    private void restart()
+    {
+        final boolean hasLed = node.isLeader();
+        stopNode();
+        try
+        {
+            TimeUnit.NANOSECONDS.sleep(
+                hasLed ? 2 * (context.timeouts().leaderHeartbeatNs() + context.timeouts().electionNs()) : 0);
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+        }
+        launch();
     }
 
     private boolean mayTake(final Seat next)

@@ -136,6 +136,8 @@ final class HostDrills
         throws Exception
     {
         final int epochs = stage.load().operator().epochs().get().restores().size();
+        // The load has rested for the last check, and that silence is not the change's.
+        stage.load().awaitAnswersOfEach(ANSWERS);
         stage.fault("./gavel members " + String.join(" ", words));
         OperatorCommand.run(stage,
             withConfig(stage, Stream.concat(Stream.of("members"), Stream.of(words)).toArray(String[]::new)));
