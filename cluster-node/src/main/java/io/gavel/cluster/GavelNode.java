@@ -13,6 +13,7 @@ import io.gavel.cluster.config.MovedNodes;
 import io.gavel.cluster.config.NodeContext;
 import io.gavel.cluster.config.NodeContexts;
 import io.gavel.cluster.config.Seat;
+import io.gavel.cluster.consensus.AnnouncedMembers;
 import io.gavel.cluster.consensus.ConsensusModulePatch;
 import io.gavel.cluster.consensus.SnapshotListing;
 import io.gavel.cluster.logon.CredentialDirectory;
@@ -176,7 +177,11 @@ public final class GavelNode implements AutoCloseable
             credentials, figures.failedLogons(), sessions, strictness, sessionTimeoutMs);
         final NodeContexts contexts = new NodeContexts(
             context, directory, driverDirectory.path(), build, errors, terminated::countDown);
-        contexts.setUpModuleBy((module) -> powerCuts.install(module, host.seat().logFloor()));
+        contexts.setUpModuleBy((module) ->
+        {
+            powerCuts.install(module, host.seat().logFloor());
+            AnnouncedMembers.install(module, () -> host.seat().members());
+        });
         contexts.resolveBy(new MovedNodes(context.members(), () -> host.seat().members()));
         powerCuts.begin();
         retention = openRetention(format);

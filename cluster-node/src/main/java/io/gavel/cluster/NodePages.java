@@ -77,7 +77,7 @@ final class NodePages implements Monitored
             "\nelected=" + runner.isElected() + "\nlogPosition=" + figures.logPosition() +
             "\neventPosition=" + figures.eventPosition() + "\nsnapshotPosition=" + figures.snapshotPosition() +
             "\neventSeq=" + figures.eventSeq() + "\nexecutedPosition=" + runner.executedPosition() +
-            "\nrestartDue=" + runner.isRestartDue() +
+            "\nstartedWith=" + runner.startedWith() +
             "\nterm=" + runner.termAtStop() + "\nproblem=" + line(figures.problem()) + "\nticket=" + given +
             "\nfailure=" + line(failure) + "\n");
     }

@@ -415,10 +415,10 @@ final class NodeRunner implements NodeHost
         return null != running && running.isElected();
     }
 
-    /** Whether the node runs with another list than that of its seat. */
-    boolean isRestartDue()
+    /** The list that the node was last started with. */
+    Members startedWith()
     {
-        return NodeState.RUNNING == state && !context.members().hasSameNodes(seat.members());
+        return context.members();
     }
 
     /** No nodes unless it copies. */

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -34,12 +36,10 @@ public final class KnownMembers implements Supplier<Members>
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int TIMEOUT_MS = 1_000;
     private static final int PAGE_BYTES_MAX = 64 * 1024;
-    private static final Executor THREADS = Executors.newCachedThreadPool((task) ->
-    {
-        final Thread thread = new Thread(task, "known-members");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor THREADS = Executors.newCachedThreadPool(KnownMembers::daemon);
+    // Less than a replacement takes, so that no two pass unnoticed.
+    private static final long WATCH_SECONDS = 5;
+    private static final ScheduledExecutorService WATCHER = Executors.newScheduledThreadPool(1, KnownMembers::daemon);
 
     private final AtomicBoolean isAsking = new AtomicBoolean();
     private volatile Members members;
@@ -61,6 +61,20 @@ public final class KnownMembers implements Supplier<Members>
             THREADS.execute(this::ask);
         }
         return members;
+    }
+
+    /** Keeps the list up to date for a holder who seldom reads it, until the result is cancelled. */
+    public Future<?> watch()
+    {
+        return WATCHER.scheduleWithFixedDelay(this::get, WATCH_SECONDS, WATCH_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static Thread daemon(final Runnable task)
+    {
+        final Thread thread = new Thread(task, "known-members");
+        thread.setDaemon(true);
+
+        return thread;
     }
 
     // In turn, because a node that is cut off knows of no change.

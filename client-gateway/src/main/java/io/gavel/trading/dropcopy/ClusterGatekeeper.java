@@ -11,7 +11,6 @@ import io.gavel.proof.ProvedSession;
 import io.gavel.proof.SessionKeys;
 import io.gavel.schema.*;
 import io.gavel.venue.KnownMembers;
-import io.gavel.venue.Members;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -41,10 +40,10 @@ final class ClusterGatekeeper implements Gatekeeper
      *
      * @param aeron to connect with, owned by the caller.
      */
-    ClusterGatekeeper(final Aeron aeron, final Members members)
+    ClusterGatekeeper(final Aeron aeron, final KnownMembers members)
     {
         this.aeron = aeron;
-        this.members = new KnownMembers(members);
+        this.members = members;
     }
 
     @Override

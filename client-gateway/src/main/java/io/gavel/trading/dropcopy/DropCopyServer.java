@@ -18,6 +18,7 @@ import io.gavel.trading.records.Records;
 import io.gavel.trading.records.Updates;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.NamedConsumer;
 import io.gavel.venue.ProcessDirectory;
 import io.netty.channel.Channel;
@@ -44,6 +45,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +78,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private final DropCopyContext context;
     private FeedDriver driver;
     private AutoCloseable directoryLock;
+    private AutoCloseable membersWatch;
     private WatchedVenue venue;
     private Records records;
     private NamedConsumer consumer;
@@ -116,7 +119,10 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         final Path directory = takeDirectory();
         driver = new FeedDriver(DriverDirectory.create(), "gavel-drop-copy");
         final Aeron aeron = driver.aeron();
-        gatekeeper = Objects.requireNonNullElse(context.gatekeeper(), new ClusterGatekeeper(aeron, context.members()));
+        final KnownMembers members = new KnownMembers(context.members());
+        final Future<?> watch = members.watch();
+        membersWatch = () -> watch.cancel(false);
+        gatekeeper = Objects.requireNonNullElse(context.gatekeeper(), new ClusterGatekeeper(aeron, members));
         logonThreads = new ThreadPoolExecutor(0, LOGONS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
             new DefaultThreadFactory("drop-copy-logon", true));
         venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
@@ -267,7 +273,7 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             eventLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
         }
         end(logonThreads);
-        CloseHelper.quietCloseAll(consumer, updates, records, driver, directoryLock);
+        CloseHelper.quietCloseAll(membersWatch, consumer, updates, records, driver, directoryLock);
     }
 
     private static void end(final ExecutorService threads)

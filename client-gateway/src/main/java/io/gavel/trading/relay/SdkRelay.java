@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +63,7 @@ public final class SdkRelay implements AutoCloseable
     private final RelayAgent agent = new RelayAgent();
     private final WebServer.Settings settings;
     private final KnownMembers members;
+    private final Future<?> membersWatch;
     private final FeedDriver driver;
     private final AgentRunner runner;
     private final Channel server;
@@ -80,6 +82,7 @@ public final class SdkRelay implements AutoCloseable
         }
         this.settings = settings;
         this.members = new KnownMembers(members);
+        membersWatch = this.members.watch();
         logons.allowCoreThreadTimeOut(true);
         driver = new FeedDriver(DriverDirectory.create(), "gavel-sdk-relay");
         runner = new AgentRunner(
@@ -149,6 +152,7 @@ public final class SdkRelay implements AutoCloseable
     @Override
     public void close()
     {
+        membersWatch.cancel(false);
         disconnect();
         connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
         logons.shutdownNow();

@@ -28,6 +28,7 @@ import io.gavel.schema.MessageHeaderEncoder;
 import io.gavel.schema.Role;
 import io.gavel.schema.SelfQueryDecoder;
 import io.gavel.schema.SelfReplyEncoder;
+import io.gavel.venue.KnownMembers;
 import io.gavel.venue.Members;
 import io.gavel.venue.ScramSha256;
 import java.io.IOException;
@@ -204,7 +205,7 @@ class ClusterGatekeeperTest
     {
         final String clientFirst = ScramSha256.clientFirst("copy", "nonce");
         assertEquals(new Reader(8, 3, Role.DROP_COPY_READER, "copy", 0, 9),
-            new ClusterGatekeeper(aeron, members).logOn(clientFirst, (serverFirst) ->
+            new ClusterGatekeeper(aeron, new KnownMembers(members)).logOn(clientFirst, (serverFirst) ->
                 ScramSha256.clientFinal("secret".toCharArray(), clientFirst, serverFirst)));
     }
 
@@ -212,7 +213,7 @@ class ClusterGatekeeperTest
     void shouldRefuseWhomTheClusterRefuses()
     {
         final String clientFirst = ScramSha256.clientFirst("copy", "nonce");
-        final Gatekeeper gatekeeper = new ClusterGatekeeper(aeron, members);
+        final Gatekeeper gatekeeper = new ClusterGatekeeper(aeron, new KnownMembers(members));
         final LogonRefusedException refusal = assertThrows(LogonRefusedException.class, () ->
             gatekeeper.logOn(clientFirst, (serverFirst) ->
                 ScramSha256.clientFinal("guess".toCharArray(), clientFirst, serverFirst)));

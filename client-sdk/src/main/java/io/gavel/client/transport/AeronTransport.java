@@ -23,6 +23,7 @@ import java.nio.channels.Selector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -52,6 +53,7 @@ public final class AeronTransport implements Transport, EgressListener
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final KnownMembers knownMembers;
+    private final Future<?> membersWatch;
     private Members members;
     // The same nodes for Aeron, which has to know the leader by its true id.
     private String ingressEndpoints;
@@ -89,6 +91,7 @@ public final class AeronTransport implements Transport, EgressListener
     {
         this.members = members;
         knownMembers = new KnownMembers(members);
+        membersWatch = knownMembers.watch();
         ingressEndpoints = members.ingressEndpoints();
         mtuLength = mtuLength(egressHost);
         this.logon = logon;
@@ -455,6 +458,7 @@ public final class AeronTransport implements Transport, EgressListener
     @Override
     public void close()
     {
+        membersWatch.cancel(false);
         closeSession();
         if (driver != null && !driver.aeron().isClosed())
         {

@@ -4,7 +4,6 @@ import io.gavel.cluster.NodeState;
 import io.gavel.cluster.config.NodeOrder.Step;
 import io.gavel.cluster.config.Seat;
 import io.gavel.ops.cli.CommandFailure;
-import io.gavel.ops.venue.NodeStatus;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.Members;
 
@@ -105,6 +104,7 @@ record MemberChange(Nodes nodes, Seat seat)
         final List<Members.Node> others = filter(members, node -> !node.equals(old));
         nodes.awaitCopies(members, List.of(added));
         nodes.awaitCaughtUp(members, others);
+        restart(members, others, page -> page.hadUnderAnotherId(added));
         nodes.takeSnapshot(members, others);
         nodes.awaitCopies(members, List.of(added));
         nodes.order(List.of(added), Step.PREPARE);
@@ -122,25 +122,22 @@ record MemberChange(Nodes nodes, Seat seat)
         nodes.tell("starting " + added.address());
         nodes.order(List.of(added), Step.TAKE_IN_DOUBT, node -> (moves ? next : seat).withId(node.nodeId()));
         nodes.awaitCaughtUp(target, target.nodes());
-        if (moves)
-        {
-            restart(target, others);
-        }
+        restart(target, target.nodes(), NodePage::announcesOldAddress);
     }
 
-    /**
-     * One at a time, the leader last. Until then they would send clients to the address that they were started with.
-     */
-    void restart(final Members members, final List<Members.Node> stale) throws InterruptedException
+    /** Restarts those of the running nodes that need it: one at a time, the leader last. */
+    void restart(final Members members, final List<Members.Node> running, final Predicate<NodePage> isDue)
+        throws InterruptedException
     {
-        final NodeStatus leader = Nodes.leader(members);
-        for (final Members.Node node : stale.stream()
-            .sorted(Comparator.comparing(each -> each.nodeId() == leader.document().path("nodeId").asInt())).toList())
+        final List<Members.Node> due = NodePage.of(running).stream().filter(isDue).map(NodePage::node).toList();
+        final int leaderId = due.isEmpty() ? -1 : Nodes.leader(members).document().path("nodeId").asInt();
+        for (final Members.Node node : due.stream()
+            .sorted(Comparator.comparing(each -> each.nodeId() == leaderId)).toList())
         {
             TimeUnit.SECONDS.sleep(READERS_SECONDS);
             nodes.tell("restarting " + node.address());
             nodes.order(List.of(node), Step.RESTART);
-            nodes.awaitCaughtUp(members, members.nodes());
+            nodes.awaitCaughtUp(members, running);
         }
     }
 

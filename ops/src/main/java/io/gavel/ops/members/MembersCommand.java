@@ -290,8 +290,7 @@ public final class MembersCommand extends CommandGroup
             nodes.awaitCaughtUp(seat.members(), running);
             if (running.size() == seat.members().nodes().size())
             {
-                change.restart(seat.members(), NodePage.of(running).stream()
-                    .filter(page -> "true".equals(page.text("restartDue"))).map(NodePage::node).toList());
+                change.restart(seat.members(), running, NodePage::announcesOldAddress);
             }
             return conclude(seat.members(), seat.standby(), Output.object().put("wasUnfinished", wasUnfinished),
                 (!wasUnfinished ? "No change was unfinished." : seat.isHeld() ? "The change was taken back." :

@@ -36,6 +36,20 @@ record NodePage(Members.Node node, Properties keys)
         return NodeState.valueOf(text("state"));
     }
 
+    /** Whether it is of a build that goes on sending clients to a replaced host until it restarts. */
+    boolean announcesOldAddress()
+    {
+        return Boolean.parseBoolean(text("restartDue"));
+    }
+
+    /** Whether it was started with a list that has this address in another place. It would confuse the two nodes. */
+    boolean hadUnderAnotherId(final Members.Node added)
+    {
+        final int id = text("startedWith").isEmpty() ? -1 : Members.parse(text("startedWith")).idOf(added);
+
+        return id >= 0 && id != added.nodeId();
+    }
+
     String text(final String key)
     {
         return keys.getProperty(key, "");

@@ -89,6 +89,43 @@ class MembersCommandTest
     }
 
     @Test
+    void shouldReplaceAFollowerWithoutAnElectionAndSendClientsToItsNewAddress() throws Exception
+    {
+        final Members three = Members.parse(one + "," + freeAddress() + "," + freeAddress());
+        addCopy(three.nodes().get(1), three);
+        addCopy(three.nodes().get(2), three);
+        json("members", "set", three.toString());
+        venue.setMembers(three);
+        final JsonNode leader = Nodes.leader(three).document();
+        final Members.Node old = three.nodes().get((leader.path("nodeId").asInt() + 1) % 3);
+        final Members.Node other = three.nodes().get((old.nodeId() + 1) % 3);
+
+        final Members moved = replace(three, old, freeAddress());
+
+        assertEquals(leader.required("leadershipTermId"), Nodes.leader(moved).document().get("leadershipTermId"));
+        assertEquals(moved.ingressEndpoints(), Redirects.of(other));
+
+        // The leader was started with this address in another place, so it has to restart first.
+        final Members reused = replace(moved, other, old.address());
+        assertEquals(moved.toString(), NodePage.of(three.nodes().get(leader.path("nodeId").asInt())).orElseThrow()
+            .text("startedWith"));
+        assertEquals(reused, VenueStatus.ask(moved, null).members());
+        addParticipant();
+    }
+
+    private Members replace(final Members before, final Members.Node old, final String address) throws Exception
+    {
+        final Members after = Members.parse(before.toString().replace(old.address(), address));
+        venue.addNode(after.nodes().get(old.nodeId()), after,
+            placement -> placement.property(NodeSetting.COPIES_FROM.key(), before.toString()));
+        json("members", "replace", old.address(), address);
+        venue.setMembers(after);
+        venue.killFormerNode(old);
+
+        return after;
+    }
+
+    @Test
     void shouldTakeAnInterruptedChangeBackAndRefuseAStranger() throws Exception
     {
         final Seat seat = Nodes.newestSeat(one).orElseThrow();
