@@ -165,6 +165,18 @@ final class ClientCore implements AutoCloseable
             settings.queueCapacity(), settings.isJournalForced());
     }
 
+    /** Before the start: it is one of a client's cores for all shards, which share a lock for their listeners. */
+    void useAllShards(final Object listenersLock, final Runnable onShardsChanged)
+    {
+        listeners.share(listenersLock);
+        session.useAllShards(onShardsChanged);
+    }
+
+    Duration answerTimeout()
+    {
+        return answerTimeout;
+    }
+
     /** Starts the thread, and returns once the connection is resumed. */
     void start()
     {

@@ -17,6 +17,8 @@ public final class CommandFuture<T> extends ClientFuture<T>
     // How often the connection had been interrupted when the command was sent last.
     private volatile int sentAfter = NOT_SENT;
     private volatile CommandState outcome;
+    // On a venue with shards: the command as it was last given to a shard.
+    private volatile CommandFuture<?> attempt;
 
     CommandFuture(final Thread clientThread, final AtomicInteger interruptions)
     {
@@ -34,6 +36,11 @@ public final class CommandFuture<T> extends ClientFuture<T>
         {
             return known;
         }
+        if (attempt != null)
+        {
+            // An answer that is not passed on yet may be followed by another attempt.
+            return attempt.outcome != null ? CommandState.SENT : attempt.state();
+        }
         final int sent = sentAfter;
         return sent == NOT_SENT ? CommandState.QUEUED :
             sent == interruptions.get() ? CommandState.SENT : CommandState.UNKNOWN;
@@ -47,7 +54,12 @@ public final class CommandFuture<T> extends ClientFuture<T>
      */
     public long clientSeq()
     {
-        return clientSeq;
+        return attempt != null ? attempt.clientSeq() : clientSeq;
+    }
+
+    void follow(final CommandFuture<?> next)
+    {
+        attempt = next;
     }
 
     void sent(final long seq)

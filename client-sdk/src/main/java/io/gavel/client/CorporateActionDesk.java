@@ -87,7 +87,8 @@ public final class CorporateActionDesk
     /** The newest action; all earlier ones have ended. Empty before the first. For risk officers too. */
     public CompletableFuture<Optional<CorporateAction>> newest()
     {
-        return operator.core().ask(Queries.corporateAction());
+        return operator.route().isSpread() ? operator.route().router().reads.corporateAction() :
+            operator.core().ask(Queries.corporateAction());
     }
 
     // A repeat finds the asset under its new symbol.

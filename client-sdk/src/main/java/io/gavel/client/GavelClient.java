@@ -2,9 +2,11 @@ package io.gavel.client;
 
 import io.gavel.client.query.Queries;
 import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardQueries;
 import io.gavel.client.session.ClientSettings;
 import io.gavel.client.session.Command;
 import io.gavel.client.session.Listeners;
+import io.gavel.client.shard.Futures;
 import io.gavel.client.transport.Gateways;
 import io.gavel.client.transport.InProcessVenue;
 import io.gavel.client.transport.Message;
@@ -16,8 +18,8 @@ import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import io.gavel.venue.Members;
 import io.gavel.venue.SchemaVersion;
-import java.util.Map;
-import javax.net.ssl.SSLContext;
+import io.gavel.venue.ShardMap;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -27,10 +29,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 
 import static io.gavel.client.transport.Message.message;
 
@@ -49,6 +55,7 @@ public final class GavelClient implements AutoCloseable
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
     private static final Duration DURATION_MAX = Duration.ofHours(1);
 
+    private final Route route;
     private final ClientCore core;
     private final ClOrdIds clOrdIds;
     private final int onBehalfOf;
@@ -64,9 +71,16 @@ public final class GavelClient implements AutoCloseable
         final ClientCore core, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs,
         final boolean isView)
     {
+        this(Route.of(core), clOrdIds, onBehalfOf, deadlineNs, isView);
+    }
+
+    private GavelClient(
+        final Route route, final ClOrdIds clOrdIds, final int onBehalfOf, final long deadlineNs, final boolean isView)
+    {
+        this.route = route;
         this.deadlineNs = deadlineNs;
         this.isView = isView;
-        this.core = core;
+        core = route.core();
         this.clOrdIds = clOrdIds;
         this.onBehalfOf = onBehalfOf;
     }
@@ -90,9 +104,69 @@ public final class GavelClient implements AutoCloseable
         final InProcessVenue venue = context instanceof InProcessVenue.Source source ? source.venue() : null;
         final ClientCore core =
             venue == null ? ClientCore.of(settings, context.mtuLength) : ClientCore.of(settings, venue);
-        core.start();
+        final Route route = context.usesAllShards ? startAllShards(core, context.copy(), venue) : start(core);
         final long firstIdMs = venue == null ? System.currentTimeMillis() : venue.firstIdMs(settings.participant());
-        return new GavelClient(core, new ClOrdIds(firstIdMs, settings.connectionId()), Message.ONESELF, 0, false);
+        return new GavelClient(route, new ClOrdIds(firstIdMs, settings.connectionId()), Message.ONESELF, 0, false);
+    }
+
+    private static Route start(final ClientCore core)
+    {
+        core.start();
+
+        return Route.of(core);
+    }
+
+    private static Route startAllShards(final ClientCore first, final Context context, final InProcessVenue venue)
+    {
+        final Object listenersLock = new Object();
+        final ShardCores cores = new ShardCores(first, (shard) ->
+        {
+            final ClientSettings settings = context.of(shard).conclude();
+            final ClientCore core = venue == null ? ClientCore.of(settings, context.mtuLength) :
+                ClientCore.of(settings, venue.shard(shard.shardId()));
+            core.useAllShards(listenersLock, () -> {});
+            core.start();
+
+            return core;
+        }, context.errorHandler);
+        first.useAllShards(listenersLock, cores::onShardsChanged);
+        try
+        {
+            first.start();
+            cores.awaitStart();
+        }
+        catch (final GavelException e)
+        {
+            CloseHelper.closeAll(cores, first);
+            throw e;
+        }
+
+        return new Route(first, new ShardRouter(cores, context.mergesShards), ShardRouter.ANY);
+    }
+
+    /** The shards of the venue. It needs a client that was connected with {@link Context#allShards()}. */
+    public ShardDesk shards()
+    {
+        return new ShardDesk(route, onBehalfOf, GavelOperator.UNSPECIFIED);
+    }
+
+    /**
+     * This client for one shard: for {@link #rawOrders()}, and for what each shard counts or has by itself, such as
+     * {@link #corporateActions}, {@link #epochs()} and snapshots. It costs nothing to make, and needs no closing.
+     *
+     * @throws GavelException where the shard has never let this client in.
+     */
+    public GavelClient shard(final int shardId)
+    {
+        return new GavelClient(route.to(shardId), clOrdIds, onBehalfOf, deadlineNs, true);
+    }
+
+    private void requireOneShard(final String call)
+    {
+        if (route.isSpread())
+        {
+            throw new IllegalStateException("the venue has shards: call " + call + " on shard(id) of this client");
+        }
     }
 
     /**
@@ -137,7 +211,7 @@ public final class GavelClient implements AutoCloseable
         {
             throw new IllegalArgumentException("participantId " + participantId + ": expected a trader's");
         }
-        return new GavelClient(core, clOrdIds, participantId, deadlineNs, true);
+        return new GavelClient(route, clOrdIds, participantId, deadlineNs, true);
     }
 
     /**
@@ -151,7 +225,7 @@ public final class GavelClient implements AutoCloseable
     public GavelClient withDeadline(final Instant deadline)
     {
         return new GavelClient(
-            core, clOrdIds, onBehalfOf, OrderChecks.timeNs("deadline", Objects.requireNonNull(deadline)), true);
+            route, clOrdIds, onBehalfOf, OrderChecks.timeNs("deadline", Objects.requireNonNull(deadline)), true);
     }
 
     /**
@@ -172,14 +246,15 @@ public final class GavelClient implements AutoCloseable
     private <T extends Report> CommandFuture<T> submit(
         final MessageEncoderFlyweight message, final Listing instrument, final CommandFuture<T> future)
     {
-        return core.submit(Message.bytes(message, onBehalfOf, deadlineNs, 0), instrument, future);
+        return route.submit(Message.bytes(message, onBehalfOf, deadlineNs, 0), instrument, onBehalfOf, future);
     }
 
     private CommandFuture<ExecutionReport> submit(
         final MessageEncoderFlyweight message, final int versionMin, final Listing instrument)
     {
-        return core.submit(
-            Message.bytes(message, onBehalfOf, deadlineNs, versionMin), instrument, core.newCommandFuture());
+        return route.submit(
+            Message.bytes(message, onBehalfOf, deadlineNs, versionMin), instrument, onBehalfOf,
+            core.newCommandFuture());
     }
 
     private <T extends Report> CommandFuture<T> submit(final MessageEncoderFlyweight message, final Listing instrument)
@@ -213,6 +288,7 @@ public final class GavelClient implements AutoCloseable
      */
     public RawOrders rawOrders()
     {
+        requireOneShard("rawOrders()");
         if (!core.hasRawListener())
         {
             throw new IllegalStateException("nobody would get the answers: give the context a rawListener");
@@ -265,18 +341,18 @@ public final class GavelClient implements AutoCloseable
     {
         replace.check();
         final Listing instrument = replace.symbol() != null ?
-            core.instrument(replace.symbol()) : core.instrumentOfOrder(replace.orderId());
+            core.instrument(replace.symbol()) : route.instrumentOfOrder(replace.orderId());
         if (instrument != null)
         {
             return submit(replace.encode(instrument, core.cache().hasPredecessor(instrument)), instrument);
         }
         final CommandFuture<ExecutionReport> future = core.newCommandFuture();
         final ReplaceOrder terms = replace.copy();
-        ask(Queries.order(terms.orderId(), terms.origClOrdId())).whenComplete((order, failure) ->
+        order(terms.orderId(), terms.origClOrdId()).whenComplete((order, failure) ->
         {
             try
             {
-                onOrderKnown(terms, order, failure, future);
+                onOrderKnown(terms, order, Futures.cause(failure), future);
             }
             catch (final RuntimeException e)
             {
@@ -477,6 +553,8 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<CorporateActionNotice>> corporateActions(final long afterActionId)
     {
         AdminChecks.check(afterActionId >= 0, "afterActionId " + afterActionId + ": expected an id, or 0 for all");
+        requireOneShard("corporateActions");
+
         return ask(Queries.corporateActions(afterActionId));
     }
 
@@ -487,7 +565,7 @@ public final class GavelClient implements AutoCloseable
      */
     public CompletableFuture<Account> account(final long accountId)
     {
-        return ask(Queries.account(accountId));
+        return route.isSpread() ? route.router().reads.account(onBehalfOf, accountId) : ask(Queries.account(accountId));
     }
 
     /** The accounts of this participant, of everybody for an operator; by ascending id. */
@@ -505,7 +583,8 @@ public final class GavelClient implements AutoCloseable
      */
     public CompletableFuture<List<OpenOrder>> openOrders(final long accountId)
     {
-        return ask(Queries.openOrders(accountId));
+        return route.isSpread() ? route.router().reads.openOrders(onBehalfOf, accountId) :
+            ask(Queries.openOrders(accountId));
     }
 
     /**
@@ -515,19 +594,25 @@ public final class GavelClient implements AutoCloseable
      */
     public CompletableFuture<OpenOrder> order(final long orderId)
     {
-        return ask(Queries.order(OrderChecks.orderId(orderId), ""));
+        return order(OrderChecks.orderId(orderId), "");
     }
 
     /** As {@link #order(long)}, by the client's id. */
     public CompletableFuture<OpenOrder> orderByClOrdId(final String clOrdId)
     {
-        return ask(Queries.order(0, OrderChecks.clOrdId(clOrdId)));
+        return order(0, OrderChecks.clOrdId(clOrdId));
+    }
+
+    private CompletableFuture<OpenOrder> order(final long orderId, final String clOrdId)
+    {
+        return route.isSpread() ? route.router().reads.order(onBehalfOf, orderId, clOrdId) :
+            ask(Queries.order(orderId, clOrdId));
     }
 
     /** How every instrument that is not delisted trades: phase, collars, last price. */
     public CompletableFuture<TradingStates> tradingStates()
     {
-        return ask(Queries.tradingStates());
+        return route.isSpread() ? route.router().reads.tradingStates(onBehalfOf) : ask(Queries.tradingStates());
     }
 
     /** The groups of instruments, and where in their trading day they are, by ascending id. */
@@ -554,13 +639,16 @@ public final class GavelClient implements AutoCloseable
     public CompletableFuture<List<RiskLimit>> limits(final Scope scope, final long ownerId)
     {
         AdminChecks.limitOwner(scope, ownerId);
-        return ask(Queries.limits(scope, ownerId));
+        return route.isSpread() ? route.router().reads.limits(onBehalfOf, scope, ownerId) :
+            ask(Queries.limits(scope, ownerId));
     }
 
     /** The venue's id, and where it was restored. Needs behaviour 4. */
     public CompletableFuture<Epochs> epochs()
     {
-        return ask(Queries.epochs());
+        return route.isMerged() ? ask(ShardQueries.placement()).thenCompose((placement) -> placement.map().isSharded() ?
+            CompletableFuture.completedFuture(placement.map().merged()) : ask(Queries.epochs())) :
+            ask(Queries.epochs());
     }
 
     /** What this participant pays now in each fee class, by ascending class from 0. Needs behaviour 3. */
@@ -609,7 +697,10 @@ public final class GavelClient implements AutoCloseable
     /** Who is logged on, and as what, asked of the venue. */
     public CompletableFuture<Identity> self()
     {
-        return ask(Queries.self());
+        return !route.isMerged() ? ask(Queries.self()) :
+            route.router().merged.newest().thenCombine(ask(Queries.self()), (newest, self) -> new Identity(
+            self.participantId(), self.name(), self.role(), self.ofParticipantId(), self.timeNs(), newest.mergedSeq(),
+            self.isKilled(), newest.mergedEpoch()));
     }
 
     /**
@@ -631,7 +722,7 @@ public final class GavelClient implements AutoCloseable
     /** What an operator, or in part a risk officer, may do; say why by {@link GavelOperator#because(String)}. */
     public GavelOperator operator()
     {
-        return new GavelOperator(core, GavelOperator.UNSPECIFIED);
+        return new GavelOperator(route, GavelOperator.UNSPECIFIED);
     }
 
     /**
@@ -644,12 +735,12 @@ public final class GavelClient implements AutoCloseable
     {
         if (!isView)
         {
-            core.close();
+            CloseHelper.closeAll(route.router() == null ? null : route.router().cores, core);
         }
     }
 
     /** How to connect: what has no default is members, participant and password. Only the sandbox extends it. */
-    public static class Context
+    public static class Context implements Cloneable
     {
         /** To ask for no report from before connecting. */
         public static final long FROM_NOW = -1;
@@ -677,6 +768,9 @@ public final class GavelClient implements AutoCloseable
         private Recovery recovery = Recovery.RESEND;
         private RecoveredCommandListener recoveredCommandListener;
         private Consumer<VenueRestore> restoreListener;
+        private boolean usesAllShards;
+        private boolean mergesShards;
+        private ObjIntConsumer<Context> shardSetUp = (context, shardId) -> {};
         private Consumer<Throwable> errorHandler = (error) ->
             System.getLogger(GavelClient.class.getName()).log(System.Logger.Level.WARNING, "gavel client", error);
 
@@ -953,12 +1047,75 @@ public final class GavelClient implements AutoCloseable
             return this;
         }
 
+        /**
+         * Uses all shards of a venue that has some, or gets them later: commands find their shard, funds follow orders,
+         * and balances are sums. Without this a client sees shard 0 alone. It has a thread, a journal and a sequence of
+         * reports for each shard, so {@code reportSeq}, {@code execId()} and {@code matchId} are unique only there. Its
+         * listeners are called one at a time.
+         */
+        public Context allShards()
+        {
+            usesAllShards = true;
+            return this;
+        }
+
+        /**
+         * The same, where each further shard gets a copy of this context that the application may change, such as its
+         * {@link #lastReportSeq} or its listeners.
+         */
+        public Context allShards(final ObjIntConsumer<Context> setUp)
+        {
+            shardSetUp = Objects.requireNonNull(setUp, "setUp");
+            return allShards();
+        }
+
+        /**
+         * For gateways: as {@link #allShards()}, and answers, {@link GavelClient#self()} and {@link
+         * GavelClient#epochs()}
+         * count events in the one sequence of all shards. Each answer then waits for shard 0.
+         */
+        public Context mergedShards()
+        {
+            mergesShards = true;
+            return allShards();
+        }
+
+        private Context copy()
+        {
+            try
+            {
+                return (Context)clone();
+            }
+            catch (final CloneNotSupportedException e)
+            {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        // A gateway relays to each shard on the port of shard 0 plus the shard's id.
+        private Context of(final ShardMap.Shard shard)
+        {
+            final Context own = copy().lastReportSeq(FROM_NOW).members(!Gateways.areIn(members) ? shard.members() :
+                Gateways.parse(members, tls).addresses().stream()
+                .map((each) -> "tls://" + each.host() + ":" + (each.basePort() + shard.shardId()))
+                .collect(Collectors.joining(",")));
+            own.journal =
+                journal == null ? null : journal.resolveSibling(journal.getFileName() + ".shard" + shard.shardId());
+            own.ipcDirectories = List.of();
+            shardSetUp.accept(own, shard.shardId());
+
+            return own;
+        }
+
         /** Checks everything, with a sentence for a person where something is wrong. */
         ClientSettings conclude()
         {
             final Gateways gateways = Gateways.areIn(members) ? Gateways.parse(members, tls) : null;
             ClientSettings.check(gateways != null || tls == null,
                 "members '" + members + "' would be reached without TLS: expected tls://host:port of a gateway");
+            ClientSettings.check(!usesAllShards || idleMode != IdleMode.DRIVEN,
+                "allShards() has a thread for each shard: leave IdleMode.DRIVEN out, or connect to each shard's " +
+                "members");
             ClientSettings.check(gateways == null || mtuLength == 0, "mtuLength has no use over TLS: leave it out");
             return new ClientSettings(gateways == null ? Members.parse(members) : gateways.names(), gateways,
                 participant, password, connectionId, egressHost, aeronDirectory,

@@ -1,6 +1,7 @@
 package io.gavel.client;
 
 import io.gavel.client.query.Queries;
+import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.schema.SetCapacityEncoder;
 import io.gavel.schema.SetStrictEncoder;
@@ -36,12 +37,14 @@ public final class GavelOperator
 
     private static final int DECIMALS_MAX = 12;
 
+    private final Route route;
     private final ClientCore core;
     private final String why;
 
-    GavelOperator(final ClientCore core, final String why)
+    GavelOperator(final Route route, final String why)
     {
-        this.core = core;
+        this.route = route;
+        core = route.core();
         this.why = why;
     }
 
@@ -78,16 +81,32 @@ public final class GavelOperator
 
     CompletableFuture<AdminReport> submit(final MessageEncoderFlyweight message)
     {
+        return submit(message, null);
+    }
+
+    private CompletableFuture<AdminReport> send(final MessageEncoderFlyweight message, final Listing instrument)
+    {
+        return route.submit(Message.bytes(message), instrument, Message.ONESELF, core.newCommandFuture());
+    }
+
+    /** For a command that goes to the shard of an instrument which it does not name. */
+    CompletableFuture<AdminReport> submit(final MessageEncoderFlyweight message, final Listing instrument)
+    {
         if (Why.isAscii(why))
         {
-            return core.submit(message, null);
+            return send(message, instrument);
         }
         final int behaviour = core.session().behaviourVersion();
         final int needed = SchemaVersion.behaviourOf(SchemaVersion.UNATTENDED);
-        return behaviour >= needed ? core.submit(message, null) : CompletableFuture.failedFuture(
+        return behaviour >= needed ? send(message, instrument) : CompletableFuture.failedFuture(
             new VersionMismatchException("why '" + why + "' is not ASCII, which needs behaviour " + needed +
                 ", and the venue follows behaviour " + behaviour + ": nothing was sent. Give the reason in ASCII, " +
                 "or upgrade the nodes and run ./gavel activate " + needed, null));
+    }
+
+    Route route()
+    {
+        return route;
     }
 
     ClientCore core()
@@ -104,7 +123,7 @@ public final class GavelOperator
      */
     public GavelOperator because(final String newWhy)
     {
-        return new GavelOperator(core, Why.check(newWhy));
+        return new GavelOperator(route, Why.check(newWhy));
     }
 
     /**
@@ -137,6 +156,12 @@ public final class GavelOperator
     {
         AdminChecks.check(capacityBytes > 0, "capacity of " + capacityBytes + " bytes: expected more than 0");
         return submit(message(new SetCapacityEncoder()).capacityBytes(capacityBytes).why(why));
+    }
+
+    /** The shards. It needs a client that was connected with {@link GavelClient.Context#allShards()}. */
+    public ShardDesk shards()
+    {
+        return new ShardDesk(route, Message.ONESELF, why);
     }
 
     /** Groups, collars, ticks, lots and the delisting of instruments. */
@@ -294,6 +319,10 @@ public final class GavelOperator
         if (participantId == core.participantId())
         {
             core.onOwnPasswordSent(password, answer);
+            if (route.router() != null)
+            {
+                route.router().cores.others().forEach((other) -> other.onOwnPasswordSent(password, answer));
+            }
         }
         return answer;
     }

@@ -125,6 +125,15 @@ public final class LedgerDesk
         return operator.submit(message(new BustTradeEncoder()).matchId(matchId).why(operator.why()));
     }
 
+    /** The same on a venue with shards, each of which counts its own trades. The symbol only says which is meant. */
+    public CompletableFuture<AdminReport> bustTrade(final long matchId, final String symbol)
+    {
+        AdminChecks.matchId(matchId);
+
+        return operator.submit(
+            message(new BustTradeEncoder()).matchId(matchId).why(operator.why()), operator.instrument(symbol));
+    }
+
     /**
      * Gives one of the last 262,144 trades another price, or a lower quantity.
      *
@@ -148,7 +157,7 @@ public final class LedgerDesk
         final long quantityLots = OrderChecks.lots(quantity, instrument);
         return operator.submit(message(new CorrectTradeEncoder())
             .matchId(matchId).priceTicks(priceTicks).quantityLots(quantityLots).why(operator.why())
-            .tickSize(hasChanged ? instrument.tickSize() : 0).lotSize(hasChanged ? instrument.lotSize() : 0));
+            .tickSize(hasChanged ? instrument.tickSize() : 0).lotSize(hasChanged ? instrument.lotSize() : 0), newest);
     }
 
     /** All rates that were set, and the account that fees go to. For risk officers too. Needs behaviour 5. */

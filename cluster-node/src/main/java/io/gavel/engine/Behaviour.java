@@ -27,6 +27,8 @@ public final class Behaviour
 
     /** Brings the log of corporate actions, outside ids, and symbols with suffixes. */
     public static final int EIGHTH = 8;
+    /** Brings shards. */
+    public static final int NINTH = 9;
 
     // Newest version that this build can execute.
     private final int versionMax;

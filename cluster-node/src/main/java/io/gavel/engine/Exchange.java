@@ -19,6 +19,7 @@ import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.session.Session;
 import io.gavel.engine.session.SessionReplies;
+import io.gavel.engine.shard.ShardAdapter;
 import io.gavel.engine.snapshot.FrozenSnapshot;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotLoader;
@@ -46,6 +47,7 @@ public final class Exchange
     private final Connections connections;
     private final AdminAdapter admin;
     private final Queries queries;
+    private final ShardAdapter shards;
     private final SnapshotWriter snapshotWriter;
     private final SnapshotLoader snapshotLoader;
 
@@ -89,6 +91,8 @@ public final class Exchange
         connections = new Connections(venue, output, replies, reports, events, trading.massCancels());
         admin = new AdminAdapter(venue, output, events, reports, trading, phases, calendars, connections);
         queries = new Queries(venue, output, replies);
+        shards = new ShardAdapter(venue, output, events, replies, admin.shardCommands());
+        replies.countShardsBy(venue.shards()::count);
         snapshotWriter = new SnapshotWriter(venue, trading.massCancels(), indicatives);
         snapshotLoader = new SnapshotLoader(venue, output, trading, phases, connections);
     }
@@ -110,6 +114,7 @@ public final class Exchange
     {
         venue.advanceTime(nowNs);
         connections.onSessionClosed(sessionId);
+        shards.onSessionClosed(sessionId);
     }
 
     /**
@@ -196,6 +201,13 @@ public final class Exchange
         {
             onCommand(sessionId, session, buffer);
         }
+        else if (isWhole && ShardAdapter.takes(frame.templateId()))
+        {
+            shards.onMessage(frame, session);
+            // A copy may have delisted an instrument, or closed its group.
+            trading.massCancels().start();
+            trading.orderEntry.placeExits();
+        }
         else if (isWhole)
         {
             queries.onQuery(frame, buffer, sessionId);
@@ -261,6 +273,7 @@ public final class Exchange
         if (0 != lineage.venueId() && restores > lineage.events().restores().size())
         {
             final int previous = lineage.epoch();
+            shards.onRestore();
             lineage.begin(venue.timeNs(), venue.eventSeq(), venue.matchId());
             events.begin(new EpochBeganEncoder()).venueId(lineage.venueId()).epoch(lineage.epoch())
                 .previousEpoch(previous);
@@ -390,6 +403,7 @@ public final class Exchange
             admin.onCommand(frame, buffer, participant, connection, answer);
             // Whatever took an instrument to a closed group.
             trading.massCancels().start();
+            shards.onNews();
             return;
         }
         if (!Permissions.mayTrade(participant.role()) ||

@@ -15,6 +15,7 @@ import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Sessions;
+import io.gavel.engine.shard.Shards;
 import io.gavel.engine.trade.TradeHistory;
 
 /**
@@ -34,6 +35,7 @@ public record Venue(
     static final class Counts
     {
         private final Capacity capacity = new Capacity();
+        private Shards shards;
         private final CorporateAction corporateAction = new CorporateAction();
         private long timeNs;
         private long previousTimeNs;
@@ -50,17 +52,26 @@ public record Venue(
         final OrderPool pool = new OrderPool(Limits.ORDERS_MAX);
         final Behaviour behaviour = new Behaviour(behaviourVersionMax);
         final Lineage lineage = new Lineage(behaviour, pool);
+        final KillSwitches killSwitches = new KillSwitches();
+        final Counts counts = new Counts();
+        counts.shards = new Shards(pool, killSwitches);
+
         return new Venue(behaviour, assets, pool, new Instruments(assets, pool),
             new Participants(), new Accounts(), new Orders(), new Sessions(), new Markets(), new LimitTable(),
-            new LimitTable(), new Exposures(), new Exposures(), new KillSwitches(), new FeeSchedule(),
-            new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage,
-            new Counts());
+            new LimitTable(), new Exposures(), new Exposures(), killSwitches, new FeeSchedule(),
+            new RequestKeys(), new TradeHistory(number -> lineage.trades().id(number)), new Timers(), lineage, counts);
     }
 
     /** The memory that the state may take, and takes. */
     public Capacity capacity()
     {
         return counts.capacity;
+    }
+
+    /** The map of shards, which is empty where the venue has none. */
+    public Shards shards()
+    {
+        return counts.shards;
     }
 
     /** The newest corporate action, which may be under way. */

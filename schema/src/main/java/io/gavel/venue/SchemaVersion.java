@@ -38,6 +38,9 @@ public final class SchemaVersion
     /** The version that brings the log of corporate actions, outside ids, and symbols with suffixes. */
     public static final int ACTION_LOG = 9;
 
+    /** The version that brings shards. */
+    public static final int SHARDS = 10;
+
     private static final int NEWEST_NUMBER = NewOrderSingleDecoder.SCHEMA_VERSION;
     private static final SchemaVersion[] BY_NUMBER = IntStream.rangeClosed(0, NEWEST_NUMBER)
         .mapToObj((number) -> 0 == number || RETIRED == number ? null : new SchemaVersion(number))

@@ -7,7 +7,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="3"
-                   version="9"
+                   version="10"
                    semanticVersion="1.0"
                    description="Between an operator and the cluster"
                    byteOrder="littleEndian">
@@ -365,5 +365,60 @@
         <field name="replaced" id="3" type="Credential" description="what the key has now"/>
         <field name="credential" id="4" type="Credential"/>
         <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="AddShard" id="48" sinceVersion="10" description="Makes an empty cluster a shard, or gives a shard other members; resultId the shardId">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="venueId" id="2" type="int64" description="of that cluster"/>
+        <field name="slotRanges" id="3" type="int32" description="1..15: each has room for 1,048,576 open orders"/>
+        <field name="members" id="4" type="MemberList"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="RemoveShard" id="49" sinceVersion="10" description="Takes AddShard back, while the shard is not filled yet">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="why" id="2" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="MoveAsset" id="50" sinceVersion="10" description="Gives an asset and its instruments another shard; resultId the moveId, or 0 where nothing had to move">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="assetId" id="2" type="int32"/>
+        <field name="shardId" id="3" type="int32"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SettleDebt" id="51" sinceVersion="10" description="Pays as much of a debt on this shard as is available there; resultId what is left of it">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="assetId" id="3" type="int32"/>
+        <field name="why" id="4" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetHome" id="52" sinceVersion="10" description="Only as a copy: the shard of an asset">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="assetId" id="2" type="int32"/>
+        <field name="shardId" id="3" type="int32"/>
+        <field name="formerShards" id="4" type="int32" description="bit n is set where shard n was its home"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetSwitch" id="53" sinceVersion="10" description="Only as a copy: a kill switch as shard 0 has it">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="ownerId" id="2" type="int32"/>
+        <field name="scope" id="3" type="Scope"/>
+        <field name="engagedBy" id="4" type="uint8" description="1 an operator or a risk officer, 2 the trader, 3 both"/>
+        <field name="why" id="5" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="EndMove" id="54" sinceVersion="10" description="Only as a copy: the asset has arrived">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="why" id="2" type="Why"/>
+    </sbe:message>
+
+    <sbe:message name="SetLastPrice" id="55" sinceVersion="10" description="Only as a copy: of an instrument that moves">
+        <field name="clientSeq" id="1" type="int64" description="contiguous per connection, from 1; the identity of the command"/>
+        <field name="priceTicks" id="2" type="int64"/>
+        <field name="instrumentId" id="3" type="int32"/>
+        <field name="why" id="4" type="Why"/>
     </sbe:message>
 </sbe:messageSchema>

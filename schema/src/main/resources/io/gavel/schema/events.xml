@@ -22,7 +22,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="2"
-                   version="9"
+                   version="10"
                    semanticVersion="1.0"
                    description="The event stream"
                    byteOrder="littleEndian">
@@ -557,5 +557,50 @@
         <field name="venueId" id="3" type="int64"/>
         <field name="epoch" id="4" type="int32"/>
         <field name="previousEpoch" id="5" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="FundsSent" id="89" sinceVersion="10" description="Private: an amount has left for the same account on another shard">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="amountMinor" id="4" type="int64"/>
+        <field name="balanceMinor" id="5" type="int64" description="on this shard, after"/>
+        <field name="assetId" id="6" type="int32"/>
+        <field name="shardId" id="7" type="int32" description="to which"/>
+    </sbe:message>
+
+    <sbe:message name="FundsReceived" id="90" sinceVersion="10" description="Private: an amount has come from the same account on another shard">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="amountMinor" id="4" type="int64"/>
+        <field name="balanceMinor" id="5" type="int64" description="on this shard, after"/>
+        <field name="assetId" id="6" type="int32"/>
+        <field name="shardId" id="7" type="int32" description="from which"/>
+    </sbe:message>
+
+    <sbe:message name="DebtChanged" id="91" sinceVersion="10" description="Private: above 0, an account is lent what it had sent before a restore and no longer has; below 0, it pays back">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="deltaMinor" id="4" type="int64" description="of its debt, and of its balance"/>
+        <field name="balanceMinor" id="5" type="int64" description="on this shard, after"/>
+        <field name="assetId" id="6" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="ShardsChanged" id="92" sinceVersion="10" description="Private: the map of shards has changed">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="shardId" id="3" type="int32" description="of this shard"/>
+        <field name="shardCount" id="4" type="int32" description="0 where the venue has no shards"/>
+    </sbe:message>
+
+    <sbe:message name="EventsMerged" id="93" sinceVersion="10" description="Private, on shard 0: a shard&apos;s further events come next in the one sequence of the venue">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
+        <field name="upToSeq" id="3" type="int64" description="of that shard"/>
+        <field name="shardId" id="4" type="int32"/>
+        <field name="epoch" id="5" type="int32" description="of that shard"/>
+        <field name="mergedEpoch" id="6" type="int32"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -10,6 +10,10 @@
  From version 4 on a command may have a deadline: a log time above 0, an int64 in little endian, directly behind the
  message and before a participantId. After that time the command is rejected as DEADLINE_PASSED.
 
+ From version 10 on a command may end with the byte 1. It says that its sender has gathered what funds there are, so the
+ command is never answered by NEEDS_FUNDS. The messages from id 32 on are those of shards. Like queries they have no
+ clientSeq, although some change the state: each is safe to send again.
+
  The fixed part of a NewOrderSingle or an OrderCancelReplaceRequest may end before stopPriceTicks. Its blockLength then
  says so, and the fields from there on are not given.
 -->
@@ -17,7 +21,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="1"
-                   version="9"
+                   version="10"
                    semanticVersion="1.0"
                    description="Between a client and the cluster"
                    byteOrder="littleEndian">
@@ -82,7 +86,7 @@
         <field name="lastReportSeq" id="1" type="int64" description="the last report that the client has; 0 for none"/>
         <field name="correlationId" id="2" type="int64" description="given back in ResumeAck"/>
         <field name="connectionId" id="3" type="int32" description="0..Limits.CONNECTIONS_PER_PARTICIPANT_MAX - 1"/>
-        <field name="sdkVersion" id="4" type="int32" description="semantic version, 8 bits each"/>
+        <field name="sdkVersion" id="4" type="int32" description="semantic version, 8 bits each; above it bit 24, where the client uses all shards"/>
         <field name="venueId" id="5" type="int64" sinceVersion="5" description="as the last ResumeAck gave it; 0 where there was none"/>
         <field name="epoch" id="6" type="int32" sinceVersion="5" description="likewise"/>
         <field name="epochAfterSeq" id="7" type="int64" sinceVersion="5" description="likewise"/>
@@ -115,6 +119,7 @@
         <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
         <field name="accountId" id="2" type="int64"/>
         <field name="afterAssetId" id="3" type="int32" description="page cursor from the last reply; 0 first"/>
+        <field name="withTransit" id="4" type="uint8" sinceVersion="10" description="1 adds to each balance what it has sent to other shards, less what it has received"/>
     </sbe:message>
 
     <sbe:message name="AccountListQuery" id="11" description="Answered by AccountListReply; an operator sees every account, others their own">
@@ -216,6 +221,7 @@
         <field name="epoch" id="10" type="int32" sinceVersion="5" description="begun by the newest restore; 0 before the first"/>
         <field name="keptEventSeq" id="11" type="int64" sinceVersion="5" description="with NOT_RESUMED: the last event that the venue has of the epoch that Resume named; nextClientSeq and lastReportSeq are as of then"/>
         <field name="epochAfterSeq" id="12" type="int64" sinceVersion="5" description="the last event before the epoch"/>
+        <field name="shardCount" id="13" type="int32" sinceVersion="10" description="of the venue; 0 where it has no shards"/>
     </sbe:message>
 
     <sbe:message name="CommandReject" id="51" description="A sequenced command that was not executed and used no sequence up">
@@ -501,6 +507,195 @@
         <group name="restores" id="3" dimensionType="groupSizeEncoding" description="oldest first">
             <field name="epoch" id="4" type="int32"/>
             <field name="afterSeq" id="5" type="int64" description="the last event of the epoch before"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="ShardMapQuery" id="32" sinceVersion="10" description="Answered by ShardMapReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterAssetId" id="2" type="int32" description="page cursor from the last reply; 0 first"/>
+    </sbe:message>
+
+    <sbe:message name="ShardStatusQuery" id="33" sinceVersion="10" description="Answered by ShardStatusReply; not for traders">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+    </sbe:message>
+
+    <sbe:message name="CopyQuery" id="34" sinceVersion="10" description="Asks for changes of reference data; for operators; answered by CopyReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="cursor" id="2" type="int64" description="from 0 the count of changes that the target has; below 0 its place in the first filling"/>
+        <field name="moveId" id="3" type="int64" description="0; or that of a move, to ask for the terms of its instruments"/>
+        <field name="targetShardId" id="4" type="int32"/>
+        <field name="waits" id="5" type="uint8" description="1 waits for news, or until it is asked again"/>
+    </sbe:message>
+
+    <sbe:message name="ApplyCopies" id="35" sinceVersion="10" description="Hands a CopyReply to its target; for operators; answered by ShardResult with the cursor reached">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="cursor" id="2" type="int64" description="that was asked for; nothing is done where the target has another"/>
+        <field name="moveId" id="3" type="int64"/>
+        <field name="sourceVenueId" id="4" type="int64"/>
+        <field name="targetVenueId" id="5" type="int64"/>
+        <field name="sourceShardId" id="6" type="int32"/>
+        <field name="sourceEpoch" id="7" type="int32"/>
+        <data name="commands" id="8" type="varBytes"/>
+    </sbe:message>
+
+    <sbe:message name="AwaitCopies" id="36" sinceVersion="10" description="Answered by ShardResult with the count of changes, once the shard has so many or is asked again">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="count" id="2" type="int64"/>
+    </sbe:message>
+
+    <sbe:message name="ShardStep" id="37" sinceVersion="10" description="For operators; answered by ShardResult">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="value" id="2" type="int64" description="as the step says"/>
+        <field name="shardId" id="3" type="int32"/>
+        <field name="step" id="4" type="ShardStepType"/>
+    </sbe:message>
+
+    <sbe:message name="SendFunds" id="38" sinceVersion="10" description="Sends what is available to another shard; answered by FundsReply with the totals of that balance">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="amountMinor" id="3" type="int64" description="at most so much, unless it is automatic"/>
+        <field name="assetId" id="4" type="int32"/>
+        <field name="targetShardId" id="5" type="int32"/>
+        <field name="automatic" id="6" type="uint8" description="1 sends at least half of what is available; but nothing from shard 0 for a trader with a connection that sees only this shard"/>
+    </sbe:message>
+
+    <sbe:message name="AwaitFunds" id="39" sinceVersion="10" description="Answered by FundsReply with the totals of a balance, once it has received so much from a shard or is asked again">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="totalHigh" id="3" type="int64"/>
+        <field name="totalLow" id="4" type="uint64"/>
+        <field name="assetId" id="5" type="int32"/>
+        <field name="sourceShardId" id="6" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="FundsQuery" id="40" sinceVersion="10" description="Asks for the totals with another shard; for operators and risk officers; answered by FundsReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="cursor" id="2" type="int64" description="a sendSeq, for the totals that were raised after it; or a row, from 0"/>
+        <field name="shardId" id="3" type="int32"/>
+        <field name="all" id="4" type="uint8" description="1 where the cursor is a row"/>
+        <field name="waits" id="5" type="uint8" description="1 waits for news, or until it is asked again"/>
+    </sbe:message>
+
+    <sbe:message name="ReceiveFunds" id="41" sinceVersion="10" description="Credits what the totals add to those received; for operators; answered by ShardResult with the sendSeq up to which all is credited">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterSeq" id="2" type="int64" description="the rows are all whose sendSeq is above this"/>
+        <field name="upToSeq" id="3" type="int64" description="and not above this"/>
+        <field name="sourceShardId" id="4" type="int32"/>
+        <field name="sourceEpoch" id="5" type="int32"/>
+        <field name="repeat" id="6" type="uint8" description="1 where the totals are what the source has received: what this shard has not sent of them is sent now"/>
+        <group name="rows" id="7" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="8" type="int64"/>
+            <field name="totalHigh" id="9" type="int64"/>
+            <field name="totalLow" id="10" type="uint64"/>
+            <field name="sendSeq" id="11" type="int64"/>
+            <field name="assetId" id="12" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="MergePoint" id="42" sinceVersion="10" description="Has shard 0 put a shard&apos;s events into the one sequence of the venue; for gateways and operators; answered by MergeReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="upToSeq" id="2" type="int64" description="the last event of a whole command; 0 only asks"/>
+        <field name="keptSeq" id="3" type="int64" description="the last event that is left of knownEpoch"/>
+        <field name="fromSeq" id="4" type="int64" description="the first of the shard&apos;s events whose place is wanted"/>
+        <field name="shardId" id="5" type="int32"/>
+        <field name="epoch" id="6" type="int32" description="of the shard"/>
+        <field name="knownEpoch" id="7" type="int32" description="of the shard, as the last MergeReply gave it"/>
+    </sbe:message>
+
+    <sbe:message name="TotalsQuery" id="43" sinceVersion="10" description="For operators and risk officers; answered by TotalsReply">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="afterAssetId" id="2" type="int32" description="page cursor from the last reply; 0 first"/>
+    </sbe:message>
+
+    <sbe:message name="RequestKeyQuery" id="44" sinceVersion="10" description="Answered by ShardResult: 1 where the shard knows the asker&apos;s request key, else 0">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="requestKey" id="2" type="int64"/>
+    </sbe:message>
+
+    <sbe:message name="ShardMapReply" id="77" sinceVersion="10" description="The shards, and the assets that are or were at home on another than shard 0">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="nextAssetId" id="2" type="int32" description="0 behind the last page"/>
+        <group name="homes" id="3" dimensionType="groupSizeEncoding">
+            <field name="assetId" id="4" type="int32"/>
+            <field name="shardId" id="5" type="int32"/>
+            <field name="formerShards" id="6" type="int32" description="bit n is set where shard n was its home"/>
+        </group>
+        <data name="text" id="7" type="varBytes" description="the map, as properties in UTF-8; only on the last page"/>
+    </sbe:message>
+
+    <sbe:message name="ShardStatusReply" id="78" sinceVersion="10" description="How far a shard is with the others">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="venueId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64"/>
+        <field name="copyCursor" id="4" type="int64" description="changes of reference data that it has; below 0 while it is filled"/>
+        <field name="moveId" id="5" type="int64" description="0 where no asset moves"/>
+        <field name="termsCursor" id="6" type="int64" description="of the move, on its target"/>
+        <field name="movingAssetId" id="7" type="int32"/>
+        <field name="moveSourceId" id="8" type="int32"/>
+        <field name="moveTargetId" id="9" type="int32"/>
+        <field name="shardId" id="10" type="int32"/>
+        <field name="epoch" id="11" type="int32"/>
+        <field name="strayAssets" id="12" type="int32" description="assets of which it has balances that belong on another shard"/>
+        <field name="restored" id="13" type="uint8" description="1 until it is reconciled"/>
+        <group name="shards" id="14" dimensionType="groupSizeEncoding">
+            <field name="sentSeq" id="15" type="int64" description="of the last funds sent to that shard"/>
+            <field name="receivedSeq" id="16" type="int64" description="up to which all funds from it are credited"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="CopyReply" id="79" sinceVersion="10" description="Each command follows the cursor behind it, an int64, and its length, an int32, which may be 0">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="venueId" id="2" type="int64"/>
+        <field name="epoch" id="3" type="int32"/>
+        <data name="commands" id="4" type="varBytes"/>
+    </sbe:message>
+
+    <sbe:message name="ShardResult" id="80" sinceVersion="10" description="A number">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="value" id="2" type="int64"/>
+        <field name="reason" id="3" type="RejectReason" description="why it is not further; else NONE"/>
+    </sbe:message>
+
+    <sbe:message name="FundsReply" id="81" sinceVersion="10" description="Totals of 128 bits that have gone between this shard and others">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="amountMinor" id="2" type="int64" description="that a SendFunds has sent"/>
+        <field name="nextCursor" id="3" type="int64" description="of a FundsQuery"/>
+        <field name="epoch" id="4" type="int32"/>
+        <field name="more" id="5" type="uint8" description="1 where rows follow"/>
+        <group name="rows" id="6" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="7" type="int64"/>
+            <field name="sentHigh" id="8" type="int64"/>
+            <field name="sentLow" id="9" type="uint64"/>
+            <field name="receivedHigh" id="10" type="int64"/>
+            <field name="receivedLow" id="11" type="uint64"/>
+            <field name="sendSeq" id="12" type="int64"/>
+            <field name="debtMinor" id="13" type="int64"/>
+            <field name="assetId" id="14" type="int32"/>
+            <field name="shardId" id="15" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="MergeReply" id="82" sinceVersion="10" description="Where a shard&apos;s events are in the one sequence">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="mergedSeq" id="2" type="int64" description="the length of that sequence"/>
+        <field name="upToSeq" id="3" type="int64" description="the last of the shard&apos;s events that the runs place"/>
+        <field name="coveredSeq" id="4" type="int64" description="the last of them that has a place"/>
+        <field name="mergedEpoch" id="5" type="int32"/>
+        <field name="epoch" id="6" type="int32" description="of the shard"/>
+        <group name="runs" id="7" dimensionType="groupSizeEncoding">
+            <field name="firstSeq" id="8" type="int64" description="from this event of the shard until the next run"/>
+            <field name="shift" id="9" type="int64" description="an event&apos;s place is its eventSeq plus this"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="TotalsReply" id="83" sinceVersion="10" description="The assets of which a shard has, or has had, balances">
+        <field name="correlationId" id="1" type="int64" description="the asker&apos;s, given back in each reply"/>
+        <field name="nextAssetId" id="2" type="int32" description="0 behind the last page"/>
+        <group name="assets" id="3" dimensionType="groupSizeEncoding">
+            <field name="balanceMinor" id="4" type="int64" description="of all accounts"/>
+            <field name="netSentMinor" id="5" type="int64" description="sent less received"/>
+            <field name="debtMinor" id="6" type="int64"/>
+            <field name="assetId" id="7" type="int32"/>
         </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -6,7 +6,7 @@
                    xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="io.gavel.schema"
                    id="4"
-                   version="9"
+                   version="10"
                    semanticVersion="1.0"
                    description="Snapshots"
                    byteOrder="littleEndian">
@@ -66,6 +66,7 @@
         <field name="graceEndNs" id="7" type="int64" description="0 where it does not run"/>
         <field name="deadManNs" id="8" type="int64" description="0 for never"/>
         <field name="deadManEndNs" id="9" type="int64" description="0 where it does not run"/>
+        <field name="allShards" id="10" type="uint8" sinceVersion="10" description="1 where its client uses all shards"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOutcomes" id="7" description="By ascending participant, connection and client sequence">
@@ -120,6 +121,7 @@
         <field name="quoteAssetId" id="5" type="int32"/>
         <field name="symbol" id="6" type="Symbol"/>
         <field name="delisted" id="7" type="uint8" sinceVersion="6" description="1 where a later instrument may have its symbol"/>
+        <field name="elsewhere" id="8" type="uint8" sinceVersion="10" description="1 where another shard lists it"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOrders" id="13" description="By ascending instrument, the book before the stops before those at the close before the trailing stops, buys before sells, in priority: best price first, oldest first">
@@ -419,6 +421,70 @@
         <field name="actionType" id="11" type="CorporateActionType"/>
         <field name="symbol" id="12" type="Symbol" description="of the asset until then"/>
         <field name="newSymbol" id="13" type="Symbol" description="of a SYMBOL_CHANGE; else empty"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotShards" id="43" sinceVersion="10" description="Only on a venue with shards; it follows the assets">
+        <field name="copyCursor" id="1" type="int64" description="before the first SnapshotCopy"/>
+        <field name="moveId" id="2" type="int64"/>
+        <field name="termsCursor" id="3" type="int64"/>
+        <field name="shardId" id="4" type="int32"/>
+        <field name="movingAssetId" id="5" type="int32"/>
+        <field name="moveSourceId" id="6" type="int32"/>
+        <field name="restored" id="7" type="uint8"/>
+        <group name="restores" id="8" dimensionType="groupSizeEncoding">
+            <field name="afterSeq" id="9" type="int64" description="of the one sequence"/>
+            <field name="epoch" id="10" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotShard" id="44" sinceVersion="10" description="By ascending id, from 0">
+        <field name="venueId" id="1" type="int64"/>
+        <field name="sentSeq" id="2" type="int64"/>
+        <field name="receivedSeq" id="3" type="int64"/>
+        <field name="confirmedCopies" id="4" type="int64"/>
+        <field name="filledAtCopy" id="5" type="int64"/>
+        <field name="mergedSeq" id="6" type="int64"/>
+        <field name="exactFromSeq" id="7" type="int64"/>
+        <field name="shardId" id="8" type="int32"/>
+        <field name="firstSlot" id="9" type="int32"/>
+        <field name="fencedEpoch" id="10" type="int32"/>
+        <field name="mergedEpoch" id="11" type="int32"/>
+        <field name="joining" id="12" type="uint8"/>
+        <field name="members" id="13" type="MemberList"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotRuns" id="45" sinceVersion="10" description="Where the newest of a shard&apos;s events are in the one sequence">
+        <field name="shardId" id="1" type="int32"/>
+        <group name="runs" id="2" dimensionType="groupSizeEncoding">
+            <field name="firstSeq" id="3" type="int64"/>
+            <field name="shift" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotHomes" id="46" sinceVersion="10" description="By ascending asset">
+        <group name="homes" id="1" dimensionType="groupSizeEncoding">
+            <field name="assetId" id="2" type="int32"/>
+            <field name="shardId" id="3" type="int32"/>
+            <field name="formerShards" id="4" type="int32"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="SnapshotCopy" id="47" sinceVersion="10" description="One of the newest changes of reference data, oldest first">
+        <data name="command" id="1" type="varBytes"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotFunds" id="48" sinceVersion="10" description="The totals with other shards, in the order in which they began">
+        <group name="rows" id="1" dimensionType="groupSizeEncoding">
+            <field name="sentHigh" id="2" type="int64"/>
+            <field name="sentLow" id="3" type="uint64"/>
+            <field name="receivedHigh" id="4" type="int64"/>
+            <field name="receivedLow" id="5" type="uint64"/>
+            <field name="sendSeq" id="6" type="int64"/>
+            <field name="debtMinor" id="7" type="int64"/>
+            <field name="accountId" id="8" type="int32"/>
+            <field name="assetId" id="9" type="int32"/>
+            <field name="shardId" id="10" type="int32"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="SnapshotEventPosition" id="90" description="Where the event stream stood; written by the node, not by the engine">

@@ -27,6 +27,7 @@
     <type name="Why" primitiveType="char" length="64" characterEncoding="UTF-8" description="An operator's reason: printable, zero padded, at least one character; ASCII before version 6"/>
     <type name="Addresses" primitiveType="char" length="128" characterEncoding="US-ASCII" description="From where a key may be used, separated by commas, zero padded; none for anywhere"/>
     <type name="Credential" primitiveType="uint8" length="64" description="Of a key, zero padded: the secret as the gateways sealed it, or the public key"/>
+    <type name="MemberList" primitiveType="char" length="512" characterEncoding="US-ASCII" description="host:port of each node, separated by commas, zero padded"/>
     <type name="Zone" primitiveType="char" length="32" characterEncoding="US-ASCII" description="IANA time zone name, zero padded"/>
 
     <enum name="Side" encodingType="uint8" description="FIX tag 54">
@@ -110,6 +111,12 @@
         <validValue name="MARKET_DATA_READER">4</validValue>
         <validValue name="RISK_OFFICER">5</validValue>
         <validValue name="GATEWAY" description="trades and asks for traders, whom each of its messages names">6</validValue>
+    </enum>
+    <enum name="ShardStepType" encodingType="uint8" description="From version 10">
+        <validValue name="CONFIRM_COPIES" description="on shard 0: the shard has so many changes of reference data">1</validValue>
+        <validValue name="SWEEP" description="sends balances home, of the accounts behind this one; the result is the last account that it looked at, or 0 at the end">2</validValue>
+        <validValue name="END_MOVE" description="on shard 0: the move of this id is done">3</validValue>
+        <validValue name="END_RESTORE" description="the shard is reconciled in this epoch">4</validValue>
     </enum>
     <enum name="KeyKind" encodingType="uint8" description="How the user of an API key signs">
         <validValue name="HMAC_SHA256">1</validValue>
@@ -287,5 +294,9 @@
         <validValue name="TRADE_BEFORE_SPLIT" description="The trade is older than a split of one of its assets.">135</validValue>
         <validValue name="INVALID_OUTSIDE_ID" description="The outside id is not up to 64 printable ASCII characters without spaces.">137</validValue>
         <validValue name="DUPLICATE_OUTSIDE_ID" description="Another asset has the outside id.">138</validValue>
+        <validValue name="NEEDS_FUNDS" description="Too little is available on this shard, and others may have more. The SDK and the gateways fetch it, and send the command again.">139</validValue>
+        <validValue name="WRONG_SHARD" description="The instrument, the asset or the command belongs to another shard. Or the command needs a client that uses all shards.">140</validValue>
+        <validValue name="SHARD_NOT_READY" description="A shard is being filled, was restored and is not reconciled yet, or lacks too many changes of reference data.">141</validValue>
+        <validValue name="INVALID_SHARD" description="There is no such shard; a new one is not empty, has malformed members, or finds no free order slots; or a delivery is of a lost epoch.">142</validValue>
     </enum>
 </types>

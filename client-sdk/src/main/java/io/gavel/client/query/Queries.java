@@ -17,6 +17,7 @@ import io.gavel.client.RiskLimit;
 import io.gavel.client.TradingHours;
 import io.gavel.client.TradingState;
 import io.gavel.client.TradingStates;
+import io.gavel.client.transport.Message;
 import io.gavel.schema.*;
 import io.gavel.schema.CorporateActionQueryEncoder;
 import io.gavel.schema.CorporateActionReplyDecoder;
@@ -62,9 +63,15 @@ public final class Queries
     /** One account. */
     public static Query<?, ?, Account> account(final long accountId)
     {
+        return account(accountId, false);
+    }
+
+    /** The same, where each balance may count what it has sent to other shards, less what it has received. */
+    public static Query<?, ?, Account> account(final long accountId, final boolean withTransit)
+    {
         return new Query<>("the query for account " + accountId, 0,
             (id, after) -> message(new AccountQueryEncoder())
-                .correlationId(id).accountId(accountId).afterAssetId((int)after),
+                .correlationId(id).accountId(accountId).afterAssetId((int)after).withTransit(Message.flag(withTransit)),
             new AccountReplyDecoder(),
             (reply, instruments, pages) ->
             {

@@ -10,6 +10,8 @@ import io.gavel.client.RawReport;
 import io.gavel.client.RecoveredCommand;
 import io.gavel.client.RecoveredCommandListener;
 import io.gavel.client.VenueRestore;
+import io.gavel.schema.RejectReason;
+
 import java.util.function.Consumer;
 
 /** Calls the application's listeners so that nothing that they throw reaches the client. */
@@ -24,6 +26,8 @@ public final class Listeners
     private final RecoveredCommandListener recovered;
     private final Consumer<VenueRestore> restore;
     private final Consumer<Throwable> error;
+    // Null where only one thread calls them.
+    private Object lock;
 
     public Listeners(final ClientSettings settings)
     {
@@ -33,6 +37,12 @@ public final class Listeners
         recovered = settings.recoveredCommandListener();
         restore = settings.restoreListener();
         error = settings.errorHandler();
+    }
+
+    /** Before the first call: the threads of several shards call the same listeners, one at a time. */
+    public void share(final Object sharedLock)
+    {
+        lock = sharedLock;
     }
 
     public void onRecovered(final RecoveredCommand command)
@@ -61,7 +71,11 @@ public final class Listeners
 
     public void onExecution(final ExecutionReport report)
     {
-        call(() -> execution.onExecution(report));
+        // The command is sent again, and its last answer counts.
+        if (report.rejectReason() != RejectReason.NEEDS_FUNDS)
+        {
+            call(() -> execution.onExecution(report));
+        }
     }
 
     public boolean hasRaw()
@@ -94,7 +108,15 @@ public final class Listeners
     {
         try
         {
-            listener.run();
+            if (lock == null)
+            {
+                listener.run();
+                return;
+            }
+            synchronized (lock)
+            {
+                listener.run();
+            }
         }
         catch (final Exception | LinkageError | AssertionError | StackOverflowError e)
         {

@@ -8,12 +8,20 @@ import io.gavel.client.query.QueryDesk;
 import io.gavel.client.query.WireEnum;
 import io.gavel.schema.*;
 import io.gavel.schema.AssetRenamedDecoder;
+import io.gavel.schema.CopyReplyDecoder;
 import io.gavel.schema.CorporateActionReplyDecoder;
 import io.gavel.schema.DayRollReplyDecoder;
 import io.gavel.schema.FeeReplyDecoder;
 import io.gavel.schema.FeeTableReplyDecoder;
+import io.gavel.schema.FundsReplyDecoder;
 import io.gavel.schema.InstrumentAddedDecoder;
 import io.gavel.schema.InstrumentRenamedDecoder;
+import io.gavel.schema.MergeReplyDecoder;
+import io.gavel.schema.ShardMapReplyDecoder;
+import io.gavel.schema.ShardResultDecoder;
+import io.gavel.schema.ShardStatusReplyDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
+import io.gavel.schema.TotalsReplyDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.Listing;
 import io.gavel.venue.PackedEvents;
@@ -136,6 +144,7 @@ public final class MessageAdapter
                 session.onReport(report(commandReport.wrapAndApplyHeader(buffer, offset, header)));
             case InstrumentAddedDecoder.TEMPLATE_ID ->
                 onSuccessor(new InstrumentAddedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ShardsChangedDecoder.TEMPLATE_ID -> session.onShardsChanged();
             case InstrumentRenamedDecoder.TEMPLATE_ID ->
                 instruments.onRenamed(new InstrumentRenamedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AssetRenamedDecoder.TEMPLATE_ID ->
@@ -196,7 +205,9 @@ public final class MessageAdapter
                 AssetReplyDecoder.TEMPLATE_ID, ApiKeyReplyDecoder.TEMPLATE_ID, CalendarReplyDecoder.TEMPLATE_ID,
                 DayRollReplyDecoder.TEMPLATE_ID, FeeTableReplyDecoder.TEMPLATE_ID,
                 CorporateActionReplyDecoder.TEMPLATE_ID, ActionLogReplyDecoder.TEMPLATE_ID,
-                FeeReplyDecoder.TEMPLATE_ID, EpochReplyDecoder.TEMPLATE_ID ->
+                FeeReplyDecoder.TEMPLATE_ID, EpochReplyDecoder.TEMPLATE_ID, ShardMapReplyDecoder.TEMPLATE_ID,
+                ShardStatusReplyDecoder.TEMPLATE_ID, CopyReplyDecoder.TEMPLATE_ID, ShardResultDecoder.TEMPLATE_ID,
+                FundsReplyDecoder.TEMPLATE_ID, MergeReplyDecoder.TEMPLATE_ID, TotalsReplyDecoder.TEMPLATE_ID ->
                 queries.onReply(buffer, offset, length);
             default ->
             {

@@ -20,6 +20,7 @@ import io.gavel.schema.RejectReason;
 import io.gavel.schema.ResumeAckDecoder;
 import io.gavel.schema.ResumeEncoder;
 import io.gavel.venue.SchemaVersion;
+import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -64,6 +65,10 @@ public final class VenueSession implements TransportListener
     private Throwable lastAttemptFailure;
     private final AtomicInteger interruptions = new AtomicInteger();
     private volatile Throwable terminalCause;
+    private volatile boolean isOpen;
+    // Null unless the client uses all shards.
+    private Runnable shardsListener;
+    private boolean hasHeardOfShards;
 
     public VenueSession(
         final int connectionId,
@@ -88,6 +93,29 @@ public final class VenueSession implements TransportListener
     public SessionState state()
     {
         return state;
+    }
+
+    /**
+     * Before the first resume: says that the client uses all shards, and who is told when their map may have changed.
+     */
+    public void useAllShards(final Runnable listener)
+    {
+        shardsListener = listener;
+    }
+
+    void onShardsChanged()
+    {
+        hasHeardOfShards = true;
+        if (shardsListener != null)
+        {
+            shardsListener.run();
+        }
+    }
+
+    /** Whether it has a session with the venue now. Any thread. */
+    public boolean isOpen()
+    {
+        return isOpen && terminalCause == null;
     }
 
     /** Completes with the participantId once the connection is resumed for the first time. */
@@ -159,7 +187,7 @@ public final class VenueSession implements TransportListener
                 {
                     beginResume(nowNs);
                 }
-                else if (resume.isQuietTooLong(nowNs) || isVenueIdNew())
+                else if (resume.isQuietTooLong(nowNs) || isVenueIdNew() || areShardsNew())
                 {
                     state = SessionState.RESUMING;
                     resume.beginProbe(nowNs);
@@ -178,6 +206,13 @@ public final class VenueSession implements TransportListener
     private boolean isVenueIdNew()
     {
         return versionAtResume < SchemaVersion.EPOCHS && adapter.versionInForce() >= SchemaVersion.EPOCHS;
+    }
+
+    /** Whether the venue has activated the rules by which it notes that this client uses all shards. */
+    private boolean areShardsNew()
+    {
+        return shardsListener != null && versionAtResume < SchemaVersion.SHARDS &&
+            adapter.versionInForce() >= SchemaVersion.SHARDS;
     }
 
     /** Ends the conversation: everything unanswered fails. */
@@ -205,6 +240,7 @@ public final class VenueSession implements TransportListener
     public void onSessionOpened(final int newLeaderNodeId)
     {
         watch.onSessionOpened(newLeaderNodeId, nowNs);
+        isOpen = true;
         refusedLogons = 0;
         queries.resend();
         if (areInstrumentsLoaded)
@@ -259,6 +295,7 @@ public final class VenueSession implements TransportListener
     {
         if (state != SessionState.ENDED)
         {
+            isOpen = false;
             state = SessionState.DISCONNECTED;
             interruptions.incrementAndGet();
             watch.onLost(cause, reason, nowNs);
@@ -341,7 +378,8 @@ public final class VenueSession implements TransportListener
         final long lastReportSeq = sequence.isStarted() ? sequence.lastSeq() : NO_REPORTS;
         final DirectBuffer message = Message.bytes(message(new ResumeEncoder())
             .lastReportSeq(lastReportSeq).correlationId(resume.correlationId()).connectionId(connectionId)
-            .sdkVersion(SDK_VERSION).venueId(reports.venueId()).epoch(reports.epoch())
+            .sdkVersion(SDK_VERSION | (shardsListener == null ? 0 : ShardMap.ALL_SHARDS_BIT))
+            .venueId(reports.venueId()).epoch(reports.epoch())
             .epochAfterSeq(reports.epochAfterSeq()));
         if (!transport.send(message, 0, message.capacity()))
         {
@@ -413,6 +451,11 @@ public final class VenueSession implements TransportListener
                 // Only sessions that are there are told that a symbol has a successor.
                 queries.refreshInstruments();
             }
+        }
+        if ((ack.shardCount() > 0 || hasHeardOfShards) && versionAtResume >= SchemaVersion.SHARDS)
+        {
+            // Only sessions that are there are told of a change.
+            onShardsChanged();
         }
         connected.complete(ack.participantId());
     }

@@ -19,4 +19,10 @@ public interface InProcessVenue
     long firstIdMs(String participant);
 
     ScramSha256.Verifier verifier(char[] password);
+
+    /** Another shard of the same venue. */
+    default InProcessVenue shard(final int shardId)
+    {
+        throw new IllegalArgumentException("this venue has no shard " + shardId);
+    }
 }

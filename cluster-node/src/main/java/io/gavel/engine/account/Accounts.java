@@ -10,6 +10,7 @@ import java.util.Arrays;
 public final class Accounts
 {
     private final Ledger balances = new Ledger(this);
+    private final Funds funds = new Funds();
     private int[] participantIds = new int[1024];
     private AccountStatus[] statuses = new AccountStatus[1024];
     private int[] openOrders = new int[1024];
@@ -41,6 +42,7 @@ public final class Accounts
         copy.statuses = copier.isCopying() ? Arrays.copyOf(statuses, count + 1) : copy.statuses;
         copy.count = count;
         balances.copyTo(copy.balances, copier);
+        funds.copyTo(copy.funds, copier);
     }
 
     /** Whether an account is there, its id being any value of a command. */
@@ -96,6 +98,12 @@ public final class Accounts
     public int count()
     {
         return count;
+    }
+
+    /** What has gone between this shard and the others. */
+    public Funds funds()
+    {
+        return funds;
     }
 
     public Ledger balances()

@@ -27,7 +27,6 @@ import static io.gavel.schema.RejectReason.ACCOUNT_CLOSED;
 import static io.gavel.schema.RejectReason.ACTION_UNDER_WAY;
 import static io.gavel.schema.RejectReason.ASSET_IS_QUOTE;
 import static io.gavel.schema.RejectReason.BALANCE_OVERFLOW;
-import static io.gavel.schema.RejectReason.INSUFFICIENT_BALANCE;
 import static io.gavel.schema.RejectReason.INVALID_AMOUNT;
 import static io.gavel.schema.RejectReason.INVALID_PRICE;
 import static io.gavel.schema.RejectReason.INVALID_RATIO;
@@ -81,7 +80,7 @@ final class ActionCommands
         {
             return;
         }
-        final RejectReason asset = checkAsset(assetId, command.requestKey());
+        final RejectReason asset = checkOwnAsset(assetId, command.requestKey());
         if (NONE != asset || !isRatio(newShares, oldShares))
         {
             admin.answer(0, NONE != asset ? asset : INVALID_RATIO);
@@ -112,7 +111,7 @@ final class ActionCommands
         {
             return;
         }
-        final RejectReason asset = checkAsset(assetId, command.requestKey());
+        final RejectReason asset = checkOwnAsset(assetId, command.requestKey());
         final Terms terms = new Terms(CorporateActionType.CASH_DIVIDEND, assetId, 1, 1, amount,
             cashAssetId(assetId, command.cashAssetId()), (int)command.payerAccountId());
         decide(terms,
@@ -155,13 +154,22 @@ final class ActionCommands
         for (int id = 1; id <= venue.instruments().count(); id++)
         {
             final Instrument instrument = venue.instruments().get(id);
-            isQuote |= assetId == instrument.quoteAssetId() && !instrument.trading().isDelisted;
+            // What was ever paid in may lie on any shard.
+            isQuote |= assetId == instrument.quoteAssetId() &&
+                (!instrument.trading().isDelisted || venue.shards().isSharded());
         }
         return !assets.exists(assetId) ? UNKNOWN_ASSET :
             requestKey < 0 ? INVALID_AMOUNT :
             isQuote ? ASSET_IS_QUOTE :
-            action.isUnderWay ? ACTION_UNDER_WAY :
+            action.isUnderWay || venue.shards().isMoving(assetId) ? ACTION_UNDER_WAY :
             isLogged() && !hasRoomInLog() ? TOO_MANY : NONE;
+    }
+
+    private RejectReason checkOwnAsset(final int assetId, final long requestKey)
+    {
+        final RejectReason reason = checkAsset(assetId, requestKey);
+
+        return NONE != reason ? reason : venue.shards().checkHome(assetId);
     }
 
     private boolean isLogged()
@@ -205,7 +213,8 @@ final class ActionCommands
     {
         final long availableMinor = ledger.available(ledger.find(terms.payerAccountId(), terms.cashAssetId()));
         final int rows = newRowsMax(terms);
-        return cashMaxMinor(terms).compareTo(BigDecimal.valueOf(availableMinor)) > 0 ? INSUFFICIENT_BALANCE :
+        return cashMaxMinor(terms).compareTo(BigDecimal.valueOf(availableMinor)) > 0 ?
+            admin.lacks(terms.payerAccountId(), terms.cashAssetId()) :
             ledger.roomFor(rows) && admin.capacity.hasRoomForBalances(rows) ? NONE : TOO_MANY;
     }
 

@@ -1,10 +1,9 @@
 package io.gavel.engine.admin;
 
-import static io.gavel.schema.RejectReason.*;
-
 import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
+import io.gavel.engine.RowTable;
 import io.gavel.engine.SymbolTable;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
@@ -27,7 +26,6 @@ import io.gavel.engine.order.MassCancels;
 import io.gavel.engine.order.Trading;
 import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.Participant;
-import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.LimitTable;
 import io.gavel.engine.session.Answer;
 import io.gavel.engine.session.Connections;
@@ -35,18 +33,28 @@ import io.gavel.engine.session.InboundMessage;
 import io.gavel.engine.snapshot.PublicHashes;
 import io.gavel.engine.snapshot.SnapshotWriter;
 import io.gavel.schema.*;
+import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.DayRollSetEncoder;
 import io.gavel.schema.DelistInstrumentDecoder;
+import io.gavel.schema.EndMoveDecoder;
+import io.gavel.schema.MoveAssetDecoder;
 import io.gavel.schema.PayDividendDecoder;
-import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.RemoveShardDecoder;
 import io.gavel.schema.SetCapacityDecoder;
+import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetHomeDecoder;
+import io.gavel.schema.SetLastPriceDecoder;
 import io.gavel.schema.SetStrictDecoder;
+import io.gavel.schema.SetSwitchDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
+import io.gavel.schema.SettleDebtDecoder;
 import io.gavel.schema.SplitAssetDecoder;
 import io.gavel.schema.StrictSetEncoder;
 import io.gavel.venue.Why;
 import org.agrona.DirectBuffer;
+
+import static io.gavel.schema.RejectReason.*;
 
 /**
  * Executes admin commands: whether the sender may, whether it says why, then the command's own checks, which are in the
@@ -77,11 +85,20 @@ public final class AdminAdapter
     private final ActionCommands actions;
     final CapacityCommands capacity;
     private final ParticipantCommands participants;
+    private final SwitchCommands switches;
+    private final ShardCommands shards;
     // The command that is being executed.
     private InboundMessage frame;
     int participantId;
+    // Null for a copy from another shard, which gets no report.
     Connection connection;
+    // It is spared where the command ends sessions.
+    long sessionId;
+    // Whether it was only answered again, for its request key.
+    boolean isRepeat;
+    private long lackingBalance;
     private Answer answer;
+    private final Answer copyAnswer = new Answer();
     // Holds the reason that the command gives, null where there is none to repeat.
     private DirectBuffer why;
 
@@ -105,6 +122,8 @@ public final class AdminAdapter
         actions = new ActionCommands(this, ledger, actionSlices);
         capacity = new CapacityCommands(this);
         participants = new ParticipantCommands(this, output, connections, keys, massCancels);
+        switches = new SwitchCommands(this, participants, massCancels);
+        shards = new ShardCommands(this, listings);
     }
 
     /** Executes a command that was found whole. */
@@ -115,8 +134,10 @@ public final class AdminAdapter
         frame = message;
         participantId = participant.participantId();
         connection = from;
+        sessionId = from.ownerSessionId();
         answer = outcome;
         why = null;
+        isRepeat = false;
         if (!Permissions.mayCommand(participant.role(), message.templateId()))
         {
             answer(0, NOT_PERMITTED);
@@ -133,15 +154,65 @@ public final class AdminAdapter
             {
                 answer(0, PARTICIPANT_KILLED);
             }
+            else if (NONE != shards.check(message))
+            {
+                answer(0, shards.check(message));
+            }
             else if (capacity.hasRoomFor(message.templateId()))
             {
                 execute();
+                if (NONE == answer.reason && !isRepeat)
+                {
+                    shards.onDone(message);
+                }
             }
             else
             {
                 answer(0, TOO_MANY);
             }
         }
+    }
+
+    /** Executes what shard 0 has permitted and answered already. Gives NONE, or why this shard does not take it. */
+    RejectReason onCopy(final InboundMessage message, final long courierSessionId)
+    {
+        frame = message;
+        participantId = Limits.FIRST_OPERATOR_ID;
+        connection = null;
+        sessionId = courierSessionId;
+        answer = copyAnswer;
+        answer.set(0, 0, NONE);
+        if (!capacity.hasRoomFor(message.templateId()))
+        {
+            return TOO_MANY;
+        }
+        execute();
+
+        return answer.reason;
+    }
+
+    boolean isCopy()
+    {
+        return null == connection;
+    }
+
+    public ShardCommands shardCommands()
+    {
+        return shards;
+    }
+
+    /** Whether the sender would fetch funds from other shards, and send the command again. */
+    boolean mayAskForFunds()
+    {
+        return !isCopy() && venue.shards().isSharded() && venue.shards().usesAllShards(connection) && !frame.isFunded();
+    }
+
+    /** The reason for a command that a balance can't pay. With NEEDS_FUNDS, the report's resultId names the balance. */
+    RejectReason lacks(final int accountId, final int assetId)
+    {
+        lackingBalance = RowTable.key(accountId, assetId);
+
+        return mayAskForFunds() ? RejectReason.NEEDS_FUNDS : RejectReason.INSUFFICIENT_BALANCE;
     }
 
     /** The next slice of a corporate action is due. */
@@ -153,7 +224,7 @@ public final class AdminAdapter
     /** Whether the command is a trader's, who may touch only what is his own. */
     boolean isOfTrader()
     {
-        return Role.TRADER == venue.participants().get(participantId).role();
+        return !isCopy() && Role.TRADER == venue.participants().get(participantId).role();
     }
 
     boolean ownsAccount(final long accountId)
@@ -171,9 +242,13 @@ public final class AdminAdapter
     boolean answer(final long resultId, final RejectReason reason)
     {
         final boolean isDone = NONE == reason;
-        answer.set(isDone ? resultId : 0, venue.eventSeq() + 1, reason);
-        reports.admin(connection, participantId, frame.firstField(), frame.templateId(), answer.resultId, reason, why,
-            whyOffset());
+        answer.set(isDone ? resultId : RejectReason.NEEDS_FUNDS == reason ? lackingBalance : 0, venue.eventSeq() + 1,
+            reason);
+        if (!isCopy())
+        {
+            reports.admin(connection, participantId, frame.firstField(), frame.templateId(), answer.resultId, reason,
+                why, whyOffset());
+        }
         return isDone;
     }
 
@@ -212,8 +287,8 @@ public final class AdminAdapter
             case AddAccountDecoder.TEMPLATE_ID -> onAddAccount(frame.decode(new AddAccountDecoder()));
             case SetAccountStatusDecoder.TEMPLATE_ID -> onSetAccountStatus(frame.decode(new SetAccountStatusDecoder()));
             case SetLimitDecoder.TEMPLATE_ID -> onSetLimit(frame.decode(new SetLimitDecoder()));
-            case KillDecoder.TEMPLATE_ID -> onKill(frame.decode(new KillDecoder()));
-            case ReleaseDecoder.TEMPLATE_ID -> onRelease(frame.decode(new ReleaseDecoder()));
+            case KillDecoder.TEMPLATE_ID -> switches.onKill(frame.decode(new KillDecoder()));
+            case ReleaseDecoder.TEMPLATE_ID -> switches.onRelease(frame.decode(new ReleaseDecoder()));
             case CancelOrdersDecoder.TEMPLATE_ID -> onCancelOrders(frame.decode(new CancelOrdersDecoder()));
             case AdjustBalanceDecoder.TEMPLATE_ID -> ledger.onAdjustBalance(frame.decode(new AdjustBalanceDecoder()));
             case TransferDecoder.TEMPLATE_ID -> ledger.onTransfer(frame.decode(new TransferDecoder()));
@@ -246,6 +321,22 @@ public final class AdminAdapter
                 answer(0, NONE);
                 output.onSnapshotWanted();
             }
+            default -> executeOfShards();
+        }
+    }
+
+    private void executeOfShards()
+    {
+        switch (frame.templateId())
+        {
+            case AddShardDecoder.TEMPLATE_ID -> shards.onAddShard(frame.decode(new AddShardDecoder()), frame);
+            case RemoveShardDecoder.TEMPLATE_ID -> shards.onRemoveShard();
+            case MoveAssetDecoder.TEMPLATE_ID -> shards.onMoveAsset(frame.decode(new MoveAssetDecoder()), frame);
+            case SettleDebtDecoder.TEMPLATE_ID -> shards.onSettleDebt(frame.decode(new SettleDebtDecoder()));
+            case SetHomeDecoder.TEMPLATE_ID -> shards.onSetHome(frame.decode(new SetHomeDecoder()));
+            case SetSwitchDecoder.TEMPLATE_ID -> switches.onCopy(frame.decode(new SetSwitchDecoder()));
+            case EndMoveDecoder.TEMPLATE_ID -> shards.onEndMove();
+            case SetLastPriceDecoder.TEMPLATE_ID -> listings.onSetLastPrice(frame.decode(new SetLastPriceDecoder()));
             default -> throw new IllegalArgumentException("admin template " + frame.templateId());
         }
     }
@@ -324,9 +415,10 @@ public final class AdminAdapter
         final boolean hasFees = FeeSchedule.NO_ACCOUNT != feeAccountId;
         final RejectReason reason =
             !SymbolTable.isSymbol(command.buffer(), symbolAt, venue.behaviour()) ? INVALID_SYMBOL :
-            !instruments.isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
+            !isFree(command.buffer(), symbolAt, base, quote) ? DUPLICATE_SYMBOL :
             !venue.assets().exists(base) || !venue.assets().exists(quote) || base == quote ? UNKNOWN_ASSET :
-            venue.corporateAction().freezes(base) || venue.corporateAction().freezes(quote) ?
+            venue.corporateAction().freezes(base) || venue.corporateAction().freezes(quote) ||
+                venue.shards().isMoving(base) ?
                 RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(base, quote, tick, lot) < 0 ? INVALID_TICK_SIZE :
@@ -344,8 +436,16 @@ public final class AdminAdapter
             {
                 events.tellAllSessions();
             }
-            phases.enter(instrument, phases.groupPhase(instrument), PhaseReason.OPERATOR, 0);
+            listings.open(instrument);
         }
+    }
+
+    // A first filling brings symbols that were handed over before the venue had shards.
+    private boolean isFree(final DirectBuffer buffer, final int symbolAt, final int base, final int quote)
+    {
+        return venue.instruments().isFree(buffer, symbolAt, base, quote) &&
+            (isCopy() || !venue.shards().isSharded() ||
+            venue.instruments().isFreeOnAllShards(buffer, symbolAt, base, quote));
     }
 
     /** Emits AdminReport, InstrumentSet, and what comes of it where its new group is in another phase. */
@@ -508,7 +608,9 @@ public final class AdminAdapter
         final RejectReason reason =
             null == owner ? UNKNOWN_PARTICIPANT :
             accounts.count() >= Limits.ACCOUNTS_MAX ? TOO_MANY :
-            AccountStatus.PENDING != status && AccountStatus.VERIFIED != status ? INVALID_STATUS : NONE;
+            AccountStatus.NULL_VAL == status ||
+                !isCopy() && AccountStatus.PENDING != status && AccountStatus.VERIFIED != status ? INVALID_STATUS :
+                NONE;
         if (answer(accounts.count() + 1L, reason))
         {
             final int accountId = accounts.add(owner.participantId(), status);
@@ -532,8 +634,10 @@ public final class AdminAdapter
             AccountStatus.NULL_VAL == status ? INVALID_STATUS :
             AccountStatus.CLOSED == accounts.status(accountId) ? ACCOUNT_CLOSED :
             status == accounts.status(accountId) ? ALREADY_SO :
-            AccountStatus.CLOSED == status &&
-                (!accounts.isEmpty(accountId) || accountId == venue.fees().accountId()) ? ACCOUNT_NOT_EMPTY : NONE;
+            AccountStatus.CLOSED != status || isCopy() ? NONE :
+            !accounts.isEmpty(accountId) || accountId == venue.fees().accountId() ? ACCOUNT_NOT_EMPTY :
+            // Only a client of all shards can have seen that it is empty everywhere.
+            venue.shards().isSharded() && !venue.shards().usesAllShards(connection) ? RejectReason.WRONG_SHARD : NONE;
         if (answer(0, reason))
         {
             accounts.status(accountId, status);
@@ -592,7 +696,7 @@ public final class AdminAdapter
         };
     }
 
-    private RejectReason checkOwner(final Scope scope, final long ownerId)
+    RejectReason checkOwner(final Scope scope, final long ownerId)
     {
         return switch (scope)
         {
@@ -602,59 +706,6 @@ public final class AdminAdapter
             case MARKET -> 0 == ownerId ? NONE : INVALID_SCOPE;
             default -> INVALID_SCOPE;
         };
-    }
-
-    /** Emits AdminReport, KillSwitchSet, and the reports and OrderDeleted of the orders that it cancels. */
-    private void onKill(final KillDecoder command)
-    {
-        setKillSwitch(known(Scope.values(), command.scopeRaw()), command.ownerId(), true);
-    }
-
-    /** Emits AdminReport and KillSwitchSet. */
-    private void onRelease(final ReleaseDecoder command)
-    {
-        setKillSwitch(known(Scope.values(), command.scopeRaw()), command.ownerId(), false);
-    }
-
-    private void setKillSwitch(final Scope scope, final long ownerId, final boolean isEngaged)
-    {
-        final int id = Scope.MARKET == scope ? 0 : (int)ownerId;
-        final KillSwitches switches = venue.killSwitches();
-        final int before = switches.engagedBy(scope, id);
-        // The venue releases its own hold first, and the trader's by a second release.
-        final int by = isOfTrader() || !isEngaged && KillSwitches.BY_TRADER == before ?
-            KillSwitches.BY_TRADER : KillSwitches.BY_VENUE;
-        final int after = isEngaged ? before | by : before & ~by;
-        final RejectReason owner =
-            isOfTrader() ? checkOwnSwitch(scope, ownerId, isEngaged) : checkOwner(scope, ownerId);
-        final RejectReason reason =
-            NONE != owner ? owner :
-            before == after ? ALREADY_SO :
-            isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id) ? LAST_OPERATOR : NONE;
-        if (!answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
-        {
-            return;
-        }
-        switches.set(scope, id, after);
-        if (0 == before || 0 == after)
-        {
-            events.begin(new KillSwitchSetEncoder()).ownerId(ownerId).scope(scope).engaged((short)(isEngaged ? 1 : 0));
-        }
-        if (0 == before)
-        {
-            massCancels.beginOrExtend(new MassCancel()
-                .account(Scope.ACCOUNT == scope ? id : MassCancel.ANY)
-                .participant(Scope.PARTICIPANT == scope ? id : MassCancel.ANY)
-                .because(ExecType.CANCELED, CancelReason.KILL_SWITCH));
-        }
-    }
-
-    private RejectReason checkOwnSwitch(final Scope scope, final long ownerId, final boolean isEngaged)
-    {
-        final boolean isOwn = Scope.ACCOUNT == scope ? ownsAccount(ownerId) :
-            Scope.PARTICIPANT == scope && participantId == ownerId;
-        return !isOwn && Scope.ACCOUNT == scope ? ACCOUNT_NOT_OWNED :
-            !isOwn || !isEngaged && venue.killSwitches().isKilledByVenue(scope, (int)ownerId) ? NOT_PERMITTED : NONE;
     }
 
     /** Emits AdminReport, and the reports and OrderDeleted of the orders that it cancels. */

@@ -41,7 +41,7 @@ final class KeyCommands
                 INVALID_CREDENTIAL :
             Role.TRADER != owner.role() ? INVALID_ROLE :
             owner.isDisabled() ? PARTICIPANT_DISABLED :
-            0 != expireTimeNs && expireTimeNs <= venue.timeNs() ? INVALID_EXPIRE_TIME :
+            !admin.isCopy() && 0 != expireTimeNs && expireTimeNs <= venue.timeNs() ? INVALID_EXPIRE_TIME :
             keys.hasRoomFor(owner.participantId()) ? NONE : TOO_MANY;
         if (admin.answer(0, reason))
         {
@@ -55,7 +55,7 @@ final class KeyCommands
     // Whether the sender may see to the keys of a participant.
     private boolean isOf(final int participantId)
     {
-        return participantId == admin.participantId ||
+        return admin.isCopy() || participantId == admin.participantId ||
             Role.OPERATOR == venue.participants().get(admin.participantId).role();
     }
 

@@ -63,11 +63,11 @@ final class LedgerCommands
         {
             return;
         }
-        final RejectReason account = check(accountId, assetId);
+        final RejectReason account = checkAdjusted(accountId, assetId, delta);
         final int row = NONE == account ? ledger.find((int)accountId, assetId) : Ledger.NIL;
         final RejectReason reason =
             NONE != account ? account :
-            delta < -ledger.available(row) ? INSUFFICIENT_BALANCE :
+            delta < -ledger.available(row) ? admin.lacks((int)accountId, assetId) :
             0 == delta || requestKey < 0 ? INVALID_AMOUNT :
             delta > 0 && !ledger.canDeposit(assetId, delta) ? BALANCE_OVERFLOW :
             !hasRoomFor((int)accountId, assetId) ? TOO_MANY : NONE;
@@ -98,7 +98,7 @@ final class LedgerCommands
         final RejectReason reason =
             NONE != account ? account :
             amount <= 0 || from == to || requestKey < 0 ? INVALID_AMOUNT :
-            amount > ledger.available(row) ? INSUFFICIENT_BALANCE :
+            amount > ledger.available(row) ? admin.lacks((int)from, assetId) :
             !hasRoomFor((int)to, assetId) ? TOO_MANY : NONE;
         final long balance = Ledger.NIL == row ? 0 : ledger.balance(row) - amount;
         if (admin.answer(balance, reason))
@@ -130,9 +130,18 @@ final class LedgerCommands
     {
         return !venue.assets().exists(assetId) ? UNKNOWN_ASSET :
             venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
+            NONE != venue.shards().checkHome(assetId) ? venue.shards().checkHome(assetId) :
             !venue.accounts().exists(accountId) ? UNKNOWN_ACCOUNT :
             admin.isOfTrader() ? checkOwn((int)accountId) :
             isClosed((int)accountId) ? ACCOUNT_CLOSED : NONE;
+    }
+
+    // A shard may have credited an account before it heard that the account is closed. That can still be paid out.
+    private RejectReason checkAdjusted(final long accountId, final int assetId, final long delta)
+    {
+        final RejectReason reason = check(accountId, assetId);
+
+        return ACCOUNT_CLOSED == reason && delta < 0 && venue.shards().isSharded() ? NONE : reason;
     }
 
     // A trader can't move funds around what the venue has stopped.
@@ -154,7 +163,7 @@ final class LedgerCommands
     boolean isAnswered(
         final long key, final int templateId, final long account, final long amount, final long asset, final long to)
     {
-        requestKey = Long.MIN_VALUE == key ? 0 : key;
+        requestKey = Long.MIN_VALUE == key || admin.isCopy() ? 0 : key;
         digest = SaltedHash.mix(to, SaltedHash.mix(asset, SaltedHash.mix(
             amount, SaltedHash.mix(account, templateId))));
         requestKeys = venue.requestKeys(admin.isOfTrader() ? admin.participantId : RequestKeys.OF_OPERATORS);
@@ -162,6 +171,7 @@ final class LedgerCommands
         {
             return false;
         }
+        admin.isRepeat = true;
         admin.answer(requestKeys.resultId(requestKey),
             digest == requestKeys.digest(requestKey) ? NONE : REQUEST_KEY_REUSED);
         return true;
@@ -293,7 +303,8 @@ final class LedgerCommands
             venue.assets().tradesBeforeSplit(instrument.quoteAssetId()));
         return trade.busted() ? TRADE_BUSTED :
             epochs.seq(matchId) <= tradesBeforeSplit ? RejectReason.TRADE_BEFORE_SPLIT :
-            venue.corporateAction().freezes(instrument) ? RejectReason.ACTION_UNDER_WAY : NONE;
+            venue.corporateAction().freezes(instrument) ? RejectReason.ACTION_UNDER_WAY :
+            venue.shards().checkHome(instrument.baseAssetId());
     }
 
     // Works out what moves where a trade gets another price and fewer lots, or none, and whether it can.
@@ -324,8 +335,10 @@ final class LedgerCommands
             ledger.available(ledger.find(trade.accountId(Side.BUY), instrument.baseAssetId())) / instrument.lotSize();
         return isClosed(trade.accountId(Side.BUY)) || isClosed(trade.accountId(Side.SELL)) ? ACCOUNT_CLOSED :
             newMinor < 0 || newMinor > Ledger.TOTAL_MAX ? NOTIONAL_OVERFLOW :
-            -moves[0] > ledger.available(rows[0]) || -moves[1] > ledger.available(rows[1]) ||
-                -moves[2] > ledger.available(rows[2]) || trade.lots() - lots > baseLots ? INSUFFICIENT_BALANCE : NONE;
+            -moves[0] > ledger.available(rows[0]) ? admin.lacks(trade.accountId(Side.BUY), quoteAssetId) :
+            -moves[1] > ledger.available(rows[1]) ? admin.lacks(trade.accountId(Side.SELL), quoteAssetId) :
+            -moves[2] > ledger.available(rows[2]) ? admin.lacks(feeAccountId, quoteAssetId) :
+            trade.lots() - lots > baseLots ? admin.lacks(trade.accountId(Side.BUY), instrument.baseAssetId()) : NONE;
     }
 
     // Has the trade become one of other lots at another price, or none, in everything that counts it but itself.

@@ -18,6 +18,7 @@ import io.gavel.engine.risk.LimitTable;
 import io.gavel.schema.CancelReason;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.ExecType;
+import io.gavel.schema.InstrumentAdjustedEncoder;
 import io.gavel.schema.InstrumentDelistedEncoder;
 import io.gavel.schema.InstrumentSetEncoder;
 import io.gavel.schema.LimitSetEncoder;
@@ -26,6 +27,7 @@ import io.gavel.schema.OutsideIdSetEncoder;
 import io.gavel.schema.PhaseReason;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.Scope;
+import io.gavel.schema.SetLastPriceDecoder;
 import io.gavel.schema.SetOutsideIdDecoder;
 import io.gavel.schema.SetTickAndLotDecoder;
 import io.gavel.schema.Side;
@@ -35,6 +37,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import static io.gavel.schema.RejectReason.ALREADY_SO;
 import static io.gavel.schema.RejectReason.INVALID_LOT_SIZE;
@@ -95,11 +98,9 @@ final class ListingCommands
     void onDelist(final DelistInstrumentDecoder command)
     {
         final Instrument instrument = instruments.get(command.instrumentId());
-        if (admin.answer(0, instruments.checkListed(instrument)))
+        if (admin.answer(0, checkListedAnywhere(instrument)))
         {
-            events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId()).successorId(0)
-                .tickSize(0).lotSize(0);
-            close(instrument, CancelReason.DELISTED);
+            close(instrument, 0, 0, CancelReason.DELISTED);
             handOverLimits(instrument, null);
         }
     }
@@ -108,28 +109,82 @@ final class ListingCommands
     void onSetTickAndLot(final SetTickAndLotDecoder command)
     {
         final Instrument old = instruments.get(command.instrumentId());
-        final RejectReason listed = instruments.checkListed(old);
+        final RejectReason listed = checkListedAnywhere(old);
         final long tick = command.tickSize();
         final long lot = command.lotSize();
         if (!admin.answer(instruments.count() + 1L, NONE != listed ? listed : check(old, tick, lot)))
         {
             return;
         }
-        events.begin(new InstrumentDelistedEncoder()).instrumentId(old.instrumentId())
-            .successorId(instruments.count() + 1).tickSize(tick).lotSize(lot);
-        close(old, CancelReason.TICK_OR_LOT_CHANGED);
-        final UnsafeBuffer symbol = new UnsafeBuffer(new byte[SymbolTable.SYMBOL_LENGTH]);
-        instruments.symbols().encode(old.instrumentId(), symbol, 0);
-        final Instrument next = instruments.add(symbol, 0, old.baseAssetId(), old.quoteAssetId(), tick, lot);
-        events.instrumentAdded(next);
-        events.tellAllSessions();
+        close(old, tick, lot, CancelReason.TICK_OR_LOT_CHANGED);
+        final Instrument next = addSuccessor(old, tick, lot);
         takeOverTerms(old, next);
         handOverLimits(old, next);
         venue.accountExposures().copyTraded(
             old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
         venue.participantExposures().copyTraded(
             old.instrumentId(), next.instrumentId(), (lots) -> convert(lots, old.lotSize(), lot, RoundingMode.UP));
-        phases.enter(next, phases.groupPhase(next), PhaseReason.OPERATOR, 0);
+        open(next);
+    }
+
+    private RejectReason checkListedAnywhere(final Instrument instrument)
+    {
+        return null == instrument || !instrument.trading().isListedAnywhere() ? instruments.checkListed(instrument) :
+            venue.shards().isMoving(instrument.baseAssetId()) ? RejectReason.ACTION_UNDER_WAY : NONE;
+    }
+
+    private Instrument addSuccessor(final Instrument old, final long tick, final long lot)
+    {
+        final UnsafeBuffer symbol = new UnsafeBuffer(new byte[SymbolTable.SYMBOL_LENGTH]);
+        instruments.symbols().encode(old.instrumentId(), symbol, 0);
+        final Instrument next = instruments.add(symbol, 0, old.baseAssetId(), old.quoteAssetId(), tick, lot);
+        events.instrumentAdded(next);
+        events.tellAllSessions();
+
+        return next;
+    }
+
+    /** Lets a new instrument trade. Another shard's is delisted here at once, so that it only takes its id. */
+    void open(final Instrument instrument)
+    {
+        if (venue.shards().isHome(instrument.baseAssetId()))
+        {
+            phases.enter(instrument, phases.groupPhase(instrument), PhaseReason.OPERATOR, 0);
+        }
+        else
+        {
+            close(instrument, 0, 0, CancelReason.DELISTED);
+            instrument.trading().isElsewhere = true;
+        }
+    }
+
+    /** Gives an instrument a successor on its asset's new shard, where that is halted until it has the old terms. */
+    void move(final Instrument old)
+    {
+        close(old, old.tickSize(), old.lotSize(), CancelReason.DELISTED);
+        final Instrument next = addSuccessor(old, old.tickSize(), old.lotSize());
+        next.trading().isHalted = true;
+        open(next);
+    }
+
+    void endMove(final int assetId)
+    {
+        instruments.listedAnywhere(assetId).stream().map((next) -> instruments.get(next.trading().predecessorId))
+            .filter(Objects::nonNull).forEach((old) -> handOverLimits(old, null));
+    }
+
+    /** Emits InstrumentAdjusted. */
+    void onSetLastPrice(final SetLastPriceDecoder command)
+    {
+        final Instrument instrument = instruments.get(command.instrumentId());
+        final long ticks = command.priceTicks();
+        if (admin.answer(0, ticks < 0 || ticks > Limits.PRICE_TICKS_MAX ? RejectReason.INVALID_PRICE :
+            instruments.checkListed(instrument)))
+        {
+            instrument.trading().lastTicks = ticks;
+            events.begin(new InstrumentAdjustedEncoder()).instrumentId(instrument.instrumentId()).lastPriceTicks(ticks)
+                .newShares(1).oldShares(1);
+        }
     }
 
     private RejectReason check(final Instrument old, final long tick, final long lot)
@@ -137,7 +192,8 @@ final class ListingCommands
         return venue.corporateAction().freezes(old) ? RejectReason.ACTION_UNDER_WAY :
             lot <= 0 || lot > Ledger.TOTAL_MAX ? INVALID_LOT_SIZE :
             tick <= 0 || instruments.tickLotMinor(old.baseAssetId(), old.quoteAssetId(), tick, lot) < 0 ||
-                !fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick) ?
+                !admin.isCopy() &&
+                (!fits(old, old.trading().lastTicks, tick) || !fits(old, old.trading().collar.referenceTicks(), tick)) ?
                 INVALID_TICK_SIZE :
             tick == old.tickSize() && lot == old.lotSize() ? ALREADY_SO :
             instruments.count() >= Limits.INSTRUMENTS_MAX ||
@@ -147,13 +203,15 @@ final class ListingCommands
 
     private static boolean fits(final Instrument old, final long ticks, final long tickSize)
     {
-        return price(old, ticks, tickSize) <= Limits.PRICE_TICKS_MAX;
+        return convert(ticks, old.tickSize(), tickSize, RoundingMode.HALF_UP) <= Limits.PRICE_TICKS_MAX;
     }
 
     // The nearest price in other ticks; 0, which is none, stays 0, and no other becomes it.
     private static long price(final Instrument old, final long ticks, final long tickSize)
     {
-        return 0 == ticks ? 0 : Math.max(1, convert(ticks, old.tickSize(), tickSize, RoundingMode.HALF_UP));
+        return 0 == ticks ? 0 : 
+            Math.min(Limits.PRICE_TICKS_MAX,
+            Math.max(1, convert(ticks, old.tickSize(), tickSize, RoundingMode.HALF_UP)));
     }
 
     /** So many steps of one size in steps of another, at most what a long holds. */
@@ -163,8 +221,16 @@ final class ListingCommands
             .divide(BigDecimal.valueOf(toSize), 0, rounding).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact();
     }
 
-    private void close(final Instrument instrument, final CancelReason reason)
+    // A successor follows where its tick and lot are given.
+    private void close(final Instrument instrument, final long tick, final long lot, final CancelReason reason)
     {
+        if (instrument.trading().isElsewhere)
+        {
+            instrument.trading().isElsewhere = false;
+            return;
+        }
+        events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId())
+            .successorId(0 == tick ? 0 : instruments.count() + 1).tickSize(tick).lotSize(lot);
         phases.delist(instrument);
         // A mass cancel looks at every order of the venue.
         if (hasOrders(instrument))

@@ -50,7 +50,8 @@ final class ParticipantCommands
         final RejectReason reason =
             !Participants.isName(command.buffer(), command.offset() + AddParticipantDecoder.nameEncodingOffset()) ?
                 INVALID_NAME :
-            participants.hasName(name) || hasSecondRules() && participants.hasNameLike(name) ? DUPLICATE_NAME :
+            participants.hasName(name) || hasSecondRules() && !admin.isCopy() && participants.hasNameLike(name) ?
+            DUPLICATE_NAME :
             !isIterations(command.iterations()) ? INVALID_CREDENTIAL :
             NONE != checkRole(role, command.ofParticipantId()) ? checkRole(role, command.ofParticipantId()) :
             participants.count() >= Limits.PARTICIPANTS_MAX ? TOO_MANY : NONE;
@@ -71,7 +72,7 @@ final class ParticipantCommands
         final int id = command.participantId();
         final Participant participant = participants.get(id);
         // Never the trader for whom a gateway acts: an API key must not become a password.
-        final Participant sender = participants.get(admin.connection.participantId());
+        final Participant sender = admin.isCopy() ? participant : participants.get(admin.connection.participantId());
         final RejectReason reason =
             sender != participant && Role.OPERATOR != sender.role() ? NOT_PERMITTED :
             sender != participant && isBarred(sender) ? PARTICIPANT_KILLED :
@@ -98,7 +99,7 @@ final class ParticipantCommands
         {
             admin.events.begin(new ParticipantDisabledEncoder()).participantId(participant.participantId());
             setDisabled(participant, true);
-            connections.endSessions((id) -> participants.isLockedOut(id), admin.connection.ownerSessionId(), false);
+            connections.endSessions((id) -> participants.isLockedOut(id), admin.sessionId, false);
             keys.revokeAllOf(participant.participantId());
             cancelOrders(participant);
         }
@@ -155,7 +156,8 @@ final class ParticipantCommands
     /** Whether the participant is an enabled operator, and no other one could act in its place. */
     boolean isLastOperator(final int participantId)
     {
-        return hasSecondRules() && isEnabledOperator(participantId) && !hasActingOperatorBeside(participantId);
+        return hasSecondRules() && !admin.isCopy() && isEnabledOperator(participantId) &&
+            !hasActingOperatorBeside(participantId);
     }
 
     private boolean hasActingOperatorBeside(final int participantId)
@@ -202,7 +204,7 @@ final class ParticipantCommands
     private void endOtherSessions(final Participant participant)
     {
         output.onCredential(participant.credential());
-        connections.endSessions((id) -> id == participant.participantId(), admin.connection.ownerSessionId(),
+        connections.endSessions((id) -> id == participant.participantId(), admin.sessionId,
             !participants.isLockedOut(participant.participantId()));
     }
 

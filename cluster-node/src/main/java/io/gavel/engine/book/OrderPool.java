@@ -42,6 +42,9 @@ public final class OrderPool extends PriceTree
     /** Whether a level fits at any price, in the trees and in the capacity. */
     boolean hasRoomForNewLevel = true;
 
+    // Slots count from 0 here, and from firstSlot in order ids, so that no two shards give out the same id.
+    private int firstSlot;
+    private int slotsMax = ordersMax;
     private int slotCount;
     private int freeOrder = NIL;
     private int allocatedCount;
@@ -83,6 +86,7 @@ public final class OrderPool extends PriceTree
     {
         copy.array = copier.copy(array, atOrder(slotCount), copy.array);
         copy.base = base;
+        copy.firstSlot = firstSlot;
         copy.slotCount = slotCount;
         copy.freeOrder = freeOrder;
         copyTreesTo(copy, copier);
@@ -153,7 +157,7 @@ public final class OrderPool extends PriceTree
     /** Whether {@link #allocate()} would give nothing. */
     public boolean isFull()
     {
-        return NIL == freeOrder && slotCount == ordersMax;
+        return NIL == freeOrder && slotCount >= slotsMax;
     }
 
     /** Takes a slot, whose order id is valid from now on; {@link #NIL} where the pool is full. */
@@ -166,7 +170,7 @@ public final class OrderPool extends PriceTree
             freeOrder = array[at + NEXT];
             return occupy(order, inBlock(-array[at + GENERATION]));
         }
-        if (slotCount == ordersMax)
+        if (slotCount >= slotsMax)
         {
             return NIL;
         }
@@ -184,6 +188,15 @@ public final class OrderPool extends PriceTree
     {
         block = next;
         lastGeneration = (1 << BLOCK_BITS) - 1;
+    }
+
+    /**
+     * Uses only so many slots, which begin at another one in order ids. The first can't change while there are orders.
+     */
+    public void useSlots(final int first, final int count)
+    {
+        firstSlot = first;
+        slotsMax = Math.min(count, ordersMax);
     }
 
     /** The highest block that a slot is in. It looks at all of them. */
@@ -223,13 +236,13 @@ public final class OrderPool extends PriceTree
     /** The venue's name for an order: {@code generation << 32 | slot}, &gt; 0. */
     public long orderId(final int order)
     {
-        return (long)ofOrder(order, GENERATION) << 32 | order;
+        return (long)ofOrder(order, GENERATION) << 32 | firstSlot + order;
     }
 
     /** Finds an order by its id: its slot, or {@link #NIL} where there is no such order, or no longer. */
     public int find(final long orderId)
     {
-        final int order = (int)orderId;
+        final int order = (int)orderId - firstSlot;
         return orderId > 0 && order >= 0 && order < slotCount &&
             ofOrder(order, GENERATION) == (int)(orderId >> 32) ? order : NIL;
     }
@@ -321,7 +334,7 @@ public final class OrderPool extends PriceTree
     public int restoreAllocated(final long orderId)
     {
         final int generation = (int)(orderId >> 32);
-        return occupy(checkUnrestored((int)orderId, generation), generation);
+        return occupy(checkUnrestored((int)orderId - firstSlot, generation), generation);
     }
 
     /** Restores a free slot: called in the order in which {@link #forEachFree(IntIntConsumer)} visited them. */

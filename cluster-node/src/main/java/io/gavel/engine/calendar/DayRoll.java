@@ -3,6 +3,7 @@ package io.gavel.engine.calendar;
 import io.gavel.engine.InvariantViolation;
 import io.gavel.engine.SymbolTable;
 import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetDayRollEncoder;
 import io.gavel.schema.SnapshotDayRollDecoder;
 import io.gavel.schema.SnapshotDayRollEncoder;
 
@@ -88,6 +89,17 @@ public final class DayRoll
             rows.next().atUtcSecond(atUtcSeconds[i]).offsetSecond(offsetSeconds[i]);
         }
         return record;
+    }
+
+    /** Writes the command that sets this roll. */
+    public void encode(final SetDayRollEncoder command)
+    {
+        final SetDayRollEncoder.TransitionsEncoder rows =
+            command.secondOfDay(secondOfDay).zone(zone).transitionsCount(atUtcSeconds.length);
+        for (int i = 0; i < atUtcSeconds.length; i++)
+        {
+            rows.next().atUtcSecond(atUtcSeconds[i]).offsetSecond(offsetSeconds[i]);
+        }
     }
 
     /** The first roll after a log time: a whole second; Long.MAX_VALUE where no long holds it. */

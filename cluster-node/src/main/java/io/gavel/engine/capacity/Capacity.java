@@ -167,7 +167,8 @@ public final class Capacity
         note(Table.EXPOSURES, liveExposures * Table.EXPOSURE_BYTES, peakExposures * Table.EXPOSURE_BYTES);
         note(Table.CL_ORD_IDS, olderIdBytes + venue.participants().idBlocks().bytes(),
             olderIdBytes + venue.participants().idBlocks().peakBytes());
-        note(Table.BALANCES, (long)venue.accounts().balances().rowCount() * Table.BALANCE_BYTES, 0);
+        note(Table.BALANCES, (long)venue.accounts().balances().rowCount() * Table.BALANCE_BYTES +
+            (long)venue.accounts().funds().rowCount() * Table.FUNDS_BYTES, 0);
         note(Table.CONNECTIONS, connections * Table.CONNECTION_BYTES, 0);
         note(Table.REFERENCE_DATA, referenceBytes(venue), 0);
         isTight = 0 != bytes && (isTight || isTight(usedBytes, bytes));

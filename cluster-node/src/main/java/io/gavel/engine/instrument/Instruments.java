@@ -6,12 +6,14 @@ import io.gavel.engine.SymbolTable;
 import io.gavel.engine.account.Assets;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
+import io.gavel.schema.RejectReason;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import io.gavel.schema.RejectReason;
-import org.agrona.DirectBuffer;
 
 /** Instruments, numbered from 1 without holes. */
 public final class Instruments
@@ -22,6 +24,7 @@ public final class Instruments
     private final Assets assets;
     private final OrderPool pool;
     private final SymbolTable symbols = new SymbolTable();
+    private final IntHashSet quoteAssetIds = new IntHashSet();
     // By id, and by the id of the base asset; null where there is none.
     private Instrument[] instruments = {};
     private Instrument[] firstOfBase = {};
@@ -81,6 +84,7 @@ public final class Instruments
         {
             symbols.add(buffer, offset);
         }
+        quoteAssetIds.add(quoteAssetId);
         instruments = with(instruments, id, instrument);
         firstOfBase = with(firstOfBase, baseAssetId, instrument);
         return instrument;
@@ -128,8 +132,9 @@ public final class Instruments
     {
         return null == instrument ? RejectReason.UNKNOWN_INSTRUMENT :
             !instrument.trading().isDelisted ? RejectReason.NONE :
-            get(newestId(instrument.instrumentId())).trading().isDelisted ? RejectReason.INSTRUMENT_DELISTED :
-            RejectReason.INSTRUMENT_CHANGED;
+            instrument.trading().isElsewhere ? RejectReason.WRONG_SHARD :
+            get(newestId(instrument.instrumentId())).trading().isListedAnywhere() ? RejectReason.INSTRUMENT_CHANGED :
+            RejectReason.INSTRUMENT_DELISTED;
     }
 
     /** The first of the instruments that trade a base asset, see {@link Instrument#nextOfBase()}. */
@@ -150,6 +155,37 @@ public final class Instruments
             }
         }
         return listed;
+    }
+
+    /** The same with those that another shard lists. */
+    public List<Instrument> listedAnywhere(final int assetId)
+    {
+        final List<Instrument> listed = new ArrayList<>();
+        for (Instrument each = firstOfBase(assetId); null != each; each = each.nextOfBase())
+        {
+            if (each.trading().isListedAnywhere())
+            {
+                listed.add(0, each);
+            }
+        }
+
+        return listed;
+    }
+
+    /** As {@link #isFree} on a venue with shards, where no shard knows of all instruments whether they have traded. */
+    public boolean isFreeOnAllShards(
+        final DirectBuffer buffer, final int offset, final int baseAssetId, final int quoteAssetId)
+    {
+        final Instrument newest = get(symbols.newestId(buffer, offset));
+
+        return null == newest || !newest.trading().isListedAnywhere() && newest.baseAssetId() == baseAssetId &&
+            newest.quoteAssetId() == quoteAssetId;
+    }
+
+    /** Whether any instrument is, or was, paid in an asset. */
+    public boolean isQuote(final int assetId)
+    {
+        return quoteAssetIds.contains(assetId);
     }
 
     public SymbolTable symbols()

@@ -29,6 +29,8 @@ public final class TradingState
 
     /** Whether it takes no more orders, for good. */
     public boolean isDelisted;
+    /** Whether another shard lists it. Here it counts as delisted then. */
+    public boolean isElsewhere;
 
     /** The instrument whose symbol it took over, and the one that took its symbol over: 0 for none. */
     public int predecessorId;
@@ -129,5 +131,11 @@ public final class TradingState
     public void referenceTicks(final long ticks)
     {
         collar = new Collar(ticks, collar.staticBandBps(), collar.dynamicBandBps(), collar.pauseNs());
+    }
+
+    /** Whether this shard lists it, or another. */
+    public boolean isListedAnywhere()
+    {
+        return !isDelisted || isElsewhere;
     }
 }

@@ -56,6 +56,8 @@ public final class OrderEntry
     private int feeRate;
     // A replace that keeps the order's place.
     private boolean isReduction;
+    // Of a new order that is not plain.
+    private boolean mayAskForFunds;
 
     OrderEntry(
         final Venue venue, final ReportEncoder reports, final OpenOrders openOrders, final Matcher matcher,
@@ -88,6 +90,7 @@ public final class OrderEntry
         command.readClOrdId(command.blockLength(), participant.hashSalt(), clOrdId);
         instrument = venue.instruments().get(instrumentId);
         isReduction = false;
+        mayAskForFunds = !form.isPlain && mayAskForFunds(command, connection);
         if (null != instrument && accounts.exists(accountId))
         {
             findRows((int)accountId, participant.participantId(), instrumentId);
@@ -96,8 +99,9 @@ public final class OrderEntry
             check(accountId, participant, connection.participantId(), command.isLate(venue.timeNs()));
         if (NONE != reason)
         {
-            answer.set(0, venue.eventSeq() + 1, reason);
-            reject(participant, connection, command.clientSeq(), accountId, instrumentId, reason);
+            final RejectReason told = orNeedsFunds(reason, command, participant, connection, (int)accountId);
+            answer.set(0, venue.eventSeq() + 1, told);
+            reject(participant, connection, command.clientSeq(), accountId, instrumentId, told);
             return;
         }
         // After this point the order must be accepted.
@@ -105,6 +109,26 @@ public final class OrderEntry
         accept(participant, connection, command.clientSeq());
         answer.set(order.orderId, venue.eventSeq(), NONE);
         matcher.enter(order, risk.isWithinDayNotional());
+    }
+
+    private boolean mayAskForFunds(final InboundMessage command, final Connection connection)
+    {
+        return venue.shards().isSharded() && venue.shards().usesAllShards(connection) && !command.isFunded();
+    }
+
+    // The command comes again with what other shards have, and counts against the rates only then.
+    private RejectReason orNeedsFunds(
+        final RejectReason reason, final InboundMessage command, final Participant participant,
+        final Connection connection, final int accountId)
+    {
+        if (RejectReason.INSUFFICIENT_BALANCE != reason || !mayAskForFunds(command, connection))
+        {
+            return reason;
+        }
+        venue.participantLimits().release(participant.participantId());
+        venue.accountLimits().release(accountId);
+
+        return RejectReason.NEEDS_FUNDS;
     }
 
     // Before any check, so that all that the order needs from memory is waited for at once.
@@ -240,7 +264,9 @@ public final class OrderEntry
         RejectReason reason = checkPhase();
         reason = NONE != reason ? reason : askMarket(accountId, participantId);
         reason = NONE != reason || !form.mustStopWait ? reason : checkStopWaits(form.awaitsRise());
-        return NONE != reason || !form.areFundsRequired ? reason : checkFunds(accountId, participantId);
+        // A market buy would otherwise stop where this shard's cash ends.
+        return NONE != reason || !form.areFundsRequired && !mayAskForFunds ? reason :
+            checkFunds(accountId, participantId);
     }
 
     private RejectReason checkCollar(final long ticks)
@@ -384,7 +410,11 @@ public final class OrderEntry
         final long balanceMinor = accounts.balances().available(rows.quote);
         final int paid = fillCheck.lotsPaidFor(form, instrument, accountId,
             venue.fees().rate(participantId, instrument.trading().feeClass, FeeSchedule.TAKER), balanceMinor);
-        if (0 == form.amountMinor ? paid < form.lots : 0 == paid || form.amountMinor > balanceMinor)
+        if (0 == form.amountMinor || mayAskForFunds ? paid < form.lots : 0 == paid || form.amountMinor > balanceMinor)
+        {
+            return RejectReason.INSUFFICIENT_BALANCE;
+        }
+        if (form.areFundsRequired && form.amountMinor > balanceMinor)
         {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
@@ -469,11 +499,13 @@ public final class OrderEntry
             replace(participant, connection, clientSeq, answer);
             return;
         }
-        answer.set(0, venue.eventSeq() + 1, reason);
+        final RejectReason told =
+            isFound ? orNeedsFunds(reason, command, participant, connection, order.accountId) : reason;
+        answer.set(0, venue.eventSeq() + 1, told);
         if (isFound)
         {
             reports.order(connection, clientSeq, order, ExecType.REPLACE_REJECTED, order.status(), order.leavesQty())
-                .rejectReason(reason);
+                .rejectReason(told);
         }
         else
         {

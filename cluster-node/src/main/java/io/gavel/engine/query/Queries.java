@@ -73,6 +73,7 @@ public final class Queries
     private long sessionId;
     private Participant asker;
     private boolean seesAll;
+    private boolean seesAllShards;
     // The page that is being encoded: its first row, from 0, the one behind its last, and the same where more follow.
     private int first;
     private int end;
@@ -104,6 +105,7 @@ public final class Queries
             return;
         }
         seesAll = Permissions.seesAll(asker.role());
+        seesAllShards = null != session.connection() && venue.shards().usesAllShards(session.connection());
         switch (message.templateId())
         {
             case SelfQueryDecoder.TEMPLATE_ID -> onSelfQuery();
@@ -298,7 +300,9 @@ public final class Queries
             rows.next().tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
                 .baseAssetId(base).quoteAssetId(quote)
                 .baseDecimals((short)assets.decimals(base)).quoteDecimals((short)assets.decimals(quote))
-                .delisted(flag(instrument.trading().isDelisted)).successorId(instrument.trading().successorId);
+                .delisted(flag(
+                seesAllShards ? !instrument.trading().isListedAnywhere() : instrument.trading().isDelisted))
+                .successorId(instrument.trading().successorId);
             encodeSymbol(instrument, row);
             assets.symbols().encode(
                 base, buffer, row + InstrumentReplyEncoder.InstrumentsEncoder.baseSymbolEncodingOffset());
@@ -481,10 +485,12 @@ public final class Queries
         for (int count = 0; Ledger.NIL != row && count < PAGE_ROWS; row = ledger.next(row))
         {
             assetId = ledger.asset(row);
-            if (assetId > query.afterAssetId() && 0 != ledger.balance(row))
+            final long balanceMinor = ledger.balance(row) + (1 == query.withTransit() ?
+                venue.accounts().funds().netSentMinor(accountId, assetId, venue.shards().count()) : 0);
+            if (assetId > query.afterAssetId() && (0 != balanceMinor || 0 != ledger.held(row)))
             {
                 final int at = reply.limit();
-                rows.next().balanceMinor(ledger.balance(row)).heldMinor(ledger.held(row)).assetId(assetId)
+                rows.next().balanceMinor(balanceMinor).heldMinor(ledger.held(row)).assetId(assetId)
                     .decimals((short)venue.assets().decimals(assetId));
                 venue.assets().symbols().encode(
                     assetId, buffer, at + AccountReplyEncoder.BalancesEncoder.symbolEncodingOffset());

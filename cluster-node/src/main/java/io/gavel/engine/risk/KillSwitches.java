@@ -9,6 +9,12 @@ public final class KillSwitches
     /** Who has a switch engaged, as bits: an operator or a risk officer, and the trader whom it binds. */
     public static final int BY_VENUE = 1;
     public static final int BY_TRADER = 2;
+    /** The bits that shard 0 copies to the others. */
+    public static final int COPIED = BY_VENUE | BY_TRADER;
+    /** Above them lie the same two for a switch that was engaged on this shard alone. No copy releases those. */
+    public static final int DIRECT_SHIFT = 2;
+
+    private static final int SHARD_KEY = -1;
 
     private final Int2IntHashMap engaged = new Int2IntHashMap(0);
 
@@ -24,7 +30,7 @@ public final class KillSwitches
 
     public boolean isKilledByVenue(final Scope scope, final int ownerId)
     {
-        return 0 != (engagedBy(scope, ownerId) & BY_VENUE);
+        return 0 != (engagedBy(scope, ownerId) & (BY_VENUE | BY_VENUE << DIRECT_SHIFT));
     }
 
     /** {@link #BY_VENUE}, {@link #BY_TRADER}, both, or 0 for nobody. */
@@ -43,6 +49,24 @@ public final class KillSwitches
         {
             engaged.put(key(scope, ownerId), engagedBy);
         }
+    }
+
+    /** A shard that is not ready takes no orders either. It is kept here, so that an order has one thing to ask. */
+    public void closeShard(final boolean isClosed)
+    {
+        if (isClosed)
+        {
+            engaged.put(SHARD_KEY, BY_VENUE);
+        }
+        else
+        {
+            engaged.remove(SHARD_KEY);
+        }
+    }
+
+    public boolean isShardClosed()
+    {
+        return engaged.containsKey(SHARD_KEY);
     }
 
     // Ids are below 2^24.

@@ -201,6 +201,16 @@ public final class LimitTable
         return true;
     }
 
+    /** Takes back the last {@link #acquire}, which succeeded. */
+    public void release(final int ownerId)
+    {
+        final Owner owner = owner(ownerId);
+        if (null != owner && owner.each[ORDER_RATE] > 0)
+        {
+            owner.arrivalNs -= owner.intervalNs;
+        }
+    }
+
     public int rowCount()
     {
         return rowCount;

@@ -43,7 +43,8 @@ public final class PreTradeRisk
     private RejectReason checkSwitches(final int accountId, final Participant participant, final int senderId)
     {
         final KillSwitches switches = venue.killSwitches();
-        return switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
+        return switches.isShardClosed() ? RejectReason.SHARD_NOT_READY :
+            switches.isKilled(Scope.MARKET, 0) ? RejectReason.MARKET_KILLED :
             switches.isKilled(Scope.PARTICIPANT, participant.participantId()) || participant.isDisabled() ||
             switches.isKilled(Scope.PARTICIPANT, senderId) ? RejectReason.PARTICIPANT_KILLED :
             switches.isKilled(Scope.ACCOUNT, accountId) ? RejectReason.ACCOUNT_KILLED : RejectReason.NONE;

@@ -1,5 +1,6 @@
 package io.gavel.engine.session;
 
+import io.gavel.engine.Behaviour;
 import io.gavel.engine.EngineOutput;
 import io.gavel.engine.Limits;
 import io.gavel.engine.Lineage;
@@ -15,6 +16,8 @@ import io.gavel.engine.participant.Connection;
 import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.schema.*;
+import io.gavel.venue.ShardMap;
+
 import java.util.function.IntPredicate;
 
 /**
@@ -104,6 +107,10 @@ public final class Connections implements ExpiryQueue.Terms
         final long olderSessionId = connection.ownerSessionId();
         connection.owner().set(sessionId);
         session.resume(connection);
+        if (venue.behaviour().version() >= Behaviour.NINTH)
+        {
+            venue.shards().onResume(connection, 0 != (resume.sdkVersion() & ShardMap.ALL_SHARDS_BIT));
+        }
         run(id(connection, false), 0);
         if (Connection.NO_SESSION != olderSessionId && sessionId != olderSessionId)
         {

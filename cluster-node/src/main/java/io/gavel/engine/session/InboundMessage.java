@@ -3,16 +3,18 @@ package io.gavel.engine.session;
 import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Words;
 import io.gavel.schema.*;
+import io.gavel.schema.ApplyCopiesDecoder;
+import io.gavel.schema.ReceiveFundsDecoder;
 import io.gavel.venue.SchemaVersion;
+import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
-import org.agrona.BufferUtil;
-import org.agrona.UnsafeApi;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** The outside of a message that came in: which it is, and whether it is whole. Nothing in it is trusted. */
 public final class InboundMessage
@@ -111,13 +113,14 @@ public final class InboundMessage
         {
             return from == bodyLength;
         }
+        final int end = isFunded() ? bodyLength - 1 : bodyLength;
         // Zeros are what lies behind a frame whose length is wrong: they are no deadline, and name nobody.
-        deadlineNs = form.mayHaveDeadline && bodyLength - from >= Long.BYTES ?
+        deadlineNs = form.mayHaveDeadline && end - from >= Long.BYTES ?
             buffer.getLong(bodyOffset + from, ByteOrder.LITTLE_ENDIAN) : 0;
         final int at = deadlineNs > 0 ? from + Long.BYTES : from;
-        onBehalfOf = bodyLength == at + Integer.BYTES && Kind.RESUME != form.kind ?
+        onBehalfOf = end == at + Integer.BYTES && Kind.RESUME != form.kind ?
             buffer.getInt(bodyOffset + at, ByteOrder.LITTLE_ENDIAN) : 0;
-        return bodyLength == at || 0 != onBehalfOf;
+        return end == at || 0 != onBehalfOf;
     }
 
     // Where the body ends by what is in it, which may be beyond its length.
@@ -125,7 +128,7 @@ public final class InboundMessage
     {
         if (0 == form.clOrdIds)
         {
-            return Kind.ADMIN == form.kind ? endOfGroups() : form.blockLength;
+            return Kind.ADMIN == form.kind ? endOfGroups() : Kind.QUERY == form.kind ? endOfQuery() : form.blockLength;
         }
         final int first = idEnd(form.blockLength);
         return 1 == form.clOrdIds ? first : idEnd(first);
@@ -142,6 +145,21 @@ public final class InboundMessage
                 groupEnd(form.blockLength, 0, SetDayRollDecoder.TransitionsDecoder.sbeBlockLength());
             default -> form.blockLength;
         };
+    }
+
+    private int endOfQuery()
+    {
+        final int at = form.blockLength;
+        if (ApplyCopiesDecoder.TEMPLATE_ID == form.templateId)
+        {
+            final int length =
+                at + Integer.BYTES > bodyLength ? -1 : buffer.getInt(bodyOffset + at, ByteOrder.LITTLE_ENDIAN);
+
+            return length < 0 || length > bodyLength ? Integer.MAX_VALUE / 2 : at + Integer.BYTES + length;
+        }
+
+        return ReceiveFundsDecoder.TEMPLATE_ID == form.templateId ?
+            groupEnd(at, 0, ReceiveFundsDecoder.RowsDecoder.sbeBlockLength()) : at;
     }
 
     private int idEnd(final int at)
@@ -179,6 +197,22 @@ public final class InboundMessage
     public boolean isBareOrderCommand()
     {
         return Kind.ORDER == form.kind && form.clOrdIds > 0 && 0 == (deadlineNs | onBehalfOf);
+    }
+
+    /** Whether a command ends with the byte by which its sender says that he has gathered what funds there are. */
+    public boolean isFunded()
+    {
+        return form.mayBeFunded && 1 == (bodyLength - end()) % Integer.BYTES &&
+            1 == buffer.getByte(bodyOffset + bodyLength - 1);
+    }
+
+    /** A whole message with its header, and without what follows it. */
+    public byte[] bytes()
+    {
+        final byte[] bytes = new byte[HEADER + end()];
+        buffer.getBytes(bodyOffset - HEADER, bytes);
+
+        return bytes;
     }
 
     /** Whether a whole command has a deadline that lies before a log time. */

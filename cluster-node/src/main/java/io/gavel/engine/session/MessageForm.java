@@ -2,6 +2,27 @@ package io.gavel.engine.session;
 
 import io.gavel.engine.session.InboundMessage.Kind;
 import io.gavel.schema.*;
+import io.gavel.schema.AddShardDecoder;
+import io.gavel.schema.ApplyCopiesDecoder;
+import io.gavel.schema.AwaitCopiesDecoder;
+import io.gavel.schema.AwaitFundsDecoder;
+import io.gavel.schema.CopyQueryDecoder;
+import io.gavel.schema.EndMoveDecoder;
+import io.gavel.schema.FundsQueryDecoder;
+import io.gavel.schema.MergePointDecoder;
+import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.ReceiveFundsDecoder;
+import io.gavel.schema.RemoveShardDecoder;
+import io.gavel.schema.RequestKeyQueryDecoder;
+import io.gavel.schema.SendFundsDecoder;
+import io.gavel.schema.SetHomeDecoder;
+import io.gavel.schema.SetLastPriceDecoder;
+import io.gavel.schema.SetSwitchDecoder;
+import io.gavel.schema.SettleDebtDecoder;
+import io.gavel.schema.ShardMapQueryDecoder;
+import io.gavel.schema.ShardStatusQueryDecoder;
+import io.gavel.schema.ShardStepDecoder;
+import io.gavel.schema.TotalsQueryDecoder;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -33,6 +54,14 @@ final class MessageForm
             new ApiKeyQueryDecoder(), new CalendarQueryDecoder(), new FeeQueryDecoder(), new EpochQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new DayRollQueryDecoder(), new FeeTableQueryDecoder());
         add(ORDER_ENTRY, Kind.QUERY, 0, new CorporateActionQueryDecoder(), new ActionLogQueryDecoder());
+        add(ORDER_ENTRY, Kind.QUERY, 0,
+            new ShardMapQueryDecoder(), new ShardStatusQueryDecoder(), new CopyQueryDecoder(), new ApplyCopiesDecoder(),
+            new AwaitCopiesDecoder(), new ShardStepDecoder(), new SendFundsDecoder(), new AwaitFundsDecoder(),
+            new FundsQueryDecoder(), new ReceiveFundsDecoder(), new MergePointDecoder(), new TotalsQueryDecoder(),
+            new RequestKeyQueryDecoder());
+        add(ADMIN, Kind.ADMIN, 0,
+            new AddShardDecoder(), new RemoveShardDecoder(), new MoveAssetDecoder(), new SettleDebtDecoder(),
+            new SetHomeDecoder(), new SetSwitchDecoder(), new EndMoveDecoder(), new SetLastPriceDecoder());
         add(ADMIN, Kind.ADMIN, 0, new SetOutsideIdDecoder());
         add(ADMIN, Kind.ADMIN, 0, new SplitAssetDecoder(), new PayDividendDecoder(), new ChangeSymbolDecoder());
         add(ADMIN, Kind.ADMIN, 0, new DelistInstrumentDecoder(), new SetTickAndLotDecoder(), new SetDayRollDecoder());
@@ -59,6 +88,7 @@ final class MessageForm
     int clOrdIds;
     int firstFieldOffset;
     boolean mayHaveDeadline;
+    boolean mayBeFunded;
 
     private long header;
     private SchemaVersion inForce;
@@ -105,6 +135,7 @@ final class MessageForm
         clOrdIds = shape.clOrdIds;
         firstFieldOffset = Kind.RESUME == kind ? ResumeDecoder.correlationIdEncodingOffset() : 0;
         mayHaveDeadline = version.number() >= SchemaVersion.CONDITIONS && (Kind.ORDER == kind || Kind.ADMIN == kind);
+        mayBeFunded = inForce.number() >= SchemaVersion.SHARDS && (Kind.ORDER == kind || Kind.ADMIN == kind);
         reason = !isSupported ? RejectReason.UNSUPPORTED_VERSION :
             version.blockLength(schemaId, templateId, shape.blockLength) == blockLength || isOtherForm() ?
             RejectReason.NONE : RejectReason.MALFORMED_COMMAND;

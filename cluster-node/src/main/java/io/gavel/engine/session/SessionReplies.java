@@ -9,11 +9,14 @@ import io.gavel.engine.participant.OutcomeWindow;
 import io.gavel.schema.*;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.IntSupplier;
+
 /** Encodes what a session is told that is no event. */
 public final class SessionReplies
 {
     private final Behaviour behaviour;
     private final Lineage lineage;
+    private IntSupplier shardCount = () -> 0;
     private final EngineOutput output;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -40,7 +43,8 @@ public final class SessionReplies
             .firstReportSeq(null == owned ? 0 : owned.reports().first())
             .lastReportSeq(null == owned ? 0 : owned.reports().last()).participantId(participantId)
             .connectionId(connectionId).commandWindow(Limits.COMMAND_WINDOW).reason(reason)
-            .venueId(lineage.venueId()).epoch(lineage.epoch()).epochAfterSeq(lineage.events().afterSeq());
+            .venueId(lineage.venueId()).epoch(lineage.epoch()).epochAfterSeq(lineage.events().afterSeq())
+            .shardCount(shardCount.getAsInt());
         send(sessionId, resumeAck.encodedLength());
     }
 
@@ -88,6 +92,12 @@ public final class SessionReplies
     {
         queryReject.wrapAndApplyHeader(buffer, 0, header).correlationId(correlationId).reason(reason);
         send(sessionId, queryReject.encodedLength());
+    }
+
+    /** Has each ResumeAck tell how many shards the venue has. */
+    public void countShardsBy(final IntSupplier count)
+    {
+        shardCount = count;
     }
 
     private void send(final long sessionId, final int blockLength)

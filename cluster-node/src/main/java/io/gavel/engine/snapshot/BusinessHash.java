@@ -3,6 +3,9 @@ package io.gavel.engine.snapshot;
 import io.gavel.engine.SnapshotOutput;
 import io.gavel.schema.*;
 import io.gavel.schema.SnapshotCapacityDecoder;
+import io.gavel.schema.SnapshotRunsDecoder;
+import io.gavel.schema.SnapshotShardDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -30,7 +33,9 @@ public final class BusinessHash implements SnapshotOutput
                 SnapshotVenueDecoder.TEMPLATE_ID, SnapshotConnectionDecoder.TEMPLATE_ID,
                 SnapshotOutcomesDecoder.TEMPLATE_ID, SnapshotReportsDecoder.TEMPLATE_ID,
                 SnapshotSessionDecoder.TEMPLATE_ID, SnapshotTraderTimerDecoder.TEMPLATE_ID,
-                SnapshotCapacityDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
+                SnapshotCapacityDecoder.TEMPLATE_ID, SnapshotShardsDecoder.TEMPLATE_ID,
+                SnapshotShardDecoder.TEMPLATE_ID,
+                SnapshotRunsDecoder.TEMPLATE_ID, SnapshotEndDecoder.TEMPLATE_ID ->
             {
             }
             default -> value = StateHash.hash(buffer, offset, length, value);

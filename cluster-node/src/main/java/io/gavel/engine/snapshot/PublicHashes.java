@@ -7,6 +7,7 @@ import io.gavel.schema.MessageHeaderDecoder;
 import io.gavel.schema.SnapshotApiKeyDecoder;
 import io.gavel.schema.SnapshotCapacityDecoder;
 import io.gavel.schema.SnapshotClOrdIdsDecoder;
+import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
 import io.gavel.schema.SnapshotOutcomesDecoder;
@@ -46,7 +47,9 @@ public final class PublicHashes implements SnapshotOutput
         {
             add(buffer, offset, length);
         }
-        else if (SnapshotIdTableDecoder.TEMPLATE_ID != templateId && SnapshotClOrdIdsDecoder.TEMPLATE_ID != templateId)
+        else if (SnapshotIdTableDecoder.TEMPLATE_ID != templateId &&
+            SnapshotClOrdIdsDecoder.TEMPLATE_ID != templateId &&
+            SnapshotCopyDecoder.TEMPLATE_ID != templateId)
         {
             copy.putBytes(0, buffer, offset, length);
             blankSecrets(templateId, length);

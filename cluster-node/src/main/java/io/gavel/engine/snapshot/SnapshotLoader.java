@@ -29,15 +29,20 @@ import io.gavel.engine.participant.ConnectionTimer;
 import io.gavel.engine.participant.Participant;
 import io.gavel.engine.participant.Participants;
 import io.gavel.engine.risk.Exposures;
-import io.gavel.engine.risk.KillSwitches;
 import io.gavel.engine.risk.OrderRows;
 import io.gavel.engine.session.Connections;
 import io.gavel.engine.session.Session;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotCapacityDecoder;
+import io.gavel.schema.SnapshotCopyDecoder;
 import io.gavel.schema.SnapshotCorporateActionDecoder;
 import io.gavel.schema.SnapshotDayRollDecoder;
-import io.gavel.schema.SnapshotCapacityDecoder;
+import io.gavel.schema.SnapshotFundsDecoder;
+import io.gavel.schema.SnapshotHomesDecoder;
 import io.gavel.schema.SnapshotIdTableDecoder;
+import io.gavel.schema.SnapshotRunsDecoder;
+import io.gavel.schema.SnapshotShardDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.venue.EventStream;
 import io.gavel.venue.SchemaVersion;
 import org.agrona.DirectBuffer;
@@ -197,6 +202,21 @@ public final class SnapshotLoader
                 read(new SnapshotCorporateActionDecoder()), venue.accounts().balances());
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
                 venue.assets().actionLog().restore(read(new SnapshotLoggedActionDecoder()));
+            default -> loadOfShards(section);
+        }
+    }
+
+    private void loadOfShards(final int section)
+    {
+        final ShardRecords shards = new ShardRecords(venue);
+        switch (section)
+        {
+            case SnapshotShardsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardsDecoder()));
+            case SnapshotShardDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotShardDecoder()));
+            case SnapshotRunsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotRunsDecoder()));
+            case SnapshotHomesDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotHomesDecoder()));
+            case SnapshotCopyDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotCopyDecoder()));
+            case SnapshotFundsDecoder.TEMPLATE_ID -> shards.load(read(new SnapshotFundsDecoder()));
             default -> require(false, "a known section", section);
         }
     }
@@ -287,6 +307,7 @@ public final class SnapshotLoader
         final long outcomesBefore = Math.max(0, from.lastClientSeq() - Limits.COMMAND_WINDOW);
         final long reportsBefore = Math.max(0, from.lastReportSeq() - Limits.REPORT_WINDOW);
         connection.restore(outcomesBefore, reportsBefore, from.ownerSessionId());
+        venue.shards().onResume(connection, 1 == from.allShards());
         missing += from.lastClientSeq() - outcomesBefore + from.lastReportSeq() - reportsBefore;
         loadTimer(connection, connection.disconnectTimer(), from.graceNs(), from.graceEndNs());
         loadTimer(connection, connection.deadMansTimer(), from.deadManNs(), from.deadManEndNs());
@@ -362,9 +383,11 @@ public final class SnapshotLoader
     private void loadInstrument()
     {
         final SnapshotInstrumentDecoder from = read(new SnapshotInstrumentDecoder());
-        venue.instruments().add(record, BODY + SnapshotInstrumentDecoder.symbolEncodingOffset(),
-            from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize())
-            .trading().isDelisted = 1 == from.delisted();
+        final TradingState state =
+            venue.instruments().add(record, BODY + SnapshotInstrumentDecoder.symbolEncodingOffset(),
+            from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize()).trading();
+        state.isDelisted = 1 == from.delisted();
+        state.isElsewhere = 1 == from.elsewhere();
     }
 
     private void loadOrders()
@@ -404,7 +427,7 @@ public final class SnapshotLoader
         venue.timers().restoreSequence(from.timerSequence());
         venue.fees().accountId(from.feeAccountId());
         venue.markets().halted(0 != from.halted());
-        venue.killSwitches().set(Scope.MARKET, 0, 0 != from.killed() ? KillSwitches.BY_VENUE : 0);
+        venue.killSwitches().set(Scope.MARKET, 0, from.killed());
         if (SnapshotWriter.NOTHING_RESUMED != from.resumedInstrumentId())
         {
             venue.markets().resume(new Markets.Step(Markets.EVERY_GROUP, TradingPhase.NULL_VAL, false,

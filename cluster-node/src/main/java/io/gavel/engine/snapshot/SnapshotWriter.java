@@ -95,6 +95,7 @@ public final class SnapshotWriter extends RecordWriter
             send(venue.capacity().write(begin(new SnapshotCapacityEncoder()), venue));
         }
         writeAssets();
+        new ShardRecords(venue).write(this);
         writeParticipants();
         sections.accept(() -> tables.writeUsedIds());
         writeClOrdIds();
@@ -102,6 +103,7 @@ public final class SnapshotWriter extends RecordWriter
         writeSessions();
         sections.accept(() -> tables.writeAccounts());
         sections.accept(() -> tables.writeBalances());
+        sections.accept(() -> tables.writeFunds());
         writeInstruments();
         sections.accept(() -> tables.writeOrders());
         sections.accept(() -> tables.writeSlots());
@@ -200,7 +202,8 @@ public final class SnapshotWriter extends RecordWriter
                 .participantId(connection.participantId()).connectionId(connection.connectionId())
                 .graceNs(connection.disconnectTimer().durationNs).graceEndNs(connection.disconnectTimer().deadlineNs)
                 .deadManNs(connection.deadMansTimer().durationNs)
-                .deadManEndNs(connection.deadMansTimer().deadlineNs));
+                .deadManEndNs(connection.deadMansTimer().deadlineNs)
+                .allShards(flag(venue.shards().usesAllShards(connection))));
         }
         connections.forEach(this::writeOutcomes);
         connections.forEach(this::writeReports);
@@ -265,7 +268,7 @@ public final class SnapshotWriter extends RecordWriter
             final Instrument instrument = venue.instruments().get(id);
             begin(record).tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
                 .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId())
-                .delisted(flag(instrument.trading().isDelisted));
+                .delisted(flag(instrument.trading().isDelisted)).elsewhere(flag(instrument.trading().isElsewhere));
             venue.instruments().symbols().encode(id, buffer, BODY + SnapshotInstrumentEncoder.symbolEncodingOffset());
             send(record);
         }
@@ -278,7 +281,7 @@ public final class SnapshotWriter extends RecordWriter
         final SnapshotMarketEncoder.TimersEncoder timers = begin(record).day(venue.day())
             .tradingDate(venue.tradingDate()).timerSequence(venue.timers().sequence())
             .feeAccountId(venue.fees().accountId()).halted(flag(venue.markets().isHalted()))
-            .killed(flag(venue.killSwitches().isKilled(Scope.MARKET, 0)))
+            .killed((short)venue.killSwitches().engagedBy(Scope.MARKET, 0))
             .resumeAuctionUntilNs(null == resume ? 0 : resume.auctionUntilNs)
             .resumedInstrumentId(null == resume ? NOTHING_RESUMED : resume.lastInstrumentId)
             .timersCount(venue.timers().lastKind());

@@ -4,6 +4,7 @@ import io.gavel.engine.ClOrdId;
 import io.gavel.engine.Venue;
 import io.gavel.engine.account.Accounts;
 import io.gavel.engine.account.ActionLog;
+import io.gavel.engine.account.Funds;
 import io.gavel.engine.account.Ledger;
 import io.gavel.engine.book.OrderBook;
 import io.gavel.engine.book.OrderPool;
@@ -18,10 +19,12 @@ import io.gavel.engine.risk.Exposures;
 import io.gavel.engine.trade.Trade;
 import io.gavel.engine.trade.TradeHistory;
 import io.gavel.schema.*;
+import io.gavel.schema.SnapshotFundsEncoder;
+import org.agrona.collections.IntArrayList;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.agrona.collections.IntArrayList;
 
 /**
  * Writes the sections of the tables that grow with trading, for one snapshot. It keeps no way to the venue, so with
@@ -135,6 +138,16 @@ final class TableWriter extends RecordWriter
             }
         }
         rows.end();
+    }
+
+    void writeFunds()
+    {
+        final Funds funds = accounts.funds();
+        writeRows(new SnapshotFundsEncoder(), SnapshotFundsEncoder::rowsCount, funds.rowCount(), (rows, row) ->
+            rows.next().accountId(funds.owner(row)).assetId(funds.assetId(row)).shardId(funds.shardId(row))
+            .sentHigh(funds.sent(row).high()).sentLow(funds.sent(row).low())
+            .receivedHigh(funds.received(row).high()).receivedLow(funds.received(row).low())
+            .sendSeq(funds.sendSeq(row)).debtMinor(funds.debtMinor(row)));
     }
 
     void writeOrders()

@@ -1,0 +1,59 @@
+package io.gavel.client;
+
+import io.gavel.venue.Listing;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Where the calls of a client go: to one cluster, or by a router to all shards or to one of them.
+ *
+ * @param core   of shard 0, or of the one shard.
+ * @param router null for a client that has not asked for all shards.
+ */
+record Route(ClientCore core, ShardRouter router, int shardId)
+{
+    static Route of(final ClientCore core)
+    {
+        return new Route(core, null, ShardRouter.ANY);
+    }
+
+    /** Whether questions need all shards. */
+    boolean isSpread()
+    {
+        return isSharded() && shardId == ShardRouter.ANY;
+    }
+
+    boolean isSharded()
+    {
+        return router != null && router.cores.isSharded();
+    }
+
+    /** Whether events are counted in the one sequence of all shards. */
+    boolean isMerged()
+    {
+        return isSpread() && router.merged != null;
+    }
+
+    Route to(final int id)
+    {
+        AdminChecks.check(
+            id == 0 || router != null, "shard " + id + " needs a client that was connected with allShards()");
+
+        return router == null ? this : new Route(router.cores.core(id), router, id);
+    }
+
+    <T extends Report> CommandFuture<T> submit(
+        final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final CommandFuture<T> future)
+    {
+        return isSharded() ? router.submit(message, instrument, onBehalfOf, shardId, future) :
+            core.submit(message, instrument, future);
+    }
+
+    /** What an open order trades; null where this client has not seen it. */
+    Listing instrumentOfOrder(final long orderId)
+    {
+        final int id = isSpread() ? router.cores.placement().map().shardOfOrder(orderId) : 0;
+
+        return id == 0 ? core.instrumentOfOrder(orderId) :
+            router.cores.isConnected(id) ? router.cores.core(id).instrumentOfOrder(orderId) : null;
+    }
+}

@@ -1,0 +1,234 @@
+package io.gavel.client;
+
+import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.client.shard.Futures;
+import io.gavel.client.shard.Placement;
+import io.gavel.client.shard.ShardLinks;
+import io.gavel.client.shard.SharedQuestion;
+import io.gavel.venue.ShardMap;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/** A client's connections to all shards, and their map. It follows the map as shard 0 changes it. For any thread. */
+final class ShardCores implements ShardLinks, AutoCloseable
+{
+    private static final long RETRY_MS = 500;
+    private static final Duration START_WAIT = Duration.ofSeconds(3);
+
+    private final ClientCore first;
+    private final Function<ShardMap.Shard, ClientCore> connector;
+    private final Consumer<Throwable> errorHandler;
+    private final Map<Integer, Link> links = new ConcurrentHashMap<>();
+    private final SharedQuestion<Placement> question = new SharedQuestion<>(this::askPlacement);
+    private volatile Placement placement = Placement.NONE;
+    private volatile CompletableFuture<Placement> fresh = CompletableFuture.completedFuture(Placement.NONE);
+    private volatile boolean isClosed;
+
+    /** The way to a shard. Its thread tries until the shard lets it in, and ends then. */
+    private final class Link
+    {
+        private final long venueId;
+        private final CompletableFuture<ClientCore> core = new CompletableFuture<>();
+        private final Thread thread;
+        private volatile String problem = "it has not answered yet";
+
+        Link(final ShardMap.Shard shard)
+        {
+            venueId = shard.venueId();
+            thread = new Thread(() -> connect(shard.shardId()), "gavel-client-shard-" + shard.shardId());
+            thread.setDaemon(true);
+        }
+
+        private void connect(final int shardId)
+        {
+            while (!core.isDone())
+            {
+                try
+                {
+                    final ClientCore connected = connector.apply(placement.map().shards().get(shardId));
+                    if (!core.complete(connected))
+                    {
+                        connected.close();
+                    }
+                }
+                catch (final RuntimeException e)
+                {
+                    if (!core.isDone() && !problem.equals(e.getClass().getSimpleName()))
+                    {
+                        problem = e.getClass().getSimpleName();
+                        errorHandler.accept(new GavelException("shard " + shardId + ": " + e.getMessage(), e));
+                    }
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+                }
+            }
+        }
+
+        void close()
+        {
+            if (core.cancel(false))
+            {
+                thread.interrupt();
+            }
+            else if (!core.isCancelled())
+            {
+                core.join().close();
+            }
+        }
+    }
+
+    /** @param connector connects to a shard, or throws. */
+    ShardCores(final ClientCore first, final Function<ShardMap.Shard, ClientCore> connector,
+        final Consumer<Throwable> errorHandler)
+    {
+        this.first = first;
+        this.connector = connector;
+        this.errorHandler = errorHandler;
+    }
+
+    /** Shard 0 says that the map may have changed. */
+    void onShardsChanged()
+    {
+        fresh = question.ask();
+    }
+
+    /** Waits for the map, and a little for the shards: the others must stay usable while one is down. */
+    void awaitStart()
+    {
+        first.await(fresh);
+        CompletableFuture.anyOf(after(START_WAIT), connected()).handle((done, failure) -> null).join();
+    }
+
+    /** Completes once each shard of the newest map has let this client in. */
+    CompletableFuture<Void> connected()
+    {
+        return fresh.thenCompose((known) ->
+            CompletableFuture.allOf(
+            links.values().stream().map((each) -> each.core).toArray(CompletableFuture[]::new)));
+    }
+
+    private CompletableFuture<Placement> askPlacement()
+    {
+        return ask(0, ShardQueries.placement()).thenApply((told) ->
+        {
+            // A client that is given the members of another shard is a client of that one alone.
+            follow(told.map().ownId() == 0 ? told : Placement.NONE);
+
+            return placement;
+        });
+    }
+
+    private synchronized void follow(final Placement next)
+    {
+        placement = next;
+        final List<ShardMap.Shard> shards = next.map().shards();
+        for (int id = 1; id < ShardMap.SHARDS_MAX && !isClosed; id++)
+        {
+            if (links.containsKey(id) && (id >= shards.size() || links.get(id).venueId != shards.get(id).venueId()))
+            {
+                links.remove(id).close();
+            }
+            if (id < shards.size() && !links.containsKey(id))
+            {
+                links.put(id, new Link(shards.get(id)));
+                links.get(id).thread.start();
+            }
+        }
+    }
+
+    /** The map as it is known. */
+    Placement placement()
+    {
+        return placement;
+    }
+
+    /** The map with all changes that shard 0 has told of. */
+    CompletableFuture<Placement> fresh()
+    {
+        return fresh;
+    }
+
+    /** False only while the venue is known to have no shards. */
+    boolean isSharded()
+    {
+        return !fresh.isDone() || placement.map().isSharded();
+    }
+
+    /** @throws GavelException where the shard has never let this client in. */
+    ClientCore core(final int shardId)
+    {
+        final Link link = links.get(shardId);
+        if (shardId == 0 || link != null && link.core.isDone() && !link.core.isCancelled())
+        {
+            return shardId == 0 ? first : link.core.join();
+        }
+
+        throw new GavelException(link == null ? "the venue has no shard " + shardId :
+            "shard " + shardId + " is out of reach (" + link.problem + "): nothing was sent to it");
+    }
+
+    /** The same once it has, for a shard that was added a moment ago. It fails after some seconds. */
+    CompletableFuture<ClientCore> coreSoon(final int shardId)
+    {
+        final Link link = links.get(shardId);
+
+        return link == null || link.core.isDone() ? Futures.attempt(() -> completedFuture(core(shardId))) :
+            CompletableFuture.anyOf(link.core, after(START_WAIT)).thenApply((over) -> core(shardId));
+    }
+
+    /** Those of the shards that have let this client in, but for shard 0. */
+    List<ClientCore> others()
+    {
+        return links.values().stream().map((each) -> each.core).filter((each) -> each.isDone() && !each.isCancelled())
+            .map(CompletableFuture::join).toList();
+    }
+
+    @Override
+    public int count()
+    {
+        return placement.map().count();
+    }
+
+    @Override
+    public boolean isConnected(final int shardId)
+    {
+        final Link link = links.get(shardId);
+
+        return (shardId == 0 || link != null && link.core.isDone() && !link.core.isCancelled()) &&
+            core(shardId).session().isOpen();
+    }
+
+    @Override
+    public <T> CompletableFuture<T> ask(final int shardId, final Query<?, ?, T> query)
+    {
+        return coreSoon(shardId).thenCompose((core) -> core.ask(query));
+    }
+
+    @Override
+    public CompletableFuture<Void> after(final Duration time)
+    {
+        return new CompletableFuture<Void>().completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void close()
+    {
+        List<Link> open;
+        synchronized (this)
+        {
+            isClosed = true;
+            open = List.copyOf(links.values());
+        }
+        open.forEach(Link::close);
+    }
+}

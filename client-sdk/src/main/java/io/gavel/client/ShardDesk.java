@@ -1,0 +1,244 @@
+package io.gavel.client;
+
+import io.gavel.client.query.ShardQueries;
+import io.gavel.client.shard.AssetTotal;
+import io.gavel.client.shard.CopiedHash;
+import io.gavel.client.shard.Courier;
+import io.gavel.client.shard.Funding;
+import io.gavel.client.shard.Futures;
+import io.gavel.client.shard.MergedSequence;
+import io.gavel.client.shard.Placement;
+import io.gavel.client.shard.Reconciler;
+import io.gavel.client.shard.ShardStatus;
+import io.gavel.schema.AddShardEncoder;
+import io.gavel.schema.MoveAssetEncoder;
+import io.gavel.schema.RemoveShardEncoder;
+import io.gavel.schema.SettleDebtEncoder;
+import io.gavel.venue.Asset;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import static io.gavel.client.transport.Message.message;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * The shards of a venue. A trader may read the map and move his own funds, and the rest is for operators. Only a client
+ * that was connected with {@link GavelClient.Context#allShards()} has one. It needs behaviour 9.
+ */
+public final class ShardDesk
+{
+    private static final Duration CREDIT_WAIT = Duration.ofSeconds(10);
+    private static final Duration MOVE_POLL = Duration.ofMillis(50);
+
+    private final Route route;
+    private final ShardRouter router;
+    private final ShardCores cores;
+    private final int onBehalfOf;
+    private final String why;
+
+    /** What an account owes on a shard since that was restored. */
+    public record Debt(int shardId, long accountId, int assetId, long amountMinor)
+    {
+    }
+
+    ShardDesk(final Route route, final int onBehalfOf, final String why)
+    {
+        if (route.router() == null)
+        {
+            throw new IllegalStateException("this client sees one cluster: connect it with allShards()");
+        }
+        this.route = route;
+        this.onBehalfOf = onBehalfOf;
+        this.why = why;
+        router = route.router();
+        cores = router.cores;
+    }
+
+    /** The map as this client knows it. Shard 0 tells it of each change. It never waits. */
+    public Placement placement()
+    {
+        return cores.placement();
+    }
+
+    /** The map, with all changes that this client has heard of. */
+    public CompletableFuture<Placement> freshPlacement()
+    {
+        return cores.fresh();
+    }
+
+    /** Whether this client has a session with a shard now. */
+    public boolean isConnected(final int shardId)
+    {
+        return cores.isConnected(shardId);
+    }
+
+    /** Completes once each shard has let this client in, also one that was added a moment ago. */
+    public CompletableFuture<Void> connected()
+    {
+        return cores.connected();
+    }
+
+    /**
+     * Moves what is available of an amount to the same account on another shard. Orders do that by themselves, but for
+     * {@link RawOrders}, and for cash on shard 0 of a trader who also has a client that sees only that shard. The
+     * amount
+     * may be moved twice where a leader changes meanwhile.
+     *
+     * @return what was sent, once it is credited, or after ten seconds in transit.
+     */
+    public CompletableFuture<BigDecimal> moveFunds(
+        final long accountId, final String asset, final BigDecimal amount, final int fromShardId, final int toShardId)
+    {
+        AdminChecks.account(accountId);
+        final Asset of = route.core().asset(asset);
+        final Funding.Need need = new Funding.Need(onBehalfOf, accountId, of.assetId(), toShardId);
+
+        return router.reads.ask(fromShardId, onBehalfOf,
+            ShardQueries.send(accountId, of.assetId(), toShardId, AdminChecks.amountMinor(amount, of), false))
+            .thenCompose(
+            (sent) -> router.funding.credit(need, fromShardId, sent.with(toShardId).sent(), cores.after(CREDIT_WAIT))
+            .thenApply((credited) -> of.toDecimal(sent.amountMinor())));
+    }
+
+    /**
+     * Makes an empty cluster the next shard, or gives a shard other members. A courier then fills a new one. Reference
+     * data can't change until it has.
+     *
+     * @param venueId    of that cluster, as its {@link GavelClient#epochs()} say.
+     * @param slotRanges each has room for 1,048,576 open orders; the venue has 16, and shard 0 keeps those that are
+     * left.
+     * @return the report; its resultId is the shard's id.
+     */
+    public CompletableFuture<AdminReport> add(final long venueId, final String members, final int slotRanges)
+    {
+        final String list = Members.parse(members).toString();
+        AdminChecks.check(list.length() <= AddShardEncoder.membersLength(),
+            "members of " + list.length() + " characters: expected at most " + AddShardEncoder.membersLength());
+
+        return operator(0)
+            .submit(message(new AddShardEncoder()).venueId(venueId).members(list).slotRanges(slotRanges).why(why));
+    }
+
+    /** Takes {@link #add} back, while the shard is not filled yet. */
+    public CompletableFuture<AdminReport> cancelAdd()
+    {
+        return operator(0).submit(message(new RemoveShardEncoder()).why(why));
+    }
+
+    /**
+     * Begins to move an asset to a shard, which a courier takes to its end. Its instruments' orders are cancelled, and
+     * each gets a successor there with its prices, collars and limits.
+     */
+    public CompletableFuture<AdminReport> move(final String asset, final int shardId)
+    {
+        return operator(0).submit(
+            message(new MoveAssetEncoder()).assetId(route.core().asset(asset).assetId()).shardId(shardId).why(why));
+    }
+
+    /** Completes once no shard is being filled, none lacks a change of reference data, and no asset moves. */
+    public CompletableFuture<Void> settled()
+    {
+        final CompletableFuture<Void> settled = new CompletableFuture<>();
+        Futures.repeat(() -> settled.isDone() ? completedFuture(false) : cores.connected()
+            .thenCompose((known) -> cores.askAll(ShardQueries::status)).thenCompose((all) ->
+            all.stream().allMatch((each) -> each.move() == null && each.copyCursor() >= all.get(0).copyCursor()) &&
+            cores.placement().map().shards().stream().noneMatch(ShardMap.Shard::isJoining) ?
+            completedFuture(false) : cores.after(MOVE_POLL).thenApply((over) -> true)))
+            .whenComplete((done, failure) ->
+            {
+                if (failure == null)
+                {
+                    settled.complete(null);
+                }
+                else
+                {
+                    settled.completeExceptionally(failure);
+                }
+            });
+
+        return settled;
+    }
+
+    /** Pays as much of a debt as the account has on all shards. The report's resultId is what is left of it. */
+    public CompletableFuture<AdminReport> settleDebt(final int shardId, final long accountId, final String asset)
+    {
+        return operator(shardId).submit(
+            message(new SettleDebtEncoder()).accountId(accountId).assetId(route.core().asset(asset).assetId())
+            .why(why));
+    }
+
+    private GavelOperator operator(final int shardId)
+    {
+        return new GavelOperator(route.to(shardId), why);
+    }
+
+    public CompletableFuture<ShardStatus> status(final int shardId)
+    {
+        return cores.ask(shardId, ShardQueries.status());
+    }
+
+    /** Each asset's sums over all shards, by ascending id. What is in transit is exact only while no funds move. */
+    public CompletableFuture<List<AssetTotal>> totals()
+    {
+        return cores.askAll(ShardQueries::totals).thenApply((parts) -> List.copyOf(parts.stream().flatMap(List::stream)
+            .collect(Collectors.toMap(AssetTotal::assetId, (each) -> each, AssetTotal::plus, TreeMap::new)).values()));
+    }
+
+    /** The debts on a shard. It reads every total of funds that the shard has. */
+    public CompletableFuture<List<Debt>> debts(final int shardId)
+    {
+        final List<Debt> debts = new ArrayList<>();
+        CompletableFuture<Void> last = completedFuture(null);
+        for (final int id : IntStream.range(0, cores.count()).filter((other) -> other != shardId).toArray())
+        {
+            final long[] cursor = {0};
+            last = last.thenCompose(
+                (before) -> Futures.repeat(() -> cores.ask(shardId, ShardQueries.rows(id, cursor[0]))
+                .thenApply((page) ->
+                {
+                    page.rows().stream().filter((row) -> row.debtMinor() > 0)
+                        .forEach((row) ->
+                        debts.add(new Debt(shardId, row.accountId(), row.assetId(), row.debtMinor())));
+                    cursor[0] = page.nextCursor();
+
+                    return page.hasMore();
+                })));
+        }
+
+        return last.thenApply((done) -> debts);
+    }
+
+    /** A hash of the reference data that every shard has. It is the same on all of them while none lacks a change. */
+    public CompletableFuture<Long> copiedHash(final int shardId)
+    {
+        return CopiedHash.of(cores, shardId);
+    }
+
+    /** Makes restored shards agree with the others, and lets them trade again. Gives their ids. */
+    public CompletableFuture<List<Integer>> reconcile()
+    {
+        return cores.connected().thenCompose((done) -> new Reconciler(cores).reconcile());
+    }
+
+    /** Runs a courier on this client's sessions, until it is closed. See {@link Courier#Courier} for the listener. */
+    public Courier courier(final BiConsumer<String, Throwable> listener)
+    {
+        return new Courier(cores, listener);
+    }
+
+    /** Gives all events that a shard has by now their places in the one sequence. For gateways and operators. */
+    public CompletableFuture<?> merge(final int shardId)
+    {
+        return (router.merged != null ? router.merged : new MergedSequence(cores)).cover(shardId);
+    }
+}

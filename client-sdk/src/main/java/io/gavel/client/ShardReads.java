@@ -1,0 +1,149 @@
+package io.gavel.client;
+
+import io.gavel.client.query.Queries;
+import io.gavel.client.query.Query;
+import io.gavel.client.shard.Futures;
+import io.gavel.client.transport.Message;
+import io.gavel.schema.Scope;
+import io.gavel.schema.TradingPhase;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+/** Answers questions from all shards. Those that need a shard which is down wait for it. */
+final class ShardReads
+{
+    private final ShardCores cores;
+
+    ShardReads(final ShardCores cores)
+    {
+        this.cores = cores;
+    }
+
+    <T> CompletableFuture<T> ask(final int shardId, final int onBehalfOf, final Query<?, ?, T> query)
+    {
+        query.onBehalfOf(onBehalfOf);
+
+        return cores.ask(shardId, query);
+    }
+
+    // A shard that has not heard of a new account or participant yet has nothing of it. Shard 0 decides on refusals.
+    private <T> CompletableFuture<List<T>> askAll(final int onBehalfOf, final Supplier<Query<?, ?, T>> query)
+    {
+        return cores.fresh().thenCompose((placement) -> Futures.all(IntStream.range(0, placement.map().count())
+            .filter((id) -> id == 0 || !placement.map().shards().get(id).isJoining())
+            .mapToObj((id) -> id == 0 ? ask(0, onBehalfOf, query.get()).thenApply(Optional::of) :
+            unlessRefused(ask(id, onBehalfOf, query.get()))).toList()))
+            .thenApply((answers) -> answers.stream().flatMap(Optional::stream).toList());
+    }
+
+    private static <T> CompletableFuture<Optional<T>> unlessRefused(final CompletableFuture<T> answer)
+    {
+        return answer.thenApply(Optional::of).exceptionallyCompose((failure) ->
+            Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(Optional.empty()) :
+            failedFuture(failure));
+    }
+
+    /** Each shard counts what it has sent and not what it has received, so funds in transit change no sum. */
+    CompletableFuture<Account> account(final int onBehalfOf, final long accountId)
+    {
+        return askAll(onBehalfOf, () -> Queries.account(accountId, true)).thenApply((parts) ->
+        {
+            final Map<Integer, Account.Balance> sums = new TreeMap<>();
+            parts.forEach((part) -> part.balances().forEach((each) -> sums.merge(each.asset().assetId(), each,
+                (sum, more) ->
+                new Account.Balance(sum.asset(), sum.balance().add(more.balance()), sum.held().add(more.held())))));
+            final Account first = parts.get(0);
+
+            return new Account(
+                accountId, first.participantId(), first.status(), parts.stream().anyMatch(Account::isKilled),
+                sums.values().stream().filter((each) -> each.balance().signum() != 0).toList());
+        });
+    }
+
+    CompletableFuture<List<OpenOrder>> openOrders(final int onBehalfOf, final long accountId)
+    {
+        return askAll(onBehalfOf, () -> Queries.openOrders(accountId))
+            .thenApply((parts) -> parts.stream().flatMap(List::stream).toList());
+    }
+
+    CompletableFuture<OpenOrder> order(final int onBehalfOf, final long orderId, final String clOrdId)
+    {
+        return orderId != 0 ? cores.fresh().thenCompose((placement) ->
+            ask(placement.map().shardOfOrder(orderId), onBehalfOf, Queries.order(orderId, ""))) :
+            find(onBehalfOf, clOrdId).thenCompose((found) -> found.map(CompletableFuture::completedFuture)
+            .orElseGet(() -> ask(0, onBehalfOf, Queries.order(0, clOrdId))));
+    }
+
+    /** The open order of a client's id, from the first shard that has it. That there is none takes all shards. */
+    CompletableFuture<Optional<OpenOrder>> find(final int onBehalfOf, final String clOrdId)
+    {
+        final CompletableFuture<Optional<OpenOrder>> found = new CompletableFuture<>();
+        Futures.all(IntStream.range(0, cores.count()).mapToObj((id) ->
+            unlessRefused(ask(id, onBehalfOf, Queries.order(0, clOrdId)))
+            .thenAccept((order) -> order.ifPresent((open) -> found.complete(order)))).toList())
+            .whenComplete((none, failure) ->
+            {
+                if (failure == null)
+                {
+                    found.complete(Optional.empty());
+                }
+                else
+                {
+                    found.completeExceptionally(failure);
+                }
+            });
+
+        return found.orTimeout(cores.core(0).answerTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Shard 0 has those that name no instrument. */
+    CompletableFuture<List<RiskLimit>> limits(final int onBehalfOf, final Scope scope, final long ownerId)
+    {
+        return askAll(onBehalfOf, () -> Queries.limits(scope, ownerId))
+            .thenApply((parts) -> Stream.concat(parts.get(0).stream(),
+            parts.stream().skip(1).flatMap(List::stream).filter((each) -> each.symbol() != null)).toList());
+    }
+
+    /** The instruments of a shard that is out of reach show as halted. */
+    CompletableFuture<TradingStates> tradingStates(final int onBehalfOf)
+    {
+        return ask(0, onBehalfOf, Queries.listings())
+            .thenCompose((listings) -> Futures.all(IntStream.range(0, cores.count())
+            .filter((id) -> id == 0 || cores.isConnected(id))
+            .mapToObj((id) -> unlessRefused(ask(id, Message.ONESELF, Queries.tradingStates()))).toList())
+            .thenApply((answers) ->
+            {
+                final List<TradingStates> parts = answers.stream().flatMap(Optional::stream).toList();
+                final Map<Integer, TradingState> states = new HashMap<>();
+                parts.forEach(
+                    (part) -> part.instruments().forEach((each) -> states.put(each.instrument().instrumentId(), each)));
+
+                return new TradingStates(parts.stream().anyMatch(TradingStates::isMarketHalted),
+                    parts.stream().anyMatch(TradingStates::isMarketKilled),
+                    listings.stream().filter((each) -> !each.isDelisted()).map(ListingStatus::listing)
+                    .map((each) -> states.getOrDefault(each.instrumentId(),
+                    new TradingState(each, 0, 0, TradingPhase.HALTED, 0, false, 0, 0, 0, 0, 0))).toList());
+            }));
+    }
+
+    /** One that is under way on any shard; else the newest of shard 0, or of another if it has had none. */
+    CompletableFuture<Optional<CorporateAction>> corporateAction()
+    {
+        return askAll(Message.ONESELF, Queries::corporateAction)
+            .thenApply((parts) -> parts.stream().flatMap(Optional::stream)
+            .min(Comparator.comparing((each) -> !each.isUnderWay())));
+    }
+}

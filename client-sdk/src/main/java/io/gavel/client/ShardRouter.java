@@ -1,0 +1,335 @@
+package io.gavel.client;
+
+import io.gavel.client.query.Query;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.client.shard.Funding;
+import io.gavel.client.shard.Futures;
+import io.gavel.client.shard.MergedSequence;
+import io.gavel.client.shard.Placement;
+import io.gavel.client.shard.Progress;
+import io.gavel.client.shard.SharedQuestion;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.KillDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Side;
+import io.gavel.venue.Listing;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+/** Takes each command to the shards that it is for, and fetches the funds that it needs there. For any thread. */
+final class ShardRouter
+{
+    /** In place of a shard's id: the command says where it goes. */
+    static final int ANY = -1;
+
+    private static final Duration WAIT_MAX = Duration.ofSeconds(5);
+    private static final int FUNDINGS_MAX = 8;
+    private static final int FEE_MARGIN = 100;
+
+    final ShardCores cores;
+    final ShardReads reads;
+    final Funding funding;
+    /** Null unless answers are to have their places in the one sequence. */
+    final MergedSequence merged;
+
+    private final Lanes lanes;
+    private final SharedQuestion<Void> copied = new SharedQuestion<>(this::awaitCopies);
+
+    ShardRouter(final ShardCores cores, final boolean isMerged)
+    {
+        this.cores = cores;
+        merged = isMerged ? new MergedSequence(cores) : null;
+        reads = new ShardReads(cores);
+        funding = new Funding(cores);
+        lanes = new Lanes(cores, WAIT_MAX);
+    }
+
+    /** One command on its way. */
+    private final class Trip<T extends Report>
+    {
+        private final byte[] bytes;
+        private final Routing routing;
+        private final Listing instrument;
+        private final int onBehalfOf;
+        private final CommandFuture<T> answer;
+        private final Lanes.Lane lane;
+
+        Trip(final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final CommandFuture<T> answer)
+        {
+            this.instrument = instrument;
+            this.onBehalfOf = onBehalfOf;
+            this.answer = answer;
+            bytes = new byte[message.capacity()];
+            message.getBytes(0, bytes);
+            routing = new Routing(message);
+            lane = lanes.of(onBehalfOf);
+        }
+
+        // Completes when the command has been handed to its shards.
+        CompletableFuture<?> start(final int givenShardId)
+        {
+            Stream.of(routing.newClOrdId, routing.newClOrdId.isEmpty() && routing.lots == 0 ? "" : routing.names())
+                .filter((id) -> id != null && !"".equals(id)).distinct().forEach((id) -> lane.awaits(id, answer));
+            final CompletableFuture<Void> sent = new CompletableFuture<>();
+            cores.fresh()
+                .thenCompose((placement) -> givenShardId != ANY ? completedFuture(givenShardId) : shardOf(placement))
+                .thenCompose((shardId) -> shardId == ANY ? toAll(sent) : toOne(shardId, sent))
+                .whenComplete((report, failure) ->
+                {
+                    sent.complete(null);
+                    if (failure == null)
+                    {
+                        answer.answer(report, report.isRejected());
+                    }
+                    else
+                    {
+                        answer.fail(Futures.cause(failure));
+                    }
+                });
+
+            return sent;
+        }
+
+        private CompletableFuture<Integer> shardOf(final Placement placement)
+        {
+            final Listing listed = instrument != null ? instrument : cores.core(0).cache().get(routing.instrumentId);
+
+            return switch (routing.way)
+            {
+                case FIRST, COPIED -> completedFuture(0);
+                case ALL, URGENT -> completedFuture(ANY);
+                case BY_ASSET -> shardOfPayment(placement.home(routing.assetId));
+                case BY_INSTRUMENT -> completedFuture(listed == null ? 0 : placement.shardOf(listed));
+                case BY_ORDER -> routing.orderId != 0 ? completedFuture(placement.map().shardOfOrder(routing.orderId)) :
+                    listed != null ? completedFuture(placement.shardOf(listed)) : shardOfClOrdId(placement);
+                case BY_TRADE -> listed != null ? completedFuture(placement.shardOf(listed)) : failedFuture(
+                    new IllegalArgumentException("each shard counts its own trades: name the trade's symbol too"));
+            };
+        }
+
+        // Shard 0 rejects the command for an order that no shard has.
+        private CompletableFuture<Integer> shardOfClOrdId(final Placement placement)
+        {
+            return reads.find(onBehalfOf, routing.clOrdId)
+                .thenApply((found) -> found.map((order) -> placement.map().shardOfOrder(order.orderId())).orElse(0));
+        }
+
+        // A request that was done before its asset moved is remembered where it was done.
+        private CompletableFuture<Integer> shardOfPayment(final Placement.Home home)
+        {
+            CompletableFuture<Integer> shard = completedFuture(home.shardId());
+            for (int id = 0; id < cores.count() && routing.requestKey > 0; id++)
+            {
+                final int formerId = id;
+                if (formerId != home.shardId() && (home.formerShards() & 1 << formerId) != 0)
+                {
+                    final Query<?, ?, Progress> query = ShardQueries.requestKey(routing.requestKey);
+                    query.onBehalfOf(onBehalfOf);
+                    shard = shard.thenCombine(
+                        cores.ask(formerId, query), (other, known) -> known.value() != 0 ? formerId : other);
+                }
+            }
+
+            return shard;
+        }
+
+        private CompletableFuture<T> toOne(final int shardId, final CompletableFuture<Void> sent)
+        {
+            return cores.coreSoon(shardId).thenCompose((core) -> routing.closedAccountId == 0 ? completedFuture(true) :
+                reads.account(onBehalfOf, routing.closedAccountId).handle((account, failure) ->
+                failure == null ? completedFuture(account.balances().isEmpty()) :
+                Futures.cause(failure) instanceof QueryRejectedException ? completedFuture(true) :
+                CompletableFuture.<Boolean>failedFuture(failure)).thenCompose((isEmpty) -> isEmpty))
+                .thenCompose((mayGo) ->
+                {
+                    if (!mayGo)
+                    {
+                        return completedFuture(notEmpty());
+                    }
+                    final CompletableFuture<T> first = send(shardId, false);
+                    sent.complete(null);
+
+                    return first.thenCompose((report) -> report.rejectReason() != RejectReason.NEEDS_FUNDS ?
+                        completedFuture(report) : fund(shardId, report))
+                        .thenCompose((report) -> routing.way == Routing.Way.COPIED && !report.isRejected() ?
+                        copied.ask().handle((done, failure) -> report) : completedFuture(report))
+                        .thenCompose((report) -> placed(shardId, report));
+                });
+        }
+
+        @SuppressWarnings("unchecked")
+        private T notEmpty()
+        {
+            return (T)new AdminReport(0, 0, 0, 0, 0, routing.templateId(), RejectReason.ACCOUNT_NOT_EMPTY, "");
+        }
+
+        private CompletableFuture<T> send(final int shardId, final boolean isFunded)
+        {
+            final ClientCore core = cores.core(shardId);
+            final byte[] message = Arrays.copyOf(bytes, bytes.length + (isFunded ? 1 : 0));
+            Arrays.fill(message, bytes.length, message.length, (byte)1);
+            if (instrument != null && core.cache().get(instrument.instrumentId()) == null)
+            {
+                core.cache().update(List.of(new ListingStatus(instrument, false, 0)));
+            }
+            final CommandFuture<T> attempt = core.newCommandFuture();
+            answer.follow(attempt);
+
+            return core.submit(new UnsafeBuffer(message), instrument, attempt);
+        }
+
+        private CompletableFuture<T> fund(final int shardId, final T first)
+        {
+            final CompletableFuture<Void> timeUp = cores.after(WAIT_MAX);
+
+            return lane.fund(() -> fund(shardId, first, 1, timeUp))
+                .whenComplete((last, failure) -> timeUp.complete(null));
+        }
+
+        private CompletableFuture<T> fund(
+            final int shardId, final T report, final int round, final CompletableFuture<Void> timeUp)
+        {
+            final Funding.Need need = need(shardId, report);
+
+            return (need == null ? completedFuture(false) :
+                funding.gather(
+                need, round == 1 && report instanceof ExecutionReport order ? wantedMinor(order) : Funding.ALL, timeUp))
+                .thenCompose((hasMoved) -> send(shardId, !hasMoved || round == FUNDINGS_MAX))
+                .thenCompose((next) -> next.rejectReason() == RejectReason.NEEDS_FUNDS ?
+                fund(shardId, next, round + 1, timeUp) : completedFuture(next));
+        }
+
+        // Null where the report was lost, and only the outcome is known.
+        private Funding.Need need(final int shardId, final T report)
+        {
+            if (report instanceof ExecutionReport order)
+            {
+                final Listing listed = order.instrument();
+
+                return listed == null || order.accountId() == 0 ? null : new Funding.Need(onBehalfOf, order.accountId(),
+                    (order.side() == Side.SELL ? listed.base() : listed.quote()).assetId(), shardId);
+            }
+            final long balance = ((AdminReport)report).resultId();
+
+            return new Funding.Need(onBehalfOf, balance >>> Integer.SIZE, (int)balance, shardId);
+        }
+
+        private long wantedMinor(final ExecutionReport order)
+        {
+            if (order.side() == Side.SELL || routing.priceTicks <= 0 || routing.lots <= 0)
+            {
+                return Funding.ALL;
+            }
+            // The shard has checked that the order's worth fits in a long, also with the highest fee.
+            final long worthMinor = order.instrument().notionalMinor(routing.priceTicks, routing.lots);
+
+            return worthMinor + worthMinor / FEE_MARGIN;
+        }
+
+        private CompletableFuture<T> toAll(final CompletableFuture<Void> sent)
+        {
+            final boolean isUrgent = routing.way == Routing.Way.URGENT;
+            final List<CompletableFuture<T>> each = IntStream.range(0, cores.count()).mapToObj((id) ->
+                cores.coreSoon(id).thenCompose((core) -> send(id, false))
+                .thenCompose((report) -> isUrgent ? completedFuture(report) : placed(id, report))).toList();
+            sent.complete(null);
+            if (!isUrgent)
+            {
+                return Futures.all(each).thenApply(ShardRouter::worst);
+            }
+            final CompletableFuture<?>[] awaited =
+                IntStream.range(0, each.size()).filter(cores::isConnected).mapToObj(each::get)
+                .toArray(CompletableFuture[]::new);
+
+            return CompletableFuture.anyOf(CompletableFuture.allOf(awaited), cores.after(WAIT_MAX))
+                .handle((done, failure) -> each.stream()
+                .filter((one) -> one.isDone() && !one.isCompletedExceptionally())
+                .min(Comparator.comparing((CompletableFuture<T> one) -> one.join().isRejected())).orElse(each.get(0)))
+                .thenCompose((best) -> best)
+                .thenCompose((report) -> report.isRejected() || !cores.isConnected(0) ||
+                routing.templateId() == KillDecoder.TEMPLATE_ID || routing.templateId() == HaltDecoder.TEMPLATE_ID ?
+                completedFuture(report) : copied.ask().handle((done, failure) -> report));
+        }
+    }
+
+    // A rejection if there is one. Else the earliest answer, which says so if any shard still cancels.
+    @SuppressWarnings("unchecked")
+    private static <T extends Report> T worst(final List<T> answers)
+    {
+        final T first = answers.stream().filter(Report::isRejected).findFirst()
+            .orElse(Collections.min(answers, Comparator.comparingLong(Report::eventSeq)));
+        final long resultId = answers.stream()
+            .mapToLong((each) -> each instanceof AdminReport admin ? admin.resultId() :
+            ((CommandReport)each).resultId())
+            .max().orElseThrow();
+
+        return first.isRejected() ? first : (T)with(first, first.eventSeq(), resultId);
+    }
+
+    private static Report with(final Report report, final long eventSeq, final long resultId)
+    {
+        return report instanceof AdminReport admin ?
+            new AdminReport(eventSeq, admin.timeNs(), admin.reportSeq(), admin.clientSeq(), resultId,
+            admin.commandTemplateId(), admin.rejectReason(), admin.why()) :
+            new CommandReport(eventSeq, report.timeNs(), report.reportSeq(), report.clientSeq(), resultId,
+            ((CommandReport)report).commandTemplateId(), report.rejectReason());
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T extends Report> CompletableFuture<T> placed(final int shardId, final T report)
+    {
+        if (merged == null || report.eventSeq() <= 0 || !cores.placement().map().isSharded())
+        {
+            return completedFuture(report);
+        }
+
+        return merged.place(shardId, report.eventSeq()).thenCompose((places) -> cores.fresh().thenApply((placement) ->
+        {
+            final long place = places.of(report.eventSeq());
+
+            return (T)(report instanceof ExecutionReport execution ?
+                execution.at(place, placement.map().merged().epochOf(place)) : with(report, place,
+                report instanceof AdminReport admin ? admin.resultId() : ((CommandReport)report).resultId()));
+        }));
+    }
+
+    /** Sends a command to a shard, or with {@link #ANY} to where it belongs. */
+    <T extends Report> CommandFuture<T> submit(
+        final UnsafeBuffer message, final Listing instrument, final int onBehalfOf, final int shardId,
+        final CommandFuture<T> answer)
+    {
+        final Trip<T> trip = new Trip<>(message, instrument, onBehalfOf, answer);
+        if (trip.routing.way == Routing.Way.URGENT)
+        {
+            trip.start(shardId);
+        }
+        else
+        {
+            trip.lane.add(new Lanes.Step(trip.routing.names(), () -> trip.start(shardId)));
+        }
+
+        return answer;
+    }
+
+    // Some seconds at most: a change is safe once shard 0 has it, and arrives when a courier runs.
+    private CompletableFuture<Void> awaitCopies()
+    {
+        return cores.ask(0, ShardQueries.awaitCopies(0)).thenCombine(cores.fresh(), (first, placement) ->
+            CompletableFuture.anyOf(cores.after(WAIT_MAX), CompletableFuture.allOf(placement.map().shards().stream()
+            .filter((each) -> each.shardId() > 0 && !each.isJoining() && cores.isConnected(each.shardId()))
+            .map((each) -> cores.ask(each.shardId(), ShardQueries.awaitCopies(first.value())))
+            .toArray(CompletableFuture[]::new))))
+            .thenCompose((waited) -> waited).thenApply((done) -> null);
+    }
+}

@@ -1,0 +1,44 @@
+package io.gavel.client.shard;
+
+import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.SetPhaseDecoder;
+import io.gavel.venue.CopiedCommands;
+import org.agrona.DirectBuffer;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
+
+/** Hashes the commands that would fill a new shard from the reference data of one that is there. */
+public final class CopiedHash
+{
+    private final CRC32C hash = new CRC32C();
+    private long cursor = CopiedCommands.FIRST_CURSOR;
+
+    private CopiedHash()
+    {
+    }
+
+    public static CompletableFuture<Long> of(final ShardLinks links, final int shardId)
+    {
+        final CopiedHash copied = new CopiedHash();
+
+        return Futures.repeat(() -> links.ask(shardId, ShardQueries.copies(0, 0, copied.cursor, false))
+            .thenApply((page) -> CopiedCommands.forEach(page.commands(), copied::add) && copied.cursor < 0))
+            .thenApply((done) -> copied.hash.getValue());
+    }
+
+    // Phases follow each shard's own clock, and a shard may be halted by itself.
+    private boolean add(final long cursorAfter, final DirectBuffer page, final int offset, final int length)
+    {
+        final int templateId = length == 0 ? 0 : new MessageHeaderDecoder().wrap(page, offset).templateId();
+        if (templateId != SetPhaseDecoder.TEMPLATE_ID && templateId != HaltDecoder.TEMPLATE_ID)
+        {
+            hash.update(page.byteArray(), offset, length);
+        }
+        cursor = cursorAfter;
+
+        return true;
+    }
+}

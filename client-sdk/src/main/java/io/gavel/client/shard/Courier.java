@@ -1,0 +1,255 @@
+package io.gavel.client.shard;
+
+import io.gavel.client.GavelException;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.ShardStepType;
+import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.ShardMap;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Copies reference data from shard 0 to the others, carries funds between all, and takes a move to its end. It stores
+ * nothing, and several may run at once. Each of its tasks goes on by itself, so a shard that is down holds up only
+ * those
+ * that need it.
+ */
+public final class Courier implements AutoCloseable
+{
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration MOVE_PAUSE = Duration.ofMillis(20);
+
+    private final ShardLinks links;
+    private final Deliveries deliveries;
+    private final MergedSequence merged;
+    private final BiConsumer<String, Throwable> listener;
+    private final Set<String> running = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private volatile int shardCount;
+    private volatile int filledCount;
+    private volatile boolean isClosed;
+
+    /**
+     * Begins to work.
+     *
+     * @param listener is told the name of a task, and its failure once however often that repeats; null when it goes
+     * on.
+     */
+    public Courier(final ShardLinks links, final BiConsumer<String, Throwable> listener)
+    {
+        this.links = links;
+        this.listener = listener;
+        deliveries = new Deliveries(links);
+        merged = new MergedSequence(links);
+        run("watching shard 0", 0, this::watchFirst);
+    }
+
+    /** What fails now, by the name of the task. */
+    public Map<String, String> problems()
+    {
+        return Map.copyOf(problems);
+    }
+
+    // Repeats a task for as long as a shard is there, with a pause after each failure.
+    private void run(final String task, final int shardId, final Supplier<CompletableFuture<?>> step)
+    {
+        if (running.add(task))
+        {
+            Futures.repeat(() -> isClosed || shardId > 0 && shardId >= shardCount ? completedFuture(false) :
+                Futures.attempt(() -> step.get().thenApply((done) -> true))
+                .handle((done, failure) -> after(task, failure)).thenCompose((next) -> next))
+                .whenComplete((done, failure) ->
+                {
+                    problems.remove(task);
+                    running.remove(task);
+                });
+        }
+    }
+
+    private CompletableFuture<Boolean> after(final String task, final Throwable failure)
+    {
+        final Throwable cause = Futures.cause(failure);
+        final String problem = cause == null ? null : String.valueOf(cause.getMessage());
+        final String before = problem == null ? problems.remove(task) : problems.put(task, problem);
+        if (!Objects.equals(problem, before) && !isClosed)
+        {
+            listener.accept(task, cause);
+        }
+
+        return failure == null ? completedFuture(true) : links.after(PAUSE).thenApply((over) -> true);
+    }
+
+    private CompletableFuture<?> watchFirst()
+    {
+        return links.ask(0, ShardQueries.status()).thenCompose((status) ->
+        {
+            shardCount = status.sentSeqs().size();
+
+            return filledCount == shardCount ? completedFuture(filledCount) : links.ask(0, ShardQueries.placement())
+                .thenApply((known) -> (int)known.map().shards().stream().filter((each) -> !each.isJoining()).count());
+        }).thenCompose((filled) ->
+        {
+            filledCount = filled;
+            for (int id = 0; id < shardCount; id++)
+            {
+                start(id);
+            }
+
+            return links.after(PAUSE);
+        });
+    }
+
+    private void start(final int shardId)
+    {
+        run("tending shard " + shardId, shardId, () -> tend(shardId));
+        if (shardId > 0)
+        {
+            run("copies to shard " + shardId, shardId, new Copying(shardId)::step);
+        }
+        for (int id = 0; id < filledCount && shardId < filledCount; id++)
+        {
+            if (id != shardId)
+            {
+                run("funds from shard " + id + " to shard " + shardId, Math.max(id, shardId),
+                    new Carrying(id, shardId)::step);
+            }
+        }
+    }
+
+    private final class Carrying
+    {
+        private final int sourceId;
+        private final int targetId;
+        private long creditedSeq = Long.MAX_VALUE;
+
+        Carrying(final int sourceId, final int targetId)
+        {
+            this.sourceId = sourceId;
+            this.targetId = targetId;
+        }
+
+        CompletableFuture<?> step()
+        {
+            return deliveries.funds(sourceId, targetId, creditedSeq, true).thenAccept((progress) ->
+            {
+                creditedSeq = progress.value();
+                Deliveries.taken(progress, targetId, "funds, which stay in transit");
+            });
+        }
+    }
+
+    private final class Copying
+    {
+        private final int targetId;
+        // 0 until the target has been asked, and after a failure: it may have been restored, or be another cluster.
+        private long venueId;
+        private long cursor;
+
+        Copying(final int targetId)
+        {
+            this.targetId = targetId;
+        }
+
+        CompletableFuture<?> step()
+        {
+            final long targetVenueId = venueId;
+            venueId = 0;
+
+            return targetVenueId == 0 ? find() : deliveries.copies(0, targetId, targetVenueId, 0, cursor, true)
+                .thenCompose(
+                (progress) -> goOn(targetVenueId, Deliveries.taken(progress, targetId, "a change").value()));
+        }
+
+        private CompletableFuture<?> find()
+        {
+            return links.ask(0, ShardQueries.placement()).thenCompose((placement) ->
+            {
+                final ShardMap.Shard target = placement.map().shards().get(targetId);
+
+                return links.ask(targetId, ShardQueries.status()).thenCompose((status) ->
+                {
+                    final boolean isBlank = status.sentSeqs().isEmpty();
+                    if (status.venueId() != target.venueId() || !target.isJoining() &&
+                        (isBlank || status.copyCursor() < 0))
+                    {
+                        throw new GavelException("the cluster at " + target.members() + " is not shard " + targetId +
+                            ", or was restored to before it was filled: restore it from a later backup");
+                    }
+
+                    return goOn(target.venueId(), isBlank ? CopiedCommands.FIRST_CURSOR : status.copyCursor());
+                });
+            });
+        }
+
+        // Also where nothing is new, as shard 0 may have been restored to before it was told.
+        private CompletableFuture<Void> goOn(final long targetVenueId, final long reached)
+        {
+            return (reached < 0 ? completedFuture(null) :
+                links.ask(0, ShardQueries.step(ShardStepType.CONFIRM_COPIES, targetId, reached))).thenAccept((told) ->
+                {
+                    cursor = reached;
+                    venueId = targetVenueId;
+                });
+        }
+    }
+
+    // Gateways merge what they need at once. This is for the readers of the one sequence that have no session.
+    private CompletableFuture<?> tend(final int shardId)
+    {
+        return links.ask(shardId, ShardQueries.status()).thenCompose((status) ->
+        {
+            final boolean isReady = !status.isRestored() && status.copyCursor() >= 0 && !status.sentSeqs().isEmpty();
+
+            return (isReady && status.strayAssets() > 0 ? deliveries.sweep(shardId) : completedFuture((Void)null))
+                .thenCompose((swept) -> shardId > 0 ? merged.cover(shardId).thenApply((places) -> null) :
+                isReady && status.move() != null ? advance(status.move()) : completedFuture(null));
+        }).thenCompose((done) -> links.after(PAUSE));
+    }
+
+    // A move ends once no other shard has any of the asset, none is in transit, and the target has the terms.
+    private CompletableFuture<Void> advance(final ShardStatus.Move move)
+    {
+        return links.askAll(ShardQueries::status).thenCompose((all) ->
+        {
+            final boolean isSwept = all.size() == shardCount && all.stream().allMatch((each) -> each.move() != null &&
+                each.move().moveId() == move.moveId() && each.strayAssets() == 0 && !each.isRestored());
+
+            return !isSwept ? completedFuture(null) : links.after(MOVE_PAUSE)
+                .thenCompose((over) -> links.ask(move.targetId(), ShardQueries.status())).thenCompose((target) ->
+                target.move() == null || target.move().moveId() != move.moveId() ||
+                all.stream().anyMatch((each) -> each.inTransitTo(target) > 0) ? completedFuture(null) : finish(target));
+        });
+    }
+
+    private CompletableFuture<Void> finish(final ShardStatus target)
+    {
+        final ShardStatus.Move move = target.move();
+        final long[] cursor = {move.termsCursor()};
+
+        return Futures.repeat(() -> cursor[0] == CopiedCommands.TERMS_DONE ? completedFuture(false) :
+            deliveries.copies(move.sourceId(), move.targetId(), target.venueId(), move.moveId(), cursor[0], false)
+            .thenApply((progress) ->
+            {
+                cursor[0] = Deliveries.taken(progress, move.targetId(), "the terms of an instrument").value();
+
+                return true;
+            })).thenCompose((done) -> links.ask(0, ShardQueries.step(ShardStepType.END_MOVE, 0, move.moveId())))
+            .thenApply((ended) -> null);
+    }
+
+    /** Takes no further step. */
+    @Override
+    public void close()
+    {
+        isClosed = true;
+    }
+}

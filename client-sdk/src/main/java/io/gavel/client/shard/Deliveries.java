@@ -1,0 +1,80 @@
+package io.gavel.client.shard;
+
+import io.gavel.client.QueryRejectedException;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ShardStepType;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Carries what one shard has for another. Each step may be repeated, and any number of callers may take it at once. */
+final class Deliveries
+{
+    private final ShardLinks links;
+
+    Deliveries(final ShardLinks links)
+    {
+        this.links = links;
+    }
+
+    /** Has the target refuse the source's earlier epochs. Gives the sending up to which it has credited all. */
+    CompletableFuture<Long> fence(final int sourceId, final int targetId)
+    {
+        return links.ask(sourceId, ShardQueries.sendings(targetId, Long.MAX_VALUE, false))
+            .thenCompose((none) -> links.ask(targetId, ShardQueries.receive(sourceId, none, Long.MAX_VALUE, false)))
+            .thenApply(Progress::value);
+    }
+
+    /** Delivers all sendings behind one. Gives how far the target is, and why the first has to wait that does. */
+    CompletableFuture<Progress> funds(final int sourceId, final int targetId, final long afterSeq, final boolean waits)
+    {
+        final long[] cursor = {afterSeq};
+        final Progress[] reached = {new Progress(0, RejectReason.NONE)};
+
+        return Futures.repeat(() -> links.ask(sourceId, ShardQueries.sendings(targetId, cursor[0], waits))
+            .thenCompose((page) -> links.ask(targetId, ShardQueries.receive(sourceId, page, cursor[0], false))
+            .thenApply((progress) ->
+            {
+                cursor[0] = page.nextCursor();
+                reached[0] = reached[0].reason() == RejectReason.NONE ? progress :
+                    new Progress(progress.value(), reached[0].reason());
+
+                return page.hasMore();
+            }))).thenApply((done) -> reached[0]);
+    }
+
+    /** Delivers one page of changes, or with a moveId of that move's terms. Gives the target's cursor. */
+    CompletableFuture<Progress> copies(final int sourceId, final int targetId, final long targetVenueId,
+        final long moveId, final long cursor, final boolean waits)
+    {
+        return links.ask(sourceId, ShardQueries.copies(targetId, moveId, cursor, waits)).thenCompose(
+            (page) -> links.ask(targetId, ShardQueries.apply(sourceId, page, targetVenueId, moveId, cursor)));
+    }
+
+    /** Has a shard send home all balances that belong on another. */
+    CompletableFuture<Void> sweep(final int shardId)
+    {
+        final long[] lastAccountId = {0};
+
+        return Futures.repeat(
+            () -> links.ask(shardId, ShardQueries.step(ShardStepType.SWEEP, shardId, lastAccountId[0]))
+            .thenApply((progress) ->
+            {
+                lastAccountId[0] = progress.value();
+
+                return progress.value() != 0;
+            }));
+    }
+
+    /** Fails where a shard has not taken something. */
+    static Progress taken(final Progress progress, final int shardId, final String what)
+    {
+        if (progress.reason() != RejectReason.NONE)
+        {
+            throw new QueryRejectedException(
+                "shard " + shardId + " does not take " + what + ": " + progress.reason(), progress.reason());
+        }
+
+        return progress;
+    }
+}

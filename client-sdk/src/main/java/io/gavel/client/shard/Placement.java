@@ -1,0 +1,28 @@
+package io.gavel.client.shard;
+
+import io.gavel.venue.Listing;
+import io.gavel.venue.ShardMap;
+
+import java.util.Map;
+
+/** The shards of a venue, and which of them each asset is at home on. An asset that is not named is on shard 0. */
+public record Placement(ShardMap map, Map<Integer, Home> homes)
+{
+    public static final Placement NONE = new Placement(ShardMap.NONE, Map.of());
+
+    /** @param formerShards bit n is set where shard n was its home. */
+    public record Home(int shardId, int formerShards)
+    {
+    }
+
+    public Home home(final int assetId)
+    {
+        return homes.getOrDefault(assetId, new Home(0, 0));
+    }
+
+    /** The shard that lists an instrument, or would if it were not delisted. */
+    public int shardOf(final Listing instrument)
+    {
+        return home(instrument.base().assetId()).shardId;
+    }
+}

@@ -1,0 +1,8 @@
+package io.gavel.client.shard;
+
+import io.gavel.schema.RejectReason;
+
+/** How far a shard has got, and why not further; else NONE. */
+public record Progress(long value, RejectReason reason)
+{
+}

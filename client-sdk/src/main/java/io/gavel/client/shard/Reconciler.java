@@ -1,0 +1,136 @@
+package io.gavel.client.shard;
+
+import io.gavel.client.GavelException;
+import io.gavel.client.query.ShardQueries;
+import io.gavel.schema.ShardStepType;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Makes restored shards agree with the others again, and lets them trade. It needs all shards, and no courier. It can
+ * be
+ * repeated after any failure.
+ */
+public final class Reconciler
+{
+    private final ShardLinks links;
+    private final Deliveries deliveries;
+
+    private interface PairStep
+    {
+        CompletableFuture<?> take(int sourceId, int targetId);
+    }
+
+    public Reconciler(final ShardLinks links)
+    {
+        this.links = links;
+        deliveries = new Deliveries(links);
+    }
+
+    /** Gives the ids of the shards that had been restored. */
+    public CompletableFuture<List<Integer>> reconcile()
+    {
+        return links.askAll(ShardQueries::status).thenCompose((before) ->
+        {
+            final List<ShardStatus> restored = before.stream().filter(ShardStatus::isRestored).toList();
+
+            // What is read after the fences can't be overtaken by a message of a lost epoch.
+            return restored.isEmpty() ? completedFuture(List.of()) : eachPair(before, deliveries::fence)
+                .thenCompose((fenced) -> links.askAll(ShardQueries::status)).thenCompose(this::copy)
+                .thenCompose((copied) -> links.askAll(ShardQueries::status)).thenCompose((now) ->
+                {
+                    if (now.size() != before.size() || now.get(0).sentSeqs().size() != now.size())
+                    {
+                        throw new GavelException("shard 0 has got back a shard that it had lost: reconcile again");
+                    }
+
+                    // Receipts first, so that they can pay for the sendings.
+                    return eachPair(now, this::repeatReceipts)
+                        .thenCompose((done) -> eachPair(now, this::repeatSendings));
+                })
+                .thenCompose((done) -> Futures.all(restored.stream().map((each) -> links.ask(each.shardId(),
+                ShardQueries.step(ShardStepType.END_RESTORE, each.shardId(), each.epoch()))).toList()))
+                .thenApply((ended) -> restored.stream().map(ShardStatus::shardId).toList());
+        });
+    }
+
+    // A shard that is not filled yet has no funds, and may not know of the others. So may a restored one.
+    private static CompletableFuture<?> eachPair(final List<ShardStatus> shards, final PairStep step)
+    {
+        CompletableFuture<?> last = completedFuture(null);
+        for (final ShardStatus source : shards)
+        {
+            for (final ShardStatus target : shards)
+            {
+                if (source != target && knows(source, target) && knows(target, source))
+                {
+                    last = last.thenCompose((before) -> step.take(source.shardId(), target.shardId()));
+                }
+            }
+        }
+
+        return last;
+    }
+
+    private static boolean knows(final ShardStatus shard, final ShardStatus other)
+    {
+        return shard.copyCursor() >= 0 && other.shardId() < shard.sentSeqs().size();
+    }
+
+    // Each shard has a beginning of the same changes. One that shard 0 had lost could give an account's id out again.
+    private CompletableFuture<?> copy(final List<ShardStatus> shards)
+    {
+        final List<ShardStatus> filled =
+            shards.stream().filter((each) -> each.copyCursor() >= 0 && !each.sentSeqs().isEmpty()).toList();
+        final ShardStatus most = Collections.max(filled, Comparator.comparingLong(ShardStatus::copyCursor));
+        final ShardStatus first = shards.get(0);
+
+        return copy(most, first, first.isRestored() ? most.copyCursor() : 0).thenCompose((done) -> Futures.all(
+            filled.stream().skip(1).map((each) -> copy(first, each, most.copyCursor())).toList()));
+    }
+
+    private CompletableFuture<Void> copy(final ShardStatus source, final ShardStatus target, final long count)
+    {
+        final long[] cursor = {target.copyCursor()};
+
+        return Futures.repeat(() -> cursor[0] >= count ? completedFuture(false) :
+            deliveries.copies(source.shardId(), target.shardId(), target.venueId(), 0, cursor[0], false)
+            .thenApply((progress) ->
+            {
+                final long before = cursor[0];
+                cursor[0] = Deliveries.taken(progress, target.shardId(), "a change").value();
+                if (cursor[0] == before)
+                {
+                    throw new GavelException("shard " + target.shardId() + " has changed meanwhile: reconcile again");
+                }
+
+                return true;
+            }));
+    }
+
+    private CompletableFuture<?> repeatReceipts(final int sourceId, final int targetId)
+    {
+        return deliveries.fence(sourceId, targetId)
+            .thenCompose((seq) -> deliveries.funds(sourceId, targetId, seq, false))
+            .thenApply((progress) -> Deliveries.taken(progress, targetId, "funds from shard " + sourceId));
+    }
+
+    private CompletableFuture<?> repeatSendings(final int sourceId, final int targetId)
+    {
+        final long[] cursor = {0};
+
+        return Futures.repeat(() -> links.ask(targetId, ShardQueries.rows(sourceId, cursor[0])).thenCompose((page) ->
+            links.ask(sourceId, ShardQueries.receive(targetId, page, 0, true)).thenApply((progress) ->
+            {
+                Deliveries.taken(progress, sourceId, "its lost sendings to shard " + targetId);
+                cursor[0] = page.nextCursor();
+
+                return page.hasMore();
+            })));
+    }
+}

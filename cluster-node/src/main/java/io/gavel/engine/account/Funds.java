@@ -1,0 +1,146 @@
+package io.gavel.engine.account;
+
+import io.gavel.engine.ArrayCopier;
+import io.gavel.engine.RowTable;
+import io.gavel.venue.FundsTotal;
+import io.gavel.venue.ShardMap;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2LongCounterMap;
+
+import java.util.Iterator;
+import java.util.TreeMap;
+
+/**
+ * What each balance has ever sent to each other shard, and received from it. A delivery names the total, so one that is
+ * repeated or late credits nothing. An account has, over all shards, the sum of balance + sent - received.
+ */
+public final class Funds extends RowTable
+{
+    private static final int SENT = 1;
+    private static final int RECEIVED = 3;
+    private static final int SEND_SEQ = 5;
+    private static final int DEBT = 6;
+    private static final int ROW_SHIFT = 3;
+
+    // For each other shard: the rows that have sent to it, by the number of their last sending.
+    private final Int2ObjectHashMap<TreeMap<Long, Integer>> bySendSeq = new Int2ObjectHashMap<>();
+    // By asset. Sums of the lower 64 bits are exact, as the differences are small.
+    private final Long2LongCounterMap netSent = new Long2LongCounterMap(0);
+    private final Long2LongCounterMap debts = new Long2LongCounterMap(0);
+
+    Funds()
+    {
+        super(ROW_SHIFT, ROWS_MAX);
+    }
+
+    void copyTo(final Funds copy, final ArrayCopier copier)
+    {
+        copyRowsTo(copy, copier);
+    }
+
+    public int find(final int accountId, final int assetId, final int shardId)
+    {
+        return find(accountId, assetId * ShardMap.SHARDS_MAX + shardId);
+    }
+
+    public int obtain(final int accountId, final int assetId, final int shardId)
+    {
+        return obtain(accountId, assetId * ShardMap.SHARDS_MAX + shardId);
+    }
+
+    public int assetId(final int row)
+    {
+        return item(row) / ShardMap.SHARDS_MAX;
+    }
+
+    public int shardId(final int row)
+    {
+        return item(row) % ShardMap.SHARDS_MAX;
+    }
+
+    public FundsTotal sent(final int row)
+    {
+        return new FundsTotal(get(row, SENT), get(row, SENT + 1));
+    }
+
+    public FundsTotal received(final int row)
+    {
+        return new FundsTotal(get(row, RECEIVED), get(row, RECEIVED + 1));
+    }
+
+    public long sendSeq(final int row)
+    {
+        return get(row, SEND_SEQ);
+    }
+
+    /** What the account had sent before a restore, and could not pay again. */
+    public long debtMinor(final int row)
+    {
+        return get(row, DEBT);
+    }
+
+    public void sent(final int row, final FundsTotal total, final long sendSeq)
+    {
+        netSent.addAndGet(assetId(row), total.low() - get(row, SENT + 1));
+        put(row, SENT, total);
+        sendings(shardId(row)).remove(sendSeq(row));
+        set(row, SEND_SEQ, sendSeq);
+        if (sendSeq > 0)
+        {
+            sendings(shardId(row)).put(sendSeq, row);
+        }
+    }
+
+    public void received(final int row, final FundsTotal total)
+    {
+        netSent.addAndGet(assetId(row), get(row, RECEIVED + 1) - total.low());
+        put(row, RECEIVED, total);
+    }
+
+    public void addDebt(final int row, final long deltaMinor)
+    {
+        debts.addAndGet(assetId(row), deltaMinor);
+        set(row, DEBT, debtMinor(row) + deltaMinor);
+    }
+
+    private void put(final int row, final int cell, final FundsTotal total)
+    {
+        set(row, cell, total.high());
+        set(row, cell + 1, total.low());
+    }
+
+    /** The rows that have sent to a shard after a sending, oldest first. */
+    public Iterator<Integer> sentAfter(final int shardId, final long sendSeq)
+    {
+        return sendings(shardId).tailMap(sendSeq, false).values().iterator();
+    }
+
+    private TreeMap<Long, Integer> sendings(final int shardId)
+    {
+        return bySendSeq.computeIfAbsent(shardId, (id) -> new TreeMap<>());
+    }
+
+    /** What a balance has sent to so many shards, less what it has received from them. */
+    public long netSentMinor(final int accountId, final int assetId, final int shardCount)
+    {
+        long sum = 0;
+        for (int shardId = 0; shardId < shardCount; shardId++)
+        {
+            final int row = find(accountId, assetId, shardId);
+            sum += get(row, SENT + 1) - get(row, RECEIVED + 1);
+        }
+
+        return sum;
+    }
+
+    /** The same of all balances of an asset. */
+    public long netSentMinorIn(final int assetId)
+    {
+        return netSent.get(assetId);
+    }
+
+    public long debtMinorIn(final int assetId)
+    {
+        return debts.get(assetId);
+    }
+}

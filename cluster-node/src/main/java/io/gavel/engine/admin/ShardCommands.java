@@ -1,0 +1,452 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.Limits;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.Table;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.shard.Commands;
+import io.gavel.engine.shard.FundsMoves;
+import io.gavel.engine.shard.Peer;
+import io.gavel.engine.shard.Shards;
+import io.gavel.schema.AddAccountDecoder;
+import io.gavel.schema.AddApiKeyDecoder;
+import io.gavel.schema.AddAssetDecoder;
+import io.gavel.schema.AddInstrumentDecoder;
+import io.gavel.schema.AddParticipantDecoder;
+import io.gavel.schema.AddShardDecoder;
+import io.gavel.schema.ChangeSymbolDecoder;
+import io.gavel.schema.CloseDayDecoder;
+import io.gavel.schema.DelistInstrumentDecoder;
+import io.gavel.schema.DisableParticipantDecoder;
+import io.gavel.schema.EnableParticipantDecoder;
+import io.gavel.schema.EndMoveDecoder;
+import io.gavel.schema.EndMoveEncoder;
+import io.gavel.schema.HaltDecoder;
+import io.gavel.schema.KillDecoder;
+import io.gavel.schema.MoveAssetDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReleaseDecoder;
+import io.gavel.schema.RemoveShardDecoder;
+import io.gavel.schema.ResealApiKeyDecoder;
+import io.gavel.schema.ResumeTradingDecoder;
+import io.gavel.schema.RevokeApiKeyDecoder;
+import io.gavel.schema.SetAccountStatusDecoder;
+import io.gavel.schema.SetCalendarDecoder;
+import io.gavel.schema.SetDayRollDecoder;
+import io.gavel.schema.SetFeeAccountDecoder;
+import io.gavel.schema.SetFeesDecoder;
+import io.gavel.schema.SetHomeDecoder;
+import io.gavel.schema.SetHomeEncoder;
+import io.gavel.schema.SetLastPriceDecoder;
+import io.gavel.schema.SetLimitDecoder;
+import io.gavel.schema.SetOutsideIdDecoder;
+import io.gavel.schema.SetPasswordDecoder;
+import io.gavel.schema.SetPhaseDecoder;
+import io.gavel.schema.SetRoleDecoder;
+import io.gavel.schema.SetSwitchDecoder;
+import io.gavel.schema.SetTickAndLotDecoder;
+import io.gavel.schema.SettleDebtDecoder;
+import io.gavel.schema.ShardsChangedEncoder;
+import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import org.agrona.DirectBuffer;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+import static io.gavel.schema.RejectReason.ACTION_UNDER_WAY;
+import static io.gavel.schema.RejectReason.ALREADY_SO;
+import static io.gavel.schema.RejectReason.INVALID_SHARD;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
+import static io.gavel.schema.RejectReason.TOO_MANY;
+
+/** Changes the map of shards, decides which commands every shard gets, and executes the copies of those. */
+public final class ShardCommands
+{
+    // The map has to fit one reply.
+    private static final int MEMBERS_CHARACTERS_MAX = 3_000;
+
+    private final AdminAdapter admin;
+    private final Venue venue;
+    private final Shards shards;
+    private final ListingCommands listings;
+    private final FundsMoves moves;
+    private final InboundMessage copy = new InboundMessage();
+    private RejectReason refusal;
+
+    ShardCommands(final AdminAdapter admin, final ListingCommands listings)
+    {
+        this.admin = admin;
+        this.listings = listings;
+        venue = admin.venue;
+        shards = venue.shards();
+        moves = new FundsMoves(venue, admin.events);
+    }
+
+    /** Where a command takes effect on a venue with shards. */
+    enum Reach
+    {
+        /** On the shard that gets it. */
+        LOCAL,
+        /** Shard 0 decides, and the others get a copy. */
+        COPIED,
+        /** The same, but any shard takes it for itself too: to stop trading must need no other shard. */
+        URGENT,
+        /** No client may send it. */
+        ONLY_AS_COPY
+    }
+
+    static Reach reach(final InboundMessage command)
+    {
+        return switch (command.templateId())
+        {
+            case AddAssetDecoder.TEMPLATE_ID, SetOutsideIdDecoder.TEMPLATE_ID, ChangeSymbolDecoder.TEMPLATE_ID,
+                AddInstrumentDecoder.TEMPLATE_ID, DelistInstrumentDecoder.TEMPLATE_ID, SetTickAndLotDecoder.TEMPLATE_ID,
+                AddParticipantDecoder.TEMPLATE_ID, SetPasswordDecoder.TEMPLATE_ID, SetRoleDecoder.TEMPLATE_ID,
+                DisableParticipantDecoder.TEMPLATE_ID, EnableParticipantDecoder.TEMPLATE_ID,
+                AddAccountDecoder.TEMPLATE_ID, SetAccountStatusDecoder.TEMPLATE_ID, AddApiKeyDecoder.TEMPLATE_ID,
+                RevokeApiKeyDecoder.TEMPLATE_ID, ResealApiKeyDecoder.TEMPLATE_ID, SetFeesDecoder.TEMPLATE_ID,
+                SetFeeAccountDecoder.TEMPLATE_ID, SetCalendarDecoder.TEMPLATE_ID, SetDayRollDecoder.TEMPLATE_ID,
+                SetPhaseDecoder.TEMPLATE_ID, CloseDayDecoder.TEMPLATE_ID, AddShardDecoder.TEMPLATE_ID,
+                RemoveShardDecoder.TEMPLATE_ID, MoveAssetDecoder.TEMPLATE_ID -> Reach.COPIED;
+            case SetLimitDecoder.TEMPLATE_ID ->
+                0 == command.decode(new SetLimitDecoder()).instrumentId() ? Reach.COPIED : Reach.LOCAL;
+            case HaltDecoder.TEMPLATE_ID ->
+                0 == command.decode(new HaltDecoder()).instrumentId() ? Reach.URGENT : Reach.LOCAL;
+            case ResumeTradingDecoder.TEMPLATE_ID ->
+                0 == command.decode(new ResumeTradingDecoder()).instrumentId() ? Reach.URGENT : Reach.LOCAL;
+            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID -> Reach.URGENT;
+            case SetHomeDecoder.TEMPLATE_ID, SetSwitchDecoder.TEMPLATE_ID, EndMoveDecoder.TEMPLATE_ID,
+                SetLastPriceDecoder.TEMPLATE_ID -> Reach.ONLY_AS_COPY;
+            default -> Reach.LOCAL;
+        };
+    }
+
+    /** Why this shard can't take a client's command now; else NONE. */
+    RejectReason check(final InboundMessage command)
+    {
+        final Reach reach = reach(command);
+        // A first filling is read from the state, which has to stand still.
+        final boolean waitsForFilling =
+            shards.isAnyJoining() && RemoveShardDecoder.TEMPLATE_ID != command.templateId() &&
+            AddShardDecoder.TEMPLATE_ID != command.templateId();
+
+        return Reach.ONLY_AS_COPY == reach ? RejectReason.NOT_PERMITTED :
+            Reach.COPIED != reach || !shards.isSharded() ? NONE :
+            0 != shards.ownId ? RejectReason.WRONG_SHARD :
+            waitsForFilling || !shards.mayLogCopy() ? SHARD_NOT_READY : NONE;
+    }
+
+    /** Keeps what a client's command has changed for the other shards, if they are to get it. */
+    void onDone(final InboundMessage command)
+    {
+        final boolean logsItself = switch (command.templateId())
+        {
+            case KillDecoder.TEMPLATE_ID, ReleaseDecoder.TEMPLATE_ID, AddShardDecoder.TEMPLATE_ID,
+                MoveAssetDecoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
+        if (!logsItself && shards.isSharded() && Reach.LOCAL != reach(command) && shards.mayLogCopy())
+        {
+            shards.copies.add(command.bytes());
+        }
+    }
+
+    /** Makes an empty cluster the shard that its first filling is for. False where it has anything of its own. */
+    public boolean join(final long firstVenueId, final int sourceShardId)
+    {
+        final boolean isBlank = 0 == venue.assets().count() && 0 == venue.accounts().count() &&
+            1 == venue.participants().count() && 0 == sourceShardId && firstVenueId != venue.lineage().venueId();
+        if (isBlank)
+        {
+            // No shard has this id. It learns its own from the filling.
+            shards.ownId = ShardMap.SHARDS_MAX;
+            shards.add(firstVenueId, "", 0);
+            shards.copies.begin(CopiedCommands.FIRST_CURSOR);
+            shards.restored(false);
+        }
+
+        return isBlank;
+    }
+
+    /** Executes a page of changes, up to one that this shard can't take now. Gives why; else NONE. */
+    public RejectReason takeChanges(final byte[] page, final long sessionId)
+    {
+        final boolean wasFilled = shards.copies.cursor() >= 0;
+        final RejectReason reason = take(page, sessionId, (cursorAfter, command) ->
+        {
+            if (shards.copies.cursor() >= 0 && command.length > 0)
+            {
+                shards.copies.add(command);
+            }
+            else if (shards.copies.cursor() < 0 && (cursorAfter < 0 || shards.ownId < shards.count()))
+            {
+                shards.copies.begin(cursorAfter);
+            }
+        });
+        if (!wasFilled && shards.copies.cursor() >= 0)
+        {
+            shards.restored(shards.isRestored());
+            tellMap();
+        }
+
+        return reason;
+    }
+
+    /** The same for the terms of instruments that move here. */
+    public RejectReason takeTerms(final byte[] page, final long sessionId)
+    {
+        return take(page, sessionId, (cursorAfter, command) -> shards.termsCursor = cursorAfter);
+    }
+
+    private RejectReason take(final byte[] page, final long sessionId, final BiConsumer<Long, byte[]> onTaken)
+    {
+        refusal = NONE;
+        final boolean isWhole = CopiedCommands.forEach(page, (cursorAfter, buffer, offset, length) ->
+        {
+            refusal = 0 == length ? NONE : execute(buffer, offset, length, sessionId);
+            if (NONE == refusal)
+            {
+                onTaken.accept(cursorAfter, Arrays.copyOfRange(page, offset, offset + length));
+            }
+
+            return NONE == refusal;
+        });
+
+        return isWhole || NONE != refusal ? refusal : RejectReason.MALFORMED_COMMAND;
+    }
+
+    private RejectReason execute(final DirectBuffer buffer, final int offset, final int length, final long sessionId)
+    {
+        copy.wrap(buffer, offset, length, venue.behaviour().schema());
+        if (NONE != copy.reason() || InboundMessage.Kind.ADMIN != copy.kind())
+        {
+            return NONE != copy.reason() ? copy.reason() : RejectReason.MALFORMED_COMMAND;
+        }
+        admin.events.flushIfHalfFull();
+        final RejectReason reason = admin.onCopy(copy, sessionId);
+
+        return ALREADY_SO == reason || RejectReason.NOT_HALTED == reason ? NONE : reason;
+    }
+
+    /** Emits AdminReport and ShardsChanged. A shard that is there gets the members. */
+    void onAddShard(final AddShardDecoder command, final InboundMessage frame)
+    {
+        final Peer known = shards.find(command.venueId());
+        final String members = command.members();
+        final long firstSlot = shards.slotsEndOfFirst() - (long)command.slotRanges() * ShardMap.SLOTS_PER_RANGE;
+        final boolean isFirst = 0 == shards.ownId;
+        final RejectReason reason =
+            !isMembers(members) || command.venueId() <= 0 || isFirst && command.venueId() == venue.lineage().venueId() ?
+                INVALID_SHARD :
+            null != known && known.members.equals(members) ? ALREADY_SO :
+            shards.isAnyJoining() && !admin.isCopy() ? SHARD_NOT_READY :
+            IntStream.range(0, shards.count()).map((id) -> shards.get(id).members.length()).sum() + members.length() >
+                MEMBERS_CHARACTERS_MAX ? TOO_MANY :
+            null != known ? NONE :
+            0 != shards.moveId ? ACTION_UNDER_WAY :
+            command.slotRanges() < 1 || firstSlot < Math.max(1, isFirst ? venue.pool().slotCount() : 0) ?
+            INVALID_SHARD : NONE;
+        if (!admin.answer(null != known ? known.shardId : Math.max(1, shards.count()), reason))
+        {
+            return;
+        }
+        if (!shards.isSharded())
+        {
+            shards.merged = venue.lineage().events();
+            shards.add(venue.lineage().venueId(), "", 0).runs.add(1, 0);
+        }
+        if (!admin.isCopy())
+        {
+            shards.copies.add(frame.bytes());
+        }
+        if (null != known)
+        {
+            known.members = members;
+        }
+        else
+        {
+            add(command.venueId(), members, (int)firstSlot);
+        }
+        tellMap();
+    }
+
+    private void add(final long venueId, final String members, final int firstSlot)
+    {
+        shards.ownId = venueId == venue.lineage().venueId() ? shards.count() : shards.ownId;
+        final Peer added = shards.add(venueId, members, firstSlot);
+        if (0 == shards.ownId)
+        {
+            added.isJoining = true;
+            added.filledAtCopy = changeCount();
+            added.confirmedCopies = added.filledAtCopy;
+        }
+    }
+
+    // With the change that is being executed. A copy is counted only afterwards.
+    private long changeCount()
+    {
+        return shards.copies.cursor() + (admin.isCopy() ? 1 : 0);
+    }
+
+    private static boolean isMembers(final String text)
+    {
+        try
+        {
+            return text.matches("[!-~]+") && text.indexOf('\\') < 0 && !Members.parse(text).nodes().isEmpty();
+        }
+        catch (final IllegalArgumentException malformed)
+        {
+            return false;
+        }
+    }
+
+    /** Emits AdminReport and ShardsChanged. */
+    void onRemoveShard()
+    {
+        final boolean mayRemove =
+            admin.isCopy() ? shards.count() > 2 && shards.ownId < shards.count() - 1 : shards.isAnyJoining();
+        if (admin.answer(0, mayRemove ? NONE : INVALID_SHARD))
+        {
+            shards.removeNewest();
+            tellMap();
+        }
+    }
+
+    /** Emits AdminReport, ShardsChanged, and what comes of giving each of the asset's instruments a successor. */
+    void onMoveAsset(final MoveAssetDecoder command, final InboundMessage frame)
+    {
+        final int assetId = command.assetId();
+        final int targetId = command.shardId();
+        final int sourceId = shards.homeOf(assetId);
+        final List<Instrument> listed = venue.instruments().listedAnywhere(assetId);
+        final boolean isUnused = !admin.isCopy() && 0 == sourceId && listed.isEmpty() &&
+            0 == venue.accounts().balances().rowCountIn(assetId) && 0 == shards.formerHomesOf(assetId);
+        final RejectReason reason =
+            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
+            targetId < 0 || targetId >= Math.max(1, shards.count()) ? INVALID_SHARD :
+            targetId == sourceId ? ALREADY_SO :
+            0 != shards.moveId && !isUnused || venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
+            venue.instruments().count() + listed.size() > Limits.INSTRUMENTS_MAX ||
+                !listed.isEmpty() &&
+                !admin.capacity.hasRoomFor(Table.REFERENCE_DATA, listed.size() * Table.INSTRUMENT_BYTES) ?
+                TOO_MANY : NONE;
+        if (!admin.answer(isUnused ? 0 : shards.copies.cursor() + 1, reason))
+        {
+            return;
+        }
+        shards.home(assetId, targetId, isUnused ? 0 : shards.formerHomesOf(assetId) | 1 << sourceId);
+        if (!admin.isCopy())
+        {
+            shards.copies.add(isUnused ?
+                Commands.bytes(Commands.begin(new SetHomeEncoder()).assetId(assetId).shardId(targetId)) :
+                frame.bytes());
+        }
+        if (!isUnused)
+        {
+            shards.moveId = changeCount();
+            shards.movingAssetId = assetId;
+            shards.moveSourceId = sourceId;
+            shards.termsCursor = CopiedCommands.FIRST_CURSOR;
+        }
+        // First, so that a client knows the shard of a successor when it hears of that.
+        tellMap();
+        listed.forEach(listings::move);
+    }
+
+    void onSetHome(final SetHomeDecoder command)
+    {
+        final boolean isShard = command.shardId() >= 0 && command.shardId() < shards.count();
+        if (admin.answer(
+            0, !venue.assets().exists(command.assetId()) ? RejectReason.UNKNOWN_ASSET : isShard ? NONE : INVALID_SHARD))
+        {
+            shards.home(command.assetId(), command.shardId(), command.formerShards());
+            tellMap();
+        }
+    }
+
+    /** On shard 0: ends a move for all shards, unless it has ended. */
+    public void endMove(final long moveId)
+    {
+        if (0 != moveId && moveId == shards.moveId)
+        {
+            shards.copies.add(Commands.bytes(Commands.begin(new EndMoveEncoder())));
+            onEndMove();
+        }
+    }
+
+    /** Emits LimitSet for the limits that the source has kept until now, and ShardsChanged. */
+    void onEndMove()
+    {
+        if (0 != shards.moveId)
+        {
+            listings.endMove(shards.movingAssetId);
+        }
+        shards.moveId = 0;
+        shards.movingAssetId = 0;
+        shards.moveSourceId = 0;
+        shards.termsCursor = 0;
+        tellMap();
+    }
+
+    /** On shard 0: a shard has so many changes. A late message says too few, which only holds changes up. */
+    public void confirmCopies(final Peer peer, final long cursor)
+    {
+        if (cursor >= peer.filledAtCopy && cursor <= shards.copies.cursor())
+        {
+            peer.confirmedCopies = Math.max(peer.confirmedCopies, cursor);
+            if (peer.isJoining)
+            {
+                peer.isJoining = false;
+                tellMap();
+            }
+        }
+    }
+
+    public void endRestore()
+    {
+        if (shards.isRestored())
+        {
+            shards.restored(false);
+            tellMap();
+        }
+    }
+
+    /** Emits AdminReport and DebtChanged. */
+    void onSettleDebt(final SettleDebtDecoder command)
+    {
+        final int accountId = (int)command.accountId();
+        final int assetId = command.assetId();
+        final Ledger ledger = venue.accounts().balances();
+        final RejectReason known =
+            !venue.accounts().exists(command.accountId()) ? RejectReason.UNKNOWN_ACCOUNT :
+            !venue.assets().exists(assetId) ? RejectReason.UNKNOWN_ASSET :
+            venue.corporateAction().freezes(assetId) ? ACTION_UNDER_WAY :
+            shards.isReady() ? NONE : SHARD_NOT_READY;
+        final long debtMinor = NONE == known ? moves.debtMinor(accountId, assetId) : 0;
+        final long leftMinor =
+            NONE == known ? Math.max(0, debtMinor - ledger.available(ledger.find(accountId, assetId))) : 0;
+        final RejectReason reason = NONE != known ? known : 0 == debtMinor ? ALREADY_SO :
+            leftMinor == debtMinor || leftMinor > 0 && admin.mayAskForFunds() ? admin.lacks(accountId, assetId) : NONE;
+        if (admin.answer(leftMinor, reason))
+        {
+            moves.settle(accountId, assetId);
+        }
+    }
+
+    /** Emits ShardsChanged, of which every session is told. */
+    public void tellMap()
+    {
+        if (shards.ownId < ShardMap.SHARDS_MAX)
+        {
+            admin.events.begin(new ShardsChangedEncoder()).shardId(shards.ownId).shardCount(shards.count());
+            admin.events.tellAllSessions();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.gavel.engine.admin;
+
+import io.gavel.engine.order.MassCancel;
+import io.gavel.engine.order.MassCancels;
+import io.gavel.engine.risk.KillSwitches;
+import io.gavel.engine.shard.Commands;
+import io.gavel.engine.shard.Shards;
+import io.gavel.schema.CancelReason;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.KillDecoder;
+import io.gavel.schema.KillSwitchSetEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ReleaseDecoder;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SetSwitchDecoder;
+import io.gavel.schema.SetSwitchEncoder;
+
+import static io.gavel.engine.risk.KillSwitches.BY_TRADER;
+import static io.gavel.engine.risk.KillSwitches.BY_VENUE;
+import static io.gavel.engine.risk.KillSwitches.COPIED;
+import static io.gavel.engine.risk.KillSwitches.DIRECT_SHIFT;
+import static io.gavel.schema.RejectReason.NONE;
+
+/** Engages and releases kill switches. Shard 0 copies its own to the others, and each of those has a second set. */
+final class SwitchCommands
+{
+    private final AdminAdapter admin;
+    private final Shards shards;
+    private final KillSwitches switches;
+    private final ParticipantCommands participants;
+    private final MassCancels massCancels;
+
+    SwitchCommands(final AdminAdapter admin, final ParticipantCommands participants, final MassCancels massCancels)
+    {
+        this.admin = admin;
+        this.participants = participants;
+        this.massCancels = massCancels;
+        shards = admin.venue.shards();
+        switches = admin.venue.killSwitches();
+    }
+
+    /** Emits AdminReport, KillSwitchSet, and the reports and OrderDeleted of the orders that it cancels. */
+    void onKill(final KillDecoder command)
+    {
+        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), true);
+    }
+
+    /** Emits AdminReport and KillSwitchSet. */
+    void onRelease(final ReleaseDecoder command)
+    {
+        decide(AdminAdapter.known(Scope.values(), command.scopeRaw()), command.ownerId(), false);
+    }
+
+    void onCopy(final SetSwitchDecoder command)
+    {
+        final Scope scope = AdminAdapter.known(Scope.values(), command.scopeRaw());
+        final int id = command.ownerId();
+        if (admin.answer(0, admin.checkOwner(scope, id)))
+        {
+            set(scope, id, switches.engagedBy(scope, id) & ~COPIED | command.engagedBy() & COPIED);
+        }
+    }
+
+    private void decide(final Scope scope, final long ownerId, final boolean isEngaged)
+    {
+        final int id = Scope.MARKET == scope ? 0 : (int)ownerId;
+        final int all = switches.engagedBy(scope, id);
+        // Shard 0 engages its second set only while it can't log a copy. The next command makes one set of both.
+        final boolean isDirect = shards.isSharded() && !shards.mayLogCopy();
+        final int before = isDirect ? all >> DIRECT_SHIFT : (all | all >> DIRECT_SHIFT) & COPIED;
+        // The venue releases its own hold first, and the trader's by a second release.
+        final int by = admin.isOfTrader() || !isEngaged && BY_TRADER == before ? BY_TRADER : BY_VENUE;
+        final int own = isEngaged ? before | by : before & ~by;
+        final int after = isDirect ? all & COPIED | own << DIRECT_SHIFT : own;
+        final RejectReason owner =
+            admin.isOfTrader() ? checkOwnSwitch(scope, ownerId, isEngaged) : admin.checkOwner(scope, ownerId);
+        final RejectReason reason =
+            NONE != owner ? owner :
+            all == after ? (0 == shards.ownId && isDirect && !isEngaged && 0 != all ? RejectReason.SHARD_NOT_READY :
+                RejectReason.ALREADY_SO) :
+            isEngaged && Scope.PARTICIPANT == scope && participants.isLastOperator(id) ? RejectReason.LAST_OPERATOR :
+            NONE;
+        if (admin.answer(isEngaged && massCancels.mayTakeLonger() ? 1 : 0, reason))
+        {
+            set(scope, id, after);
+            if (shards.isSharded() && !isDirect)
+            {
+                shards.copies.add(
+                    Commands.bytes(
+                    Commands.begin(new SetSwitchEncoder()).scope(scope).ownerId(id).engagedBy((short)after)));
+            }
+        }
+    }
+
+    private void set(final Scope scope, final int id, final int after)
+    {
+        final int before = switches.engagedBy(scope, id);
+        switches.set(scope, id, after);
+        if ((0 == before) != (0 == after))
+        {
+            admin.events.begin(new KillSwitchSetEncoder()).ownerId(id).scope(scope)
+                .engaged((short)(0 == after ? 0 : 1));
+        }
+        if (0 == before && 0 != after)
+        {
+            massCancels.beginOrExtend(new MassCancel()
+                .account(Scope.ACCOUNT == scope ? id : MassCancel.ANY)
+                .participant(Scope.PARTICIPANT == scope ? id : MassCancel.ANY)
+                .because(ExecType.CANCELED, CancelReason.KILL_SWITCH));
+        }
+    }
+
+    private RejectReason checkOwnSwitch(final Scope scope, final long ownerId, final boolean isEngaged)
+    {
+        final boolean isOwn = Scope.ACCOUNT == scope ? admin.ownsAccount(ownerId) :
+            Scope.PARTICIPANT == scope && admin.participantId == ownerId;
+
+        return !isOwn && Scope.ACCOUNT == scope ? RejectReason.ACCOUNT_NOT_OWNED :
+            !isOwn || !isEngaged && switches.isKilledByVenue(scope, (int)ownerId) ? RejectReason.NOT_PERMITTED : NONE;
+    }
+}

@@ -1,0 +1,35 @@
+package io.gavel.engine.shard;
+
+import io.gavel.schema.MessageHeaderEncoder;
+import io.gavel.venue.SchemaVersion;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.util.Arrays;
+
+/** Writes commands that one shard makes for the others. */
+public final class Commands
+{
+    private Commands()
+    {
+    }
+
+    /** Gives an encoder a buffer of zeros, with its header. */
+    public static <E extends MessageEncoderFlyweight> E begin(final E command)
+    {
+        final ExpandableArrayBuffer buffer =
+            new ExpandableArrayBuffer(MessageHeaderEncoder.ENCODED_LENGTH + command.sbeBlockLength());
+        new MessageHeaderEncoder().wrap(buffer, 0).blockLength(command.sbeBlockLength())
+            .templateId(command.sbeTemplateId()).schemaId(command.sbeSchemaId()).version(command.sbeSchemaVersion());
+        command.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
+
+        return command;
+    }
+
+    /** In the oldest version that holds it, so that every build makes the same bytes. */
+    public static byte[] bytes(final MessageEncoderFlyweight command)
+    {
+        return Arrays.copyOf(command.buffer().byteArray(), SchemaVersion.rewriteAsOldest(
+            command.buffer(), 0, MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength()));
+    }
+}

@@ -1,0 +1,371 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.Limits;
+import io.gavel.engine.ParticipantCredential;
+import io.gavel.engine.Venue;
+import io.gavel.engine.calendar.DayRoll;
+import io.gavel.engine.fee.FeeSchedule;
+import io.gavel.engine.instrument.Collar;
+import io.gavel.engine.instrument.Instrument;
+import io.gavel.engine.instrument.TradingState;
+import io.gavel.engine.market.Group;
+import io.gavel.engine.market.Markets;
+import io.gavel.engine.participant.ApiKeys;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.risk.KillSwitches;
+import io.gavel.schema.AddAccountEncoder;
+import io.gavel.schema.AddApiKeyEncoder;
+import io.gavel.schema.AddAssetEncoder;
+import io.gavel.schema.AddInstrumentEncoder;
+import io.gavel.schema.AddParticipantEncoder;
+import io.gavel.schema.AddShardEncoder;
+import io.gavel.schema.DelistInstrumentEncoder;
+import io.gavel.schema.DisableParticipantEncoder;
+import io.gavel.schema.HaltEncoder;
+import io.gavel.schema.ResumeTradingEncoder;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SetCollarEncoder;
+import io.gavel.schema.SetDayRollEncoder;
+import io.gavel.schema.SetFeeAccountEncoder;
+import io.gavel.schema.SetFeesEncoder;
+import io.gavel.schema.SetHomeEncoder;
+import io.gavel.schema.SetInstrumentEncoder;
+import io.gavel.schema.SetLastPriceEncoder;
+import io.gavel.schema.SetLimitEncoder;
+import io.gavel.schema.SetOutsideIdEncoder;
+import io.gavel.schema.SetPasswordEncoder;
+import io.gavel.schema.SetPhaseEncoder;
+import io.gavel.schema.SetRoleEncoder;
+import io.gavel.schema.SetSwitchEncoder;
+import io.gavel.schema.TradingPhase;
+import io.gavel.venue.CopiedCommands;
+import io.gavel.venue.ShardMap;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/**
+ * Writes pages of commands for another shard: the changes that it lacks, the first filling of a new shard, or the terms
+ * of instruments that move to it. The last two are made from the state, which does not change meanwhile.
+ */
+final class CopyPages
+{
+    private static final int SECTION_SHIFT = 40;
+    private static final int ITEMS_PER_PAGE_MAX = 65_536;
+    private static final byte[] NO_COMMAND = {};
+
+    /**
+     * Items that are numbered from 0. Where a shard refuses a command, it gets the whole item again. So of an item's
+     * commands either only the first can be refused, or all can be repeated.
+     */
+    private record Section(int count, IntConsumer item)
+    {
+    }
+
+    private final Venue venue;
+    private final Shards shards;
+    private final ExpandableArrayBuffer page = new ExpandableArrayBuffer();
+    private final List<MessageEncoderFlyweight> commands = new ArrayList<>();
+    private final List<byte[]> written = new ArrayList<>();
+    private int length;
+
+    CopyPages(final Venue venue)
+    {
+        this.venue = venue;
+        shards = venue.shards();
+    }
+
+    byte[] changes(final long cursor)
+    {
+        length = 0;
+        for (long at = cursor; at < shards.copies.cursor() && fits(List.of(shards.copies.after(at))); at++)
+        {
+            length = CopiedCommands.put(page, length, at + 1, shards.copies.after(at));
+        }
+
+        return Arrays.copyOf(page.byteArray(), length);
+    }
+
+    private boolean fits(final List<byte[]> more)
+    {
+        return length + more.stream().mapToInt((each) -> CopiedCommands.ENTRY_HEADER_BYTES + each.length).sum() <=
+            CopiedCommands.PAGE_BYTES_MAX - CopiedCommands.ENTRY_HEADER_BYTES;
+    }
+
+    /**
+     * All reference data that every shard has. Kill switches and the market's halt may change, and follow as changes.
+     */
+    byte[] filling(final long cursor, final Peer target)
+    {
+        final int participants = venue.participants().count();
+        final int accounts = venue.accounts().count();
+
+        return write(cursor, target.filledAtCopy, List.of(
+            new Section(shards.count() - 1, (i) -> shard(i + 1)),
+            new Section(venue.assets().count(), (i) -> addAsset(i + 1)),
+            new Section(venue.assets().count(), (i) -> assetTerms(i + 1)),
+            new Section(participants - 1, (i) -> addParticipant(venue.participants().get(i + 1))),
+            new Section(accounts, (i) -> begin(new AddAccountEncoder())
+                .participantId(venue.accounts().participantId(i + 1)).status(venue.accounts().status(i + 1))),
+            new Section(venue.instruments().count(), (i) -> instrument(venue.instruments().get(i + 1))),
+            new Section(Markets.GROUPS, this::group),
+            new Section(1, (i) -> dayRoll()),
+            new Section(1, (i) -> market()),
+            new Section(participants + 1, (i) -> fees(i - 1)),
+            new Section(accounts, (i) -> owner(Scope.ACCOUNT, i + 1)),
+            new Section(participants, (i) -> owner(Scope.PARTICIPANT, i)),
+            new Section(venue.participants().apiKeys().count(), (i) -> key(venue.participants().apiKeys().at(i))),
+            new Section(participants, (i) -> access(venue.participants().get(participants - 1 - i)))));
+    }
+
+    /** What the successors of the moving asset's instruments take over from those that this shard had. */
+    byte[] terms(final long cursor)
+    {
+        final List<Section> sections = new ArrayList<>();
+        for (final Instrument next : venue.instruments().listedAnywhere(shards.movingAssetId))
+        {
+            final int oldId = next.trading().predecessorId;
+            sections.add(new Section(venue.accounts().count(),
+                (i) -> limits(Scope.ACCOUNT, i + 1, oldId, next.instrumentId())));
+            sections.add(new Section(venue.participants().count(),
+                (i) -> limits(Scope.PARTICIPANT, i, oldId, next.instrumentId())));
+            sections.add(new Section(1, (i) -> trading(venue.instruments().get(oldId).trading(), next.instrumentId())));
+        }
+
+        return write(cursor, CopiedCommands.TERMS_DONE, sections);
+    }
+
+    private byte[] write(final long from, final long endCursor, final List<Section> sections)
+    {
+        length = 0;
+        long cursor = from;
+        for (int looked = 0; looked < ITEMS_PER_PAGE_MAX && cursor < 0; looked++)
+        {
+            final long place = cursor - CopiedCommands.FIRST_CURSOR;
+            final int section = (int)(place >>> SECTION_SHIFT);
+            final long item = place & (1L << SECTION_SHIFT) - 1;
+            if (section >= sections.size())
+            {
+                cursor = endCursor;
+            }
+            else if (item >= sections.get(section).count)
+            {
+                cursor += (1L << SECTION_SHIFT) - item;
+            }
+            else if (put(sections.get(section), (int)item, cursor))
+            {
+                cursor++;
+            }
+            else
+            {
+                break;
+            }
+        }
+
+        return Arrays.copyOf(page.byteArray(), CopiedCommands.put(page, length, cursor, NO_COMMAND));
+    }
+
+    private boolean put(final Section section, final int item, final long cursor)
+    {
+        commands.clear();
+        written.clear();
+        section.item.accept(item);
+        commands.forEach((each) -> written.add(Commands.bytes(each)));
+        if (!fits(written))
+        {
+            return false;
+        }
+        for (int i = 0; i < written.size(); i++)
+        {
+            length = CopiedCommands.put(page, length, i + 1 == written.size() ? cursor + 1 : cursor, written.get(i));
+        }
+
+        return true;
+    }
+
+    private <E extends MessageEncoderFlyweight> E begin(final E command)
+    {
+        commands.add(command);
+
+        return Commands.begin(command);
+    }
+
+    private void shard(final int shardId)
+    {
+        final Peer peer = shards.get(shardId);
+        final int end = 1 == shardId ? Limits.ORDERS_MAX : shards.get(shardId - 1).firstSlot;
+        begin(new AddShardEncoder()).venueId(peer.venueId).members(peer.members)
+            .slotRanges((end - peer.firstSlot) / ShardMap.SLOTS_PER_RANGE);
+    }
+
+    private void addAsset(final int assetId)
+    {
+        begin(new AddAssetEncoder()).decimals((short)venue.assets().decimals(assetId))
+            .symbol(venue.assets().symbols().symbol(assetId));
+    }
+
+    private void assetTerms(final int assetId)
+    {
+        if (!venue.assets().outsideId(assetId).isEmpty())
+        {
+            begin(new SetOutsideIdEncoder()).assetId(assetId).outsideId(venue.assets().outsideId(assetId));
+        }
+        if (shards.isPlaced(assetId))
+        {
+            begin(new SetHomeEncoder()).assetId(assetId).shardId(shards.homeOf(assetId))
+                .formerShards(shards.formerHomesOf(assetId));
+        }
+    }
+
+    // A drop copy reader may read a later participant, so it gets its role afterwards.
+    private void addParticipant(final Participant participant)
+    {
+        final ParticipantCredential credential = participant.credential();
+        begin(new AddParticipantEncoder()).name(credential.name()).iterations(credential.iterations())
+            .role(Role.DROP_COPY_READER == participant.role() ? Role.MARKET_DATA_READER : participant.role())
+            .ofParticipantId(Participant.NOBODY).putSalt(credential.salt(), 0, credential.salt().length)
+            .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
+            .putServerKey(credential.serverKey(), 0, credential.serverKey().length);
+    }
+
+    // The first operator comes last, as the courier may be logged on with its first password.
+    private void access(final Participant participant)
+    {
+        final int id = participant.participantId();
+        final ParticipantCredential credential = participant.credential();
+        if (Role.DROP_COPY_READER == participant.role() || Limits.FIRST_OPERATOR_ID == id)
+        {
+            begin(new SetRoleEncoder()).participantId(id).role(participant.role())
+                .ofParticipantId(participant.ofParticipantId());
+        }
+        if (Limits.FIRST_OPERATOR_ID == id && credential.iterations() > 0)
+        {
+            begin(new SetPasswordEncoder()).participantId(id).iterations(credential.iterations())
+                .putSalt(credential.salt(), 0, credential.salt().length)
+                .putStoredKey(credential.storedKey(), 0, credential.storedKey().length)
+                .putServerKey(credential.serverKey(), 0, credential.serverKey().length);
+        }
+        if (participant.isDisabled())
+        {
+            begin(new DisableParticipantEncoder()).participantId(id);
+        }
+    }
+
+    private void instrument(final Instrument instrument)
+    {
+        begin(new AddInstrumentEncoder()).symbol(venue.instruments().symbols().symbol(instrument.instrumentId()))
+            .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId())
+            .tickSize(instrument.tickSize()).lotSize(instrument.lotSize());
+        if (!instrument.trading().isListedAnywhere())
+        {
+            begin(new DelistInstrumentEncoder()).instrumentId(instrument.instrumentId());
+        }
+    }
+
+    private void group(final int groupId)
+    {
+        final Group group = venue.markets().group(groupId);
+        if (null != group.calendar())
+        {
+            written.add(group.calendar().bytes());
+        }
+        if (null != group.calendar() || TradingPhase.CONTINUOUS != group.phase())
+        {
+            begin(new SetPhaseEncoder()).groupId(groupId).phase(group.phase());
+        }
+    }
+
+    private void dayRoll()
+    {
+        final SetDayRollEncoder command = begin(new SetDayRollEncoder());
+        if (null == venue.markets().roll())
+        {
+            command.secondOfDay(DayRoll.NEVER).transitionsCount(0);
+        }
+        else
+        {
+            venue.markets().roll().encode(command);
+        }
+    }
+
+    private void market()
+    {
+        if (FeeSchedule.NO_ACCOUNT != venue.fees().accountId())
+        {
+            begin(new SetFeeAccountEncoder()).accountId(venue.fees().accountId());
+        }
+        if (venue.markets().isHalted())
+        {
+            begin(new HaltEncoder());
+        }
+        killSwitch(Scope.MARKET, 0);
+    }
+
+    private void fees(final int participantId)
+    {
+        final FeeSchedule fees = venue.fees();
+        for (int feeClass = 0; feeClass < FeeSchedule.CLASSES; feeClass++)
+        {
+            if (fees.isSet(participantId, feeClass))
+            {
+                begin(new SetFeesEncoder()).participantId(participantId).feeClass(feeClass)
+                    .makerRate(fees.own(participantId, feeClass, FeeSchedule.MAKER))
+                    .takerRate(fees.own(participantId, feeClass, FeeSchedule.TAKER))
+                    .auctionRate(fees.own(participantId, feeClass, FeeSchedule.AUCTION));
+            }
+        }
+    }
+
+    private void owner(final Scope scope, final int ownerId)
+    {
+        limits(scope, ownerId, 0, 0);
+        killSwitch(scope, ownerId);
+    }
+
+    private void limits(final Scope scope, final int ownerId, final int ofInstrumentId, final int forInstrumentId)
+    {
+        (Scope.ACCOUNT == scope ? venue.accountLimits() : venue.participantLimits()).forEach(ownerId,
+            (owner, instrumentId, type, value, burst, arrivalNs) ->
+            {
+                if (instrumentId == ofInstrumentId)
+                {
+                    begin(new SetLimitEncoder()).scope(scope).ownerId(ownerId).instrumentId(forInstrumentId)
+                        .limitType(type).value(value).burst(burst);
+                }
+            });
+    }
+
+    private void killSwitch(final Scope scope, final int ownerId)
+    {
+        final int engagedBy = venue.killSwitches().engagedBy(scope, ownerId) & KillSwitches.COPIED;
+        if (0 != engagedBy)
+        {
+            begin(new SetSwitchEncoder()).scope(scope).ownerId(ownerId).engagedBy((short)engagedBy);
+        }
+    }
+
+    private void key(final ApiKeys.ApiKey key)
+    {
+        final AddApiKeyEncoder command =
+            begin(new AddApiKeyEncoder()).keyId(key.keyId()).participantId(key.participantId());
+        command.buffer().putBytes(command.offset() + AddApiKeyEncoder.kindEncodingOffset(), key.terms());
+    }
+
+    private void trading(final TradingState old, final int instrumentId)
+    {
+        final Collar collar = old.collar;
+        begin(new SetInstrumentEncoder()).instrumentId(instrumentId).groupId(old.groupId).feeClass(old.feeClass);
+        begin(new SetLastPriceEncoder()).instrumentId(instrumentId).priceTicks(old.lastTicks);
+        begin(new SetCollarEncoder()).instrumentId(instrumentId).referencePriceTicks(collar.referenceTicks())
+            .staticBandBps(collar.staticBandBps()).dynamicBandBps(collar.dynamicBandBps()).pauseNs(collar.pauseNs());
+        if (!old.isHalted)
+        {
+            begin(new ResumeTradingEncoder()).instrumentId(instrumentId);
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Funds;
+import io.gavel.engine.account.Ledger;
+import io.gavel.engine.capacity.Admission;
+import io.gavel.engine.capacity.Table;
+import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.participant.Participant;
+import io.gavel.schema.DebtChangedEncoder;
+import io.gavel.schema.FundsReceivedEncoder;
+import io.gavel.schema.FundsSentEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.venue.FundsTotal;
+
+import java.util.stream.IntStream;
+
+/** Moves funds between this shard and the others. */
+public final class FundsMoves
+{
+    private static final int SWEPT_ACCOUNTS_MAX = 4_096;
+    private static final int SWEPT_BALANCES_MAX = 256;
+
+    private final Venue venue;
+    private final Shards shards;
+    private final Ledger ledger;
+    private final Funds funds;
+    private final EventEncoder events;
+    private final Admission admission;
+
+    public FundsMoves(final Venue venue, final EventEncoder events)
+    {
+        this.venue = venue;
+        this.events = events;
+        shards = venue.shards();
+        ledger = venue.accounts().balances();
+        funds = venue.accounts().funds();
+        admission = new Admission(venue);
+    }
+
+    /** Why nothing of a balance may go to a shard now; else NONE. */
+    RejectReason checkSend(final int accountId, final int assetId, final int targetId)
+    {
+        return !shards.isOther(targetId) || shards.get(targetId).isJoining ? RejectReason.INVALID_SHARD :
+            !shards.isReady() ? RejectReason.SHARD_NOT_READY :
+            shards.staysAtHome(assetId, venue.instruments()) && targetId != shards.homeOf(assetId) ?
+                RejectReason.WRONG_SHARD :
+            venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
+            hasRoomFor(accountId, assetId, targetId) ? RejectReason.NONE : RejectReason.TOO_MANY;
+    }
+
+    private boolean hasRoomFor(final int accountId, final int assetId, final int shardId)
+    {
+        return Funds.NIL != funds.find(accountId, assetId, shardId) ||
+            funds.roomFor(1) && ledger.canObtain(accountId, assetId) &&
+            admission.hasRoomFor(Table.BALANCES, Table.FUNDS_BYTES + Table.BALANCE_BYTES, owner(accountId));
+    }
+
+    private Participant owner(final int accountId)
+    {
+        return venue.participants().get(venue.accounts().participantId(accountId));
+    }
+
+    /** Sends what a SendFunds asks for, as far as it is available, and gives that amount. Emits FundsSent. */
+    long send(final int accountId, final int assetId, final int targetId, final long wantedMinor,
+        final boolean isAutomatic)
+    {
+        final long availableMinor = ledger.available(ledger.find(accountId, assetId));
+        final Participant owner = owner(accountId);
+        final boolean staysHere =
+            isAutomatic && 0 == shards.ownId && !shards.staysAtHome(assetId, venue.instruments()) &&
+            Role.TRADER == owner.role() && shards.hasBlindClient(owner, venue.timeNs());
+        // With half, the next orders on either shard are unlikely to need funds again.
+        final long amountMinor =
+            staysHere ? 0 : Math.min(availableMinor, Math.max(wantedMinor, isAutomatic ? availableMinor / 2 : 0));
+        if (amountMinor > 0)
+        {
+            debit(accountId, assetId, targetId, amountMinor);
+        }
+
+        return amountMinor;
+    }
+
+    private void debit(final int accountId, final int assetId, final int targetId, final long amountMinor)
+    {
+        final int balance = ledger.obtain(accountId, assetId);
+        final int row = funds.obtain(accountId, assetId, targetId);
+        ledger.adjust(balance, -amountMinor);
+        funds.sent(row, funds.sent(row).plus(amountMinor), ++shards.get(targetId).sentSeq);
+        events.begin(new FundsSentEncoder()).accountId(accountId).amountMinor(amountMinor)
+            .balanceMinor(ledger.balance(balance)).assetId(assetId).shardId(targetId);
+    }
+
+    /** Credits what a total adds to the one received, and emits FundsReceived. Else gives why it has to wait. */
+    RejectReason receive(final long account, final int assetId, final int sourceId, final FundsTotal total)
+    {
+        final RejectReason known = checkKnown(account, assetId);
+        final int accountId = (int)account;
+        final long amountMinor =
+            RejectReason.NONE == known ? total.above(funds.received(funds.find(accountId, assetId, sourceId))) : 0;
+        final RejectReason reason = 0 == amountMinor ? known : checkCredit(accountId, assetId, sourceId, amountMinor);
+        if (RejectReason.NONE == reason && amountMinor > 0)
+        {
+            final int balance = ledger.obtain(accountId, assetId);
+            ledger.adjust(balance, amountMinor);
+            funds.received(funds.obtain(accountId, assetId, sourceId), total);
+            events.begin(new FundsReceivedEncoder()).accountId(accountId).amountMinor(amountMinor)
+                .balanceMinor(ledger.balance(balance)).assetId(assetId).shardId(sourceId);
+        }
+
+        return reason;
+    }
+
+    RejectReason checkKnown(final long accountId, final int assetId)
+    {
+        return !venue.accounts().exists(accountId) ? RejectReason.UNKNOWN_ACCOUNT :
+            venue.assets().exists(assetId) ? RejectReason.NONE : RejectReason.UNKNOWN_ASSET;
+    }
+
+    private RejectReason checkCredit(final int accountId, final int assetId, final int shardId, final long amountMinor)
+    {
+        return venue.corporateAction().freezes(assetId) ? RejectReason.ACTION_UNDER_WAY :
+            !ledger.canDeposit(assetId, amountMinor) ? RejectReason.BALANCE_OVERFLOW :
+            hasRoomFor(accountId, assetId, shardId) ? RejectReason.NONE : RejectReason.TOO_MANY;
+    }
+
+    /**
+     * Sends again what another shard has received and a restore has lost here. What is not available is lent.
+     * Emits DebtChanged and FundsSent.
+     */
+    RejectReason repeatSend(final long account, final int assetId, final int targetId, final FundsTotal received)
+    {
+        final RejectReason known = checkKnown(account, assetId);
+        final int accountId = (int)account;
+        final long amountMinor =
+            RejectReason.NONE == known ? received.above(funds.sent(funds.find(accountId, assetId, targetId))) : 0;
+        if (0 == amountMinor)
+        {
+            return known;
+        }
+        final long lentMinor = Math.max(0, amountMinor - ledger.available(ledger.find(accountId, assetId)));
+        final RejectReason reason = checkCredit(accountId, assetId, targetId, lentMinor);
+        if (RejectReason.NONE == reason)
+        {
+            changeDebt(funds.obtain(accountId, assetId, targetId), lentMinor);
+            debit(accountId, assetId, targetId, amountMinor);
+        }
+
+        return reason;
+    }
+
+    private void changeDebt(final int row, final long deltaMinor)
+    {
+        if (0 != deltaMinor)
+        {
+            final int balance = ledger.obtain(funds.owner(row), funds.assetId(row));
+            ledger.adjust(balance, deltaMinor);
+            funds.addDebt(row, deltaMinor);
+            events.begin(new DebtChangedEncoder()).accountId(funds.owner(row)).deltaMinor(deltaMinor)
+                .balanceMinor(ledger.balance(balance)).assetId(funds.assetId(row));
+        }
+    }
+
+    /** What a balance owes on this shard. */
+    public long debtMinor(final int accountId, final int assetId)
+    {
+        return IntStream.range(0, shards.count())
+            .mapToLong((shardId) -> funds.debtMinor(funds.find(accountId, assetId, shardId))).sum();
+    }
+
+    /** Pays as much of the debt as is available. Emits DebtChanged. */
+    public void settle(final int accountId, final int assetId)
+    {
+        for (int shardId = 0; shardId < shards.count(); shardId++)
+        {
+            final int row = funds.find(accountId, assetId, shardId);
+            changeDebt(row, -Math.min(funds.debtMinor(row), ledger.available(ledger.find(accountId, assetId))));
+        }
+    }
+
+    /** Whether this shard has balances of an asset that stays on another. */
+    boolean isStray(final int assetId)
+    {
+        return ledger.total(assetId) > 0 && !shards.isHome(assetId) && shards.staysAtHome(assetId, venue.instruments());
+    }
+
+    /** Sends stray balances home, for some accounts behind one. Gives the last of them, or 0 at the end. */
+    int sweep(final long afterAccountId)
+    {
+        final int count = venue.accounts().count();
+        int accountId = (int)Math.max(0, Math.min(afterAccountId, count));
+        final int end = Math.min(count, accountId + SWEPT_ACCOUNTS_MAX);
+        for (int swept = 0; accountId < end && swept < SWEPT_BALANCES_MAX; )
+        {
+            accountId++;
+            for (int row = ledger.first(accountId); Ledger.NIL != row; row = ledger.next(row))
+            {
+                final int assetId = ledger.asset(row);
+                if (isStray(assetId) && ledger.available(row) > 0 &&
+                    RejectReason.NONE == checkSend(accountId, assetId, shards.homeOf(assetId)))
+                {
+                    debit(accountId, assetId, shards.homeOf(assetId), ledger.available(row));
+                    swept++;
+                }
+            }
+        }
+
+        return accountId == count ? 0 : accountId;
+    }
+}

@@ -1,0 +1,35 @@
+package io.gavel.engine.shard;
+
+/** What a shard knows of one shard of its venue. It has one for itself too. */
+public final class Peer
+{
+    public final int shardId;
+    public final long venueId;
+    public final int firstSlot;
+    /** Only shard 0 has any. */
+    public final Runs runs = new Runs();
+    public String members;
+    /** Deliveries of its earlier epochs are refused. */
+    public int fencedEpoch;
+    /** Counts the sendings to it. */
+    public long sentSeq;
+    /** All of its sendings up to this one are credited. It counts in the fenced epoch. */
+    public long receivedSeq;
+
+    // The others are kept on shard 0 only.
+    public boolean isJoining;
+    /** The changes of reference data that its first filling includes. */
+    public long filledAtCopy;
+    public long confirmedCopies;
+    /** Its events up to this one have a place in the one sequence. */
+    public long mergedSeq;
+    public int mergedEpoch;
+
+    Peer(final int shardId, final long venueId, final String members, final int firstSlot)
+    {
+        this.shardId = shardId;
+        this.venueId = venueId;
+        this.members = members;
+        this.firstSlot = firstSlot;
+    }
+}

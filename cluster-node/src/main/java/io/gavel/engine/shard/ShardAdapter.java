@@ -1,0 +1,409 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Funds;
+import io.gavel.engine.account.RequestKeys;
+import io.gavel.engine.admin.Permissions;
+import io.gavel.engine.admin.ShardCommands;
+import io.gavel.engine.event.EventEncoder;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.session.InboundMessage;
+import io.gavel.engine.session.Session;
+import io.gavel.engine.session.SessionReplies;
+import io.gavel.engine.shard.ShardReplies.Asker;
+import io.gavel.schema.ApplyCopiesDecoder;
+import io.gavel.schema.AwaitCopiesDecoder;
+import io.gavel.schema.AwaitFundsDecoder;
+import io.gavel.schema.CopyQueryDecoder;
+import io.gavel.schema.FundsQueryDecoder;
+import io.gavel.schema.MergePointDecoder;
+import io.gavel.schema.ReceiveFundsDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.RequestKeyQueryDecoder;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.SendFundsDecoder;
+import io.gavel.schema.ShardMapQueryDecoder;
+import io.gavel.schema.ShardStatusQueryDecoder;
+import io.gavel.schema.ShardStepDecoder;
+import io.gavel.schema.ShardStepType;
+import io.gavel.schema.TotalsQueryDecoder;
+import io.gavel.venue.FundsTotal;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import static io.gavel.schema.RejectReason.INVALID_SHARD;
+import static io.gavel.schema.RejectReason.NONE;
+import static io.gavel.schema.RejectReason.NOT_PERMITTED;
+import static io.gavel.schema.RejectReason.SHARD_NOT_READY;
+
+/**
+ * Executes the messages that keep shards together. They have no client sequence, as each is safe to send again, late,
+ * or by two couriers at once.
+ */
+public final class ShardAdapter
+{
+    private final Venue venue;
+    private final Shards shards;
+    private final ShardCommands commands;
+    private final SessionReplies rejections;
+    private final ShardReplies replies;
+    private final FundsMoves moves;
+    private final Merges merges;
+    private final CopyPages pages;
+    private final Waiters waiters = new Waiters();
+
+    // Of the message that is being executed.
+    private Asker asker;
+    private Participant sender;
+
+    public ShardAdapter(
+        final Venue venue, final EngineOutput output, final EventEncoder events, final SessionReplies rejections,
+        final ShardCommands commands)
+    {
+        this.venue = venue;
+        this.commands = commands;
+        this.rejections = rejections;
+        shards = venue.shards();
+        replies = new ShardReplies(venue, output);
+        moves = new FundsMoves(venue, events);
+        merges = new Merges(venue, events);
+        pages = new CopyPages(venue);
+    }
+
+    public static boolean takes(final int templateId)
+    {
+        return templateId >= ShardMapQueryDecoder.TEMPLATE_ID && templateId <= RequestKeyQueryDecoder.TEMPLATE_ID;
+    }
+
+    /** A message that was found whole, of a session that is open. */
+    public void onMessage(final InboundMessage frame, final Session session)
+    {
+        asker = new Asker(session.sessionId(), frame.firstField());
+        final Participant own = venue.participants().get(session.participantId());
+        sender = null == own ? null : venue.participants().get(frame.onBehalfOf(own.participantId()));
+        final RejectReason acting =
+            null == own ? RejectReason.UNKNOWN_PARTICIPANT : Permissions.checkActingFor(sender, own);
+        final RejectReason reason =
+            NONE != acting ? acting : mayUse(frame.templateId()) ? execute(frame) : NOT_PERMITTED;
+        if (NONE != reason)
+        {
+            rejections.queryRejected(asker.sessionId(), asker.correlationId(), reason);
+        }
+        onNews();
+    }
+
+    /** Answers the questions that have waited for a change. */
+    public void onNews()
+    {
+        waiters.answerWhereNews();
+    }
+
+    public void onSessionClosed(final long sessionId)
+    {
+        waiters.onSessionClosed(sessionId);
+    }
+
+    /** This shard begins an epoch with its next event. */
+    public void onRestore()
+    {
+        if (shards.isSharded())
+        {
+            shards.restored(true);
+            if (0 == shards.ownId)
+            {
+                merges.onOwnRestore();
+            }
+        }
+    }
+
+    private boolean mayUse(final int templateId)
+    {
+        final Role role = sender.role();
+        final boolean isOperator =
+            Role.OPERATOR == role && !venue.killSwitches().isKilledByVenue(Scope.PARTICIPANT, sender.participantId());
+
+        return switch (templateId)
+        {
+            case ShardMapQueryDecoder.TEMPLATE_ID, AwaitCopiesDecoder.TEMPLATE_ID,
+                RequestKeyQueryDecoder.TEMPLATE_ID -> true;
+            case SendFundsDecoder.TEMPLATE_ID, AwaitFundsDecoder.TEMPLATE_ID -> Permissions.mayTrade(role);
+            case ShardStatusQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role) || Role.GATEWAY == role;
+            case FundsQueryDecoder.TEMPLATE_ID, TotalsQueryDecoder.TEMPLATE_ID -> Permissions.seesAll(role);
+            case MergePointDecoder.TEMPLATE_ID -> isOperator || Role.GATEWAY == role;
+            default -> isOperator;
+        };
+    }
+
+    // Gives NONE where the message is answered otherwise than by a rejection.
+    private RejectReason execute(final InboundMessage frame)
+    {
+        switch (frame.templateId())
+        {
+            case ShardMapQueryDecoder.TEMPLATE_ID ->
+                replies.map(asker, frame.decode(new ShardMapQueryDecoder()).afterAssetId());
+            case ShardStatusQueryDecoder.TEMPLATE_ID -> replies.status(asker, moves);
+            case TotalsQueryDecoder.TEMPLATE_ID ->
+                replies.totals(asker, frame.decode(new TotalsQueryDecoder()).afterAssetId());
+            case AwaitCopiesDecoder.TEMPLATE_ID ->
+            {
+                final long count = frame.decode(new AwaitCopiesDecoder()).count();
+                await(() -> shards.copies.cursor() >= count, (to) -> replies.result(to, shards.copies.cursor(), NONE));
+            }
+            case RequestKeyQueryDecoder.TEMPLATE_ID ->
+            {
+                final long key = frame.decode(new RequestKeyQueryDecoder()).requestKey();
+                final int ownerId = Role.TRADER == sender.role() ? sender.participantId() : RequestKeys.OF_OPERATORS;
+                replies.result(asker, key > 0 && venue.requestKeys(ownerId).contains(key) ? 1 : 0, NONE);
+            }
+            default ->
+            {
+                return decide(frame);
+            }
+        }
+
+        return NONE;
+    }
+
+    private RejectReason decide(final InboundMessage frame)
+    {
+        return switch (frame.templateId())
+        {
+            case CopyQueryDecoder.TEMPLATE_ID -> onCopyQuery(frame.decode(new CopyQueryDecoder()));
+            case ApplyCopiesDecoder.TEMPLATE_ID -> onApplyCopies(frame.decode(new ApplyCopiesDecoder()));
+            case ShardStepDecoder.TEMPLATE_ID -> onStep(frame.decode(new ShardStepDecoder()));
+            case SendFundsDecoder.TEMPLATE_ID -> onSendFunds(frame.decode(new SendFundsDecoder()));
+            case AwaitFundsDecoder.TEMPLATE_ID -> onAwaitFunds(frame.decode(new AwaitFundsDecoder()));
+            case FundsQueryDecoder.TEMPLATE_ID -> onFundsQuery(frame.decode(new FundsQueryDecoder()));
+            case ReceiveFundsDecoder.TEMPLATE_ID -> onReceiveFunds(frame.decode(new ReceiveFundsDecoder()));
+            default -> onMergePoint(frame.decode(new MergePointDecoder()));
+        };
+    }
+
+    private void await(final BooleanSupplier hasNews, final Consumer<Asker> answer)
+    {
+        final Asker to = asker;
+        waiters.add(to.sessionId(), to.correlationId(), hasNews, () -> answer.accept(to));
+    }
+
+    private RejectReason onCopyQuery(final CopyQueryDecoder query)
+    {
+        final long cursor = query.cursor();
+        final boolean waits = 0 != query.waits();
+        if (query.targetShardId() < 0 || query.targetShardId() >= shards.count())
+        {
+            return INVALID_SHARD;
+        }
+        if (shards.copies.cursor() < 0 || (0 != query.moveId() ?
+            query.moveId() != shards.moveId || shards.moveSourceId != shards.ownId || !shards.isReady() :
+            cursor >= 0 && (cursor < shards.copies.firstCursor() || cursor > shards.copies.cursor())))
+        {
+            return SHARD_NOT_READY;
+        }
+        if (0 != query.moveId() || cursor < 0)
+        {
+            replies.copies(asker,
+                0 != query.moveId() ? pages.terms(cursor) : pages.filling(cursor, shards.get(query.targetShardId())));
+        }
+        else
+        {
+            await(() -> !waits || shards.copies.cursor() != cursor,
+                (to) -> replies.copies(to, cursor < shards.copies.firstCursor() ? new byte[0] : pages.changes(cursor)));
+        }
+
+        return NONE;
+    }
+
+    private RejectReason onApplyCopies(final ApplyCopiesDecoder message)
+    {
+        if (message.targetVenueId() != venue.lineage().venueId() ||
+            !shards.isSharded() && !commands.join(message.sourceVenueId(), message.sourceShardId()))
+        {
+            return INVALID_SHARD;
+        }
+        final Peer source = shards.find(message.sourceVenueId());
+        // Only a restore has shard 0 take changes from another shard.
+        final boolean takesChanges = 0 != shards.ownId || shards.isRestored();
+        if (null == source || source.shardId == shards.ownId || !admits(source, message.sourceEpoch()))
+        {
+            return INVALID_SHARD;
+        }
+        final byte[] page = new byte[message.commandsLength()];
+        message.getCommands(page, 0, page.length);
+        if (0 != message.moveId())
+        {
+            final boolean isNext = message.moveId() == shards.moveId && message.cursor() == shards.termsCursor &&
+                shards.isHome(shards.movingAssetId);
+            final RejectReason reason = isNext ? commands.takeTerms(page, asker.sessionId()) : NONE;
+            replies.result(asker, shards.termsCursor, reason);
+        }
+        else
+        {
+            final boolean isNext = takesChanges && message.cursor() == shards.copies.cursor();
+            final RejectReason reason = isNext ? commands.takeChanges(page, asker.sessionId()) : NONE;
+            replies.result(asker, shards.copies.cursor(), reason);
+        }
+
+        return NONE;
+    }
+
+    // The first message of a shard's new epoch fences its earlier ones, whose sendings were numbered otherwise.
+    private static boolean admits(final Peer source, final int epoch)
+    {
+        if (epoch > source.fencedEpoch)
+        {
+            source.fencedEpoch = epoch;
+            source.receivedSeq = 0;
+        }
+
+        return epoch == source.fencedEpoch;
+    }
+
+    private RejectReason onStep(final ShardStepDecoder step)
+    {
+        final long value = step.value();
+        final int type = step.stepRaw();
+        long result = 0;
+        if (ShardStepType.SWEEP.value() == type)
+        {
+            result = moves.sweep(value);
+        }
+        else if (ShardStepType.END_RESTORE.value() == type && value == venue.lineage().epoch())
+        {
+            commands.endRestore();
+        }
+        else if (0 == shards.ownId && ShardStepType.CONFIRM_COPIES.value() == type && shards.isOther(step.shardId()))
+        {
+            commands.confirmCopies(shards.get(step.shardId()), value);
+        }
+        else if (0 == shards.ownId && ShardStepType.END_MOVE.value() == type && shards.mayLogCopy())
+        {
+            commands.endMove(value);
+        }
+        else
+        {
+            return shards.isRestored() ? SHARD_NOT_READY : INVALID_SHARD;
+        }
+        replies.result(asker, result, NONE);
+
+        return NONE;
+    }
+
+    private RejectReason checkBalance(final long accountId, final int assetId)
+    {
+        final RejectReason known = moves.checkKnown(accountId, assetId);
+
+        return NONE != known || venue.accounts().participantId((int)accountId) == sender.participantId() ||
+            Role.OPERATOR == sender.role() ? known : RejectReason.ACCOUNT_NOT_OWNED;
+    }
+
+    private RejectReason onSendFunds(final SendFundsDecoder message)
+    {
+        final int accountId = (int)message.accountId();
+        final int assetId = message.assetId();
+        final RejectReason own = checkBalance(message.accountId(), assetId);
+        final RejectReason reason = NONE != own ? own : message.amountMinor() < 0 ? RejectReason.INVALID_AMOUNT :
+            moves.checkSend(accountId, assetId, message.targetShardId());
+        if (NONE == reason)
+        {
+            replies.totalsOf(asker, accountId, assetId,
+                moves.send(accountId, assetId, message.targetShardId(), message.amountMinor(),
+                0 != message.automatic()));
+        }
+
+        return reason;
+    }
+
+    private RejectReason onAwaitFunds(final AwaitFundsDecoder query)
+    {
+        final int accountId = (int)query.accountId();
+        final int assetId = query.assetId();
+        final int sourceId = query.sourceShardId();
+        final FundsTotal total = new FundsTotal(query.totalHigh(), query.totalLow());
+        final Funds funds = venue.accounts().funds();
+        final RejectReason reason = shards.isOther(sourceId) ? checkBalance(query.accountId(), assetId) : INVALID_SHARD;
+        if (NONE == reason)
+        {
+            await(() -> 0 == total.above(funds.received(funds.find(accountId, assetId, sourceId))),
+                (to) -> replies.totalsOf(to, accountId, assetId, 0));
+        }
+
+        return reason;
+    }
+
+    private RejectReason onFundsQuery(final FundsQueryDecoder query)
+    {
+        if (!shards.isOther(query.shardId()))
+        {
+            return INVALID_SHARD;
+        }
+        final Peer other = shards.get(query.shardId());
+        final long cursor = query.cursor();
+        final boolean waits = 0 != query.waits();
+        if (0 != query.all())
+        {
+            replies.rows(asker, other.shardId, cursor);
+        }
+        else
+        {
+            await(() -> !waits || other.sentSeq != cursor, (to) -> replies.sendings(to, other, cursor));
+        }
+
+        return NONE;
+    }
+
+    private RejectReason onReceiveFunds(final ReceiveFundsDecoder message)
+    {
+        final int sourceId = message.sourceShardId();
+        if (!shards.isOther(sourceId) || !admits(shards.get(sourceId), message.sourceEpoch()))
+        {
+            return INVALID_SHARD;
+        }
+        final Peer source = shards.get(sourceId);
+        final boolean isRepeat = 0 != message.repeat();
+        long creditedSeq = message.upToSeq();
+        RejectReason first = NONE;
+        // A row that has to wait holds up no other.
+        for (final ReceiveFundsDecoder.RowsDecoder row : message.rows())
+        {
+            final FundsTotal total = new FundsTotal(row.totalHigh(), row.totalLow());
+            final RejectReason reason = isRepeat ? moves.repeatSend(row.accountId(), row.assetId(), sourceId, total) :
+                moves.receive(row.accountId(), row.assetId(), sourceId, total);
+            if (NONE != reason && NONE == first)
+            {
+                first = reason;
+                creditedSeq = row.sendSeq() - 1;
+            }
+        }
+        if (!isRepeat && message.afterSeq() <= source.receivedSeq)
+        {
+            source.receivedSeq = Math.max(source.receivedSeq, creditedSeq);
+        }
+        replies.result(asker, source.receivedSeq, first);
+
+        return NONE;
+    }
+
+    private RejectReason onMergePoint(final MergePointDecoder point)
+    {
+        if (0 != shards.ownId || point.shardId() < 0 || point.shardId() >= shards.count())
+        {
+            return INVALID_SHARD;
+        }
+        final Peer peer = shards.get(point.shardId());
+        final int epoch = shards.merged.current();
+        if (0 != peer.shardId)
+        {
+            merges.onMergePoint(point, peer);
+        }
+        if (epoch != shards.merged.current())
+        {
+            commands.tellMap();
+        }
+        replies.runs(asker, peer, point.fromSeq(), merges.mergedSeq());
+
+        return NONE;
+    }
+}

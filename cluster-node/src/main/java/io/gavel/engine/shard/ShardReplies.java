@@ -1,0 +1,188 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.EngineOutput;
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Funds;
+import io.gavel.engine.account.Ledger;
+import io.gavel.schema.CopyReplyEncoder;
+import io.gavel.schema.FundsReplyEncoder;
+import io.gavel.schema.MergeReplyEncoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.ShardMapReplyEncoder;
+import io.gavel.schema.ShardResultEncoder;
+import io.gavel.schema.ShardStatusReplyEncoder;
+import io.gavel.schema.TotalsReplyEncoder;
+import org.agrona.collections.IntArrayList;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** Answers the messages of shards. */
+final class ShardReplies
+{
+    static final int ROWS_MAX = 64;
+
+    private static final int RUNS_MAX = 256;
+
+    /** Who gets an answer. */
+    record Asker(long sessionId, long correlationId)
+    {
+    }
+
+    private final Venue venue;
+    private final Shards shards;
+    private final Funds funds;
+    private final EngineOutput output;
+
+    ShardReplies(final Venue venue, final EngineOutput output)
+    {
+        this.venue = venue;
+        this.output = output;
+        shards = venue.shards();
+        funds = venue.accounts().funds();
+    }
+
+    private void send(final Asker asker, final MessageEncoderFlyweight reply)
+    {
+        reply.buffer().putLong(reply.offset(), asker.correlationId, ByteOrder.LITTLE_ENDIAN);
+        output.onSessionMessage(asker.sessionId, reply.buffer(), 0, reply.limit());
+    }
+
+    void result(final Asker asker, final long value, final RejectReason reason)
+    {
+        send(asker, Commands.begin(new ShardResultEncoder()).value(value).reason(reason));
+    }
+
+    void map(final Asker asker, final int afterAssetId)
+    {
+        final int[] ids = assetsAfter(afterAssetId, shards::isPlaced);
+        final ShardMapReplyEncoder reply = Commands.begin(new ShardMapReplyEncoder()).nextAssetId(next(ids));
+        final ShardMapReplyEncoder.HomesEncoder rows = reply.homesCount(ids.length);
+        for (final int id : ids)
+        {
+            rows.next().assetId(id).shardId(shards.homeOf(id)).formerShards(shards.formerHomesOf(id));
+        }
+        final byte[] text = (0 == next(ids) ? shards.map().text() : "").getBytes(StandardCharsets.UTF_8);
+        send(asker, reply.putText(text, 0, text.length));
+    }
+
+    void totals(final Asker asker, final int afterAssetId)
+    {
+        final Ledger ledger = venue.accounts().balances();
+        final int[] ids = assetsAfter(afterAssetId, (id) -> ledger.rowCountIn(id) > 0);
+        final TotalsReplyEncoder reply = Commands.begin(new TotalsReplyEncoder()).nextAssetId(next(ids));
+        final TotalsReplyEncoder.AssetsEncoder rows = reply.assetsCount(ids.length);
+        for (final int id : ids)
+        {
+            rows.next().assetId(id).balanceMinor(ledger.total(id)).netSentMinor(funds.netSentMinorIn(id))
+                .debtMinor(funds.debtMinorIn(id));
+        }
+        send(asker, reply);
+    }
+
+    private int[] assetsAfter(final int afterAssetId, final IntPredicate isWanted)
+    {
+        return IntStream.range(Math.max(0, afterAssetId), venue.assets().count()).map((i) -> i + 1).filter(isWanted)
+            .limit(ROWS_MAX).toArray();
+    }
+
+    private static int next(final int[] ids)
+    {
+        return ROWS_MAX == ids.length ? ids[ROWS_MAX - 1] : 0;
+    }
+
+    void status(final Asker asker, final FundsMoves moves)
+    {
+        final ShardStatusReplyEncoder reply = Commands.begin(new ShardStatusReplyEncoder())
+            .venueId(venue.lineage().venueId()).eventSeq(venue.eventSeq()).epoch(venue.lineage().epoch())
+            .shardId(shards.ownId).copyCursor(shards.copies.cursor()).restored((short)(shards.isRestored() ? 1 : 0))
+            .moveId(shards.moveId).termsCursor(shards.termsCursor).movingAssetId(shards.movingAssetId)
+            .moveSourceId(shards.moveSourceId).moveTargetId(shards.homeOf(shards.movingAssetId))
+            .strayAssets((int)IntStream.rangeClosed(1, venue.assets().count()).filter(moves::isStray).count());
+        final ShardStatusReplyEncoder.ShardsEncoder rows = reply.shardsCount(shards.count());
+        for (int id = 0; id < shards.count(); id++)
+        {
+            rows.next().sentSeq(shards.get(id).sentSeq).receivedSeq(shards.get(id).receivedSeq);
+        }
+        send(asker, reply);
+    }
+
+    void copies(final Asker asker, final byte[] page)
+    {
+        send(asker, Commands.begin(new CopyReplyEncoder()).venueId(venue.lineage().venueId())
+            .epoch(venue.lineage().epoch()).putCommands(page, 0, page.length));
+    }
+
+    /** The totals of one balance with each other shard. */
+    void totalsOf(final Asker asker, final int accountId, final int assetId, final long sentMinor)
+    {
+        funds(asker, beginFunds(0, false).amountMinor(sentMinor), IntStream.range(0, shards.count())
+            .map((shardId) -> funds.find(accountId, assetId, shardId)).filter((row) -> Funds.NIL != row).toArray());
+    }
+
+    void sendings(final Asker asker, final Peer target, final long afterSeq)
+    {
+        final Iterator<Integer> rows = funds.sentAfter(target.shardId, afterSeq);
+        final IntArrayList page = new IntArrayList();
+        while (rows.hasNext() && page.size() < ROWS_MAX)
+        {
+            page.addInt(rows.next());
+        }
+        funds(asker, beginFunds(
+            rows.hasNext() ? funds.sendSeq(page.getInt(ROWS_MAX - 1)) : target.sentSeq, rows.hasNext()),
+            page.toIntArray());
+    }
+
+    /** A page of all rows with a shard, which may be empty although more follow. */
+    void rows(final Asker asker, final int shardId, final long fromRow)
+    {
+        final int from = (int)Math.max(0, Math.min(fromRow, funds.rowCount()));
+        final int end = Math.min(funds.rowCount(), from + ROWS_MAX * ROWS_MAX);
+        final int[] page =
+            IntStream.range(from, end).filter((row) -> funds.shardId(row) == shardId).limit(ROWS_MAX).toArray();
+        final int next = ROWS_MAX == page.length ? page[ROWS_MAX - 1] + 1 : end;
+        funds(asker, beginFunds(next, next < funds.rowCount()), page);
+    }
+
+    private FundsReplyEncoder beginFunds(final long nextCursor, final boolean hasMore)
+    {
+        return Commands.begin(new FundsReplyEncoder()).nextCursor(nextCursor).more((short)(hasMore ? 1 : 0))
+            .epoch(venue.lineage().epoch());
+    }
+
+    private void funds(final Asker asker, final FundsReplyEncoder reply, final int[] page)
+    {
+        final FundsReplyEncoder.RowsEncoder rows = reply.rowsCount(page.length);
+        for (final int row : page)
+        {
+            rows.next().accountId(funds.owner(row)).assetId(funds.assetId(row)).shardId(funds.shardId(row))
+                .sentHigh(funds.sent(row).high()).sentLow(funds.sent(row).low())
+                .receivedHigh(funds.received(row).high()).receivedLow(funds.received(row).low())
+                .sendSeq(funds.sendSeq(row)).debtMinor(funds.debtMinor(row));
+        }
+        send(asker, reply);
+    }
+
+    /** The runs from that of an event on, or from the oldest that is known exactly. */
+    void runs(final Asker asker, final Peer peer, final long fromSeq, final long mergedSeq)
+    {
+        final Runs runs = peer.runs;
+        final int first = Math.max(runs.countUpTo(runs.exactFromSeq - 1), runs.countUpTo(fromSeq) - 1);
+        final int end = Math.min(runs.count(), first + RUNS_MAX);
+        final long coveredSeq = 0 == peer.shardId ? venue.eventSeq() : peer.mergedSeq;
+        final MergeReplyEncoder reply =
+            Commands.begin(new MergeReplyEncoder()).mergedSeq(mergedSeq).coveredSeq(coveredSeq)
+            .upToSeq(end < runs.count() ? runs.firstSeq(end) - 1 : coveredSeq).mergedEpoch(shards.merged.current())
+            .epoch(peer.mergedEpoch);
+        final MergeReplyEncoder.RunsEncoder rows = reply.runsCount(end - first);
+        for (int run = first; run < end; run++)
+        {
+            rows.next().firstSeq(runs.firstSeq(run)).shift(runs.offset(run));
+        }
+        send(asker, reply);
+    }
+}

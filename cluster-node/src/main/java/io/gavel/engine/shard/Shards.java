@@ -1,0 +1,241 @@
+package io.gavel.engine.shard;
+
+import io.gavel.engine.Limits;
+import io.gavel.engine.book.OrderPool;
+import io.gavel.engine.instrument.Instruments;
+import io.gavel.engine.participant.Connection;
+import io.gavel.engine.participant.Participant;
+import io.gavel.engine.participant.ReportWindow;
+import io.gavel.engine.risk.KillSwitches;
+import io.gavel.schema.ExecutionReportDecoder;
+import io.gavel.schema.MessageHeaderDecoder;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.Epochs;
+import io.gavel.venue.ShardMap;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.IntHashSet;
+
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The map of shards, and this shard's place in it. */
+public final class Shards
+{
+    private static final long BLIND_FOR_NS = 7 * 86_400_000_000_000L;
+    private static final int REPORT_TIME_OFFSET =
+        MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.timeNsEncodingOffset();
+
+    public final CopyLog copies = new CopyLog();
+    public int ownId;
+    /** The count of changes with which the move began that is under way; 0 where there is none. */
+    public long moveId;
+    public int movingAssetId;
+    public int moveSourceId;
+    /** On the target of the move: how much it has of the terms of the instruments. */
+    public long termsCursor;
+    /** On shard 0: the restores of the one sequence. */
+    public Epochs merged = Epochs.NONE;
+
+    private final List<Peer> peers = new ArrayList<>();
+    // By asset: its shard, and above that a bit for each former one.
+    private final Int2IntHashMap homes = new Int2IntHashMap(0);
+    private final IntHashSet allShardsConnections = new IntHashSet();
+    private final OrderPool pool;
+    private final KillSwitches killSwitches;
+    private boolean isRestored;
+
+    public Shards(final OrderPool pool, final KillSwitches killSwitches)
+    {
+        this.pool = pool;
+        this.killSwitches = killSwitches;
+    }
+
+    public boolean isSharded()
+    {
+        return !peers.isEmpty();
+    }
+
+    /** 0 where the venue has no shards. */
+    public int count()
+    {
+        return peers.size();
+    }
+
+    public Peer get(final int shardId)
+    {
+        return peers.get(shardId);
+    }
+
+    public boolean isOther(final int shardId)
+    {
+        return shardId >= 0 && shardId < count() && shardId != ownId;
+    }
+
+    /** The shard that has a venue id; null for none. */
+    public Peer find(final long venueId)
+    {
+        return peers.stream().filter((each) -> each.venueId == venueId).findFirst().orElse(null);
+    }
+
+    public Peer add(final long venueId, final String members, final int firstSlot)
+    {
+        peers.add(new Peer(count(), venueId, members, firstSlot));
+        useSlots();
+
+        return get(count() - 1);
+    }
+
+    /** Forgets the newest shard, and with the second one that there are shards. */
+    public void removeNewest()
+    {
+        peers.subList(2 == count() ? 0 : count() - 1, count()).clear();
+        copies.begin(isSharded() ? copies.cursor() : 0);
+        useSlots();
+    }
+
+    /** New shards take their slots from the top of those of shard 0, which end here. */
+    public int slotsEndOfFirst()
+    {
+        return count() < 2 ? Limits.ORDERS_MAX : get(count() - 1).firstSlot;
+    }
+
+    private void useSlots()
+    {
+        if (0 == ownId)
+        {
+            pool.useSlots(0, slotsEndOfFirst());
+        }
+        else if (ownId < count())
+        {
+            final int end = 1 == ownId ? Limits.ORDERS_MAX : get(ownId - 1).firstSlot;
+            pool.useSlots(get(ownId).firstSlot, end - get(ownId).firstSlot);
+        }
+    }
+
+    /** Whether it takes orders and payments: it is filled, and reconciled after its last restore. */
+    public boolean isReady()
+    {
+        return !isRestored && copies.cursor() >= 0;
+    }
+
+    public boolean isRestored()
+    {
+        return isRestored;
+    }
+
+    /** Also to be called when the cursor of the copies has changed its sign. */
+    public void restored(final boolean value)
+    {
+        isRestored = value;
+        killSwitches.closeShard(!isReady());
+    }
+
+    /** Whether this is shard 0, and can keep one more change for the others. */
+    public boolean mayLogCopy()
+    {
+        return 0 == ownId && isReady() && peers.stream().skip(1)
+            .allMatch((each) -> copies.cursor() - each.confirmedCopies < CopyLog.COMMANDS_MAX);
+    }
+
+    public boolean isAnyJoining()
+    {
+        return isSharded() && get(count() - 1).isJoining;
+    }
+
+    /** The shard that lists an asset's instruments, and takes its deposits and withdrawals. */
+    public int homeOf(final int assetId)
+    {
+        return homes.get(assetId) % ShardMap.SHARDS_MAX;
+    }
+
+    /** Bit n is set where shard n was its home. */
+    public int formerHomesOf(final int assetId)
+    {
+        return homes.get(assetId) / ShardMap.SHARDS_MAX;
+    }
+
+    /** Whether it is, or was, at home on another shard than shard 0. */
+    public boolean isPlaced(final int assetId)
+    {
+        return homes.containsKey(assetId);
+    }
+
+    public void home(final int assetId, final int shardId, final int formerShards)
+    {
+        homes.put(assetId, (formerShards & 0xFFFF) * ShardMap.SHARDS_MAX + shardId);
+    }
+
+    public boolean isHome(final int assetId)
+    {
+        return homeOf(assetId) == ownId;
+    }
+
+    public boolean isMoving(final int assetId)
+    {
+        return 0 != moveId && assetId == movingAssetId;
+    }
+
+    /** Why this shard can't pay an asset in or out now, or begin a corporate action on it; else NONE. */
+    public RejectReason checkHome(final int assetId)
+    {
+        return !isReady() ? RejectReason.SHARD_NOT_READY :
+            isMoving(assetId) ? RejectReason.ACTION_UNDER_WAY :
+            isHome(assetId) ? RejectReason.NONE : RejectReason.WRONG_SHARD;
+    }
+
+    /** Whether an asset is kept on its home shard alone, as one is that is traded and in which nothing is paid. */
+    public boolean staysAtHome(final int assetId, final Instruments instruments)
+    {
+        return !instruments.isQuote(assetId) && (null != instruments.firstOfBase(assetId) || isMoving(assetId));
+    }
+
+    public void onResume(final Connection connection, final boolean usesAllShards)
+    {
+        if (usesAllShards)
+        {
+            allShardsConnections.add(connection.handle());
+        }
+        else
+        {
+            allShardsConnections.remove(connection.handle());
+        }
+    }
+
+    /** Whether the client that resumed it last has asked for all shards. */
+    public boolean usesAllShards(final Connection connection)
+    {
+        return allShardsConnections.contains(connection.handle());
+    }
+
+    /** Whether a participant has a client that sees shard 0 alone: one is logged on, or got a report within a week. */
+    public boolean hasBlindClient(final Participant participant, final long nowNs)
+    {
+        for (final Connection connection : participant.connections())
+        {
+            if (null != connection && !usesAllShards(connection) &&
+                (Connection.NO_SESSION != connection.ownerSessionId() ||
+                hasReportSince(connection, nowNs - BLIND_FOR_NS)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static boolean hasReportSince(final Connection connection, final long timeNs)
+    {
+        final ReportWindow reports = connection.reports();
+
+        return reports.last() > 0 && timeNs <
+            reports.buffer().getLong(reports.offset(reports.last()) + REPORT_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public ShardMap map()
+    {
+        return new ShardMap(ownId, peers.stream().map((each) -> new ShardMap.Shard(
+            each.shardId, each.venueId, each.mergedEpoch, each.members, each.firstSlot, each.isJoining)).toList(),
+            merged);
+    }
+}

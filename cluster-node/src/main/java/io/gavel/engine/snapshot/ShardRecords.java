@@ -1,0 +1,133 @@
+package io.gavel.engine.snapshot;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.account.Funds;
+import io.gavel.engine.shard.Peer;
+import io.gavel.engine.shard.Runs;
+import io.gavel.engine.shard.Shards;
+import io.gavel.schema.SnapshotCopyDecoder;
+import io.gavel.schema.SnapshotCopyEncoder;
+import io.gavel.schema.SnapshotFundsDecoder;
+import io.gavel.schema.SnapshotHomesDecoder;
+import io.gavel.schema.SnapshotHomesEncoder;
+import io.gavel.schema.SnapshotRunsDecoder;
+import io.gavel.schema.SnapshotRunsEncoder;
+import io.gavel.schema.SnapshotShardDecoder;
+import io.gavel.schema.SnapshotShardEncoder;
+import io.gavel.schema.SnapshotShardsDecoder;
+import io.gavel.schema.SnapshotShardsEncoder;
+import io.gavel.venue.Epochs;
+import io.gavel.venue.FundsTotal;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Writes and loads what a shard knows of the others. */
+final class ShardRecords
+{
+    private final Venue venue;
+    private final Shards shards;
+
+    ShardRecords(final Venue venue)
+    {
+        this.venue = venue;
+        shards = venue.shards();
+    }
+
+    void write(final RecordWriter writer)
+    {
+        if (!shards.isSharded())
+        {
+            return;
+        }
+        final SnapshotShardsEncoder head =
+            writer.begin(new SnapshotShardsEncoder()).copyCursor(shards.copies.firstCursor())
+            .moveId(shards.moveId).termsCursor(shards.termsCursor).shardId(shards.ownId)
+            .movingAssetId(shards.movingAssetId).moveSourceId(shards.moveSourceId)
+            .restored(RecordWriter.flag(shards.isRestored()));
+        final SnapshotShardsEncoder.RestoresEncoder restores = head.restoresCount(shards.merged.restores().size());
+        shards.merged.restores().forEach((each) -> restores.next().afterSeq(each.afterSeq()).epoch(each.epoch()));
+        writer.send(head);
+        for (int id = 0; id < shards.count(); id++)
+        {
+            write(writer, shards.get(id));
+        }
+        final int[] placed = IntStream.rangeClosed(1, venue.assets().count()).filter(shards::isPlaced).toArray();
+        writer.writeRows(new SnapshotHomesEncoder(), SnapshotHomesEncoder::homesCount, placed.length,
+            (rows, i) -> rows.next().assetId(placed[i]).shardId(shards.homeOf(placed[i]))
+            .formerShards(shards.formerHomesOf(placed[i])));
+        for (long at = shards.copies.firstCursor(); at < shards.copies.cursor(); at++)
+        {
+            final byte[] command = shards.copies.after(at);
+            writer.send(writer.begin(new SnapshotCopyEncoder()).putCommand(command, 0, command.length));
+        }
+    }
+
+    private static void write(final RecordWriter writer, final Peer peer)
+    {
+        writer.send(writer.begin(new SnapshotShardEncoder()).shardId(peer.shardId).venueId(peer.venueId)
+            .members(peer.members).firstSlot(peer.firstSlot).fencedEpoch(peer.fencedEpoch).sentSeq(peer.sentSeq)
+            .receivedSeq(peer.receivedSeq).joining(RecordWriter.flag(peer.isJoining)).filledAtCopy(peer.filledAtCopy)
+            .confirmedCopies(peer.confirmedCopies).mergedSeq(peer.mergedSeq).mergedEpoch(peer.mergedEpoch)
+            .exactFromSeq(peer.runs.exactFromSeq));
+        writer.writeRows(new SnapshotRunsEncoder(), (record, count) -> record.shardId(peer.shardId).runsCount(count),
+            peer.runs.count(), (rows, i) -> rows.next().firstSeq(peer.runs.firstSeq(i)).shift(peer.runs.offset(i)));
+    }
+
+    void load(final SnapshotShardsDecoder from)
+    {
+        shards.ownId = from.shardId();
+        shards.copies.begin(from.copyCursor());
+        shards.moveId = from.moveId();
+        shards.termsCursor = from.termsCursor();
+        shards.movingAssetId = from.movingAssetId();
+        shards.moveSourceId = from.moveSourceId();
+        shards.restored(0 != from.restored());
+        shards.merged = new Epochs(0 == shards.ownId ? venue.lineage().venueId() : 0, List.of());
+        from.restores().forEach((row) -> shards.merged = shards.merged.then(row.epoch(), row.afterSeq()));
+    }
+
+    void load(final SnapshotShardDecoder from)
+    {
+        final Peer peer = shards.add(from.venueId(), from.members(), from.firstSlot());
+        peer.fencedEpoch = from.fencedEpoch();
+        peer.sentSeq = from.sentSeq();
+        peer.receivedSeq = from.receivedSeq();
+        peer.isJoining = 0 != from.joining();
+        peer.filledAtCopy = from.filledAtCopy();
+        peer.confirmedCopies = from.confirmedCopies();
+        peer.mergedSeq = from.mergedSeq();
+        peer.mergedEpoch = from.mergedEpoch();
+        peer.runs.exactFromSeq = from.exactFromSeq();
+    }
+
+    void load(final SnapshotRunsDecoder from)
+    {
+        final Runs runs = shards.get(from.shardId()).runs;
+        from.runs().forEach((row) -> runs.add(row.firstSeq(), row.shift()));
+    }
+
+    void load(final SnapshotHomesDecoder from)
+    {
+        from.homes().forEach((row) -> shards.home(row.assetId(), row.shardId(), row.formerShards()));
+    }
+
+    void load(final SnapshotCopyDecoder from)
+    {
+        final byte[] command = new byte[Math.min(from.commandLength(), from.buffer().capacity())];
+        from.getCommand(command, 0, command.length);
+        shards.copies.add(command);
+    }
+
+    void load(final SnapshotFundsDecoder from)
+    {
+        final Funds funds = venue.accounts().funds();
+        for (final SnapshotFundsDecoder.RowsDecoder each : from.rows())
+        {
+            final int row = funds.obtain(each.accountId(), each.assetId(), each.shardId());
+            funds.sent(row, new FundsTotal(each.sentHigh(), each.sentLow()), each.sendSeq());
+            funds.received(row, new FundsTotal(each.receivedHigh(), each.receivedLow()));
+            funds.addDebt(row, each.debtMinor());
+        }
+    }
+}

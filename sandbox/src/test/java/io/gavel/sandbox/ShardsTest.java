@@ -1,0 +1,241 @@
+package io.gavel.sandbox;
+
+import io.gavel.client.CorporateActionDesk;
+import io.gavel.client.ExecutionReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.LedgerDesk;
+import io.gavel.client.MassCancel;
+import io.gavel.client.NewOrder;
+import io.gavel.client.OpenOrder;
+import io.gavel.client.ReplaceOrder;
+import io.gavel.client.RiskLimit;
+import io.gavel.schema.AccountStatus;
+import io.gavel.schema.ExecType;
+import io.gavel.schema.LimitType;
+import io.gavel.schema.RejectReason;
+import io.gavel.schema.Role;
+import io.gavel.schema.Scope;
+import io.gavel.schema.Side;
+import io.gavel.venue.Listing;
+import org.agrona.CloseHelper;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+import static io.gavel.sandbox.ShardedVenue.await;
+import static io.gavel.sandbox.ShardedVenue.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The SDK on three shards: AAA trades on shard 0, BBB on shard 1 and CCC on shard 2. */
+class ShardsTest
+{
+    private final ShardedVenue venue = new ShardedVenue();
+    private final GavelOperator operator = venue.operator.operator();
+    private final List<ExecutionReport> reports = new CopyOnWriteArrayList<>();
+    private GavelClient buyer;
+    private GavelClient seller;
+    private long buyerAccount;
+    private long sellerAccount;
+
+    @BeforeEach
+    void start()
+    {
+        done(operator.addAsset("USD", 2));
+        buyerAccount = addTrader("buyer");
+        done(operator.deposit(buyerAccount, "USD", new BigDecimal(1_000)));
+        list("AAA", 0);
+        venue.addShard();
+        venue.addShard();
+        list("BBB", 1);
+        list("CCC", 2);
+        sellerAccount = addTrader("seller");
+        List.of("AAA", "BBB", "CCC")
+            .forEach((asset) -> done(operator.deposit(sellerAccount, asset, new BigDecimal(500))));
+        buyer = GavelClient.connect(venue.context("buyer").allShards().executionListener(reports::add));
+        seller = GavelClient.connect(venue.context("seller").allShards());
+    }
+
+    @AfterEach
+    void end()
+    {
+        try
+        {
+            await(venue.operator.shards().settled());
+            assertEquals(1, IntStream.range(0, 3).mapToObj((id) -> await(venue.operator.shards().copiedHash(id)))
+                .distinct().count());
+        }
+        finally
+        {
+            CloseHelper.closeAll(buyer, seller, venue);
+        }
+    }
+
+    private long addTrader(final String name)
+    {
+        return done(operator.addAccount(
+            (int)done(operator.addParticipant(name, Sandbox.PASSWORD.toCharArray(), Role.TRADER))));
+    }
+
+    private void list(final String symbol, final int shardId)
+    {
+        done(operator.addAsset(symbol, 0));
+        if (shardId > 0)
+        {
+            venue.move(symbol, shardId);
+        }
+        done(operator.addInstrument(symbol, symbol, "USD", new BigDecimal("0.01"), BigDecimal.ONE));
+    }
+
+    private ExecutionReport buy(final String symbol, final long quantity)
+    {
+        return await(buyer.placeOrder(NewOrder.limit(symbol, Side.BUY, quantity, "10").account(buyerAccount)));
+    }
+
+    private ExecutionReport sell(final String symbol, final long quantity)
+    {
+        return await(seller.placeOrder(NewOrder.limit(symbol, Side.SELL, quantity, "10").account(sellerAccount)));
+    }
+
+    private int balance(final long accountId, final String asset)
+    {
+        return await(venue.operator.account(accountId)).balance(asset).balance().intValueExact();
+    }
+
+    @Test
+    void shouldPayAnOrderOnAnyShardWithAllTheCashAndNoMore()
+    {
+        for (final String symbol : List.of("BBB", "CCC", "AAA", "CCC"))
+        {
+            assertEquals(RejectReason.INSUFFICIENT_BALANCE, buy(symbol, 101).rejectReason());
+            final ExecutionReport order = buy(symbol, 100);
+            assertEquals(ExecType.NEW, order.execType());
+            assertEquals(symbol.charAt(0) - 'A', buyer.shards().placement().map().shardOfOrder(order.orderId()));
+            assertEquals(1_000, balance(buyerAccount, "USD"));
+            assertEquals(
+                List.of(order.orderId()), await(buyer.openOrders(0)).stream().map(OpenOrder::orderId).toList());
+            assertEquals(ExecType.CANCELED, await(buyer.cancelOrderByClOrdId(order.clOrdId())).execType());
+        }
+
+        assertEquals(12, reports.size(), "NEEDS_FUNDS is no report");
+    }
+
+    @Test
+    void shouldFundMarketBuysAndReplaces()
+    {
+        sell("BBB", 50);
+        await(buyer.placeOrder(NewOrder.market("BBB", Side.BUY, 50).account(buyerAccount)));
+        assertEquals(50, balance(buyerAccount, "BBB"));
+
+        final long orderId = buy("CCC", 1).orderId();
+        assertEquals(ExecType.REPLACED,
+            await(buyer.replaceOrder(ReplaceOrder.of(orderId).price(BigDecimal.TEN).quantity(50))).execType());
+    }
+
+    @Test
+    void shouldLetNoCancelOvertakeAnOrderThatIsBeingFunded()
+    {
+        for (int i = 0; i < 40; i++)
+        {
+            buyer.placeOrder(
+                NewOrder.limit(i % 2 == 0 ? "BBB" : "CCC", Side.BUY, 100, "10").account(buyerAccount).clOrdId("o" + i));
+            assertEquals(RejectReason.NONE,
+                (i % 4 < 2 ? await(buyer.cancelOrderByClOrdId("o" + i)) : await(buyer.massCancel(MassCancel.all())))
+                .rejectReason());
+            assertEquals(List.of(), await(buyer.openOrders(0)));
+        }
+
+        assertTrue(reports.stream().noneMatch(ExecutionReport::isRejected));
+    }
+
+    @Test
+    void shouldGatherCashForWithdrawalsDividendsAndBusts()
+    {
+        sell("BBB", 40);
+        buy("BBB", 40);
+        Awaitility.await().until(() -> reports.size() == 2);
+        final long matchId = reports.get(1).matchId();
+        await(seller.shards().moveFunds(sellerAccount, "USD", new BigDecimal(400), 1, 2));
+
+        assertThrows(CompletionException.class, () -> await(operator.ledger().bustTrade(matchId)));
+        done(operator.ledger().bustTrade(matchId, "BBB"));
+        done(operator.corporateActions().payDividend(
+            "CCC", new CorporateActionDesk.Payment(buyerAccount, BigDecimal.ONE, "USD"), LedgerDesk.NO_KEY));
+        done(operator.withdraw(buyerAccount, "USD", new BigDecimal(500)));
+
+        assertEquals(List.of(0, 500), List.of(balance(buyerAccount, "USD"), balance(sellerAccount, "USD")));
+        assertEquals(RejectReason.ACCOUNT_NOT_EMPTY,
+            await(operator.risk().setAccountStatus(sellerAccount, AccountStatus.CLOSED)).rejectReason());
+        done(operator.risk().setAccountStatus(buyerAccount, AccountStatus.CLOSED));
+    }
+
+    @Test
+    void shouldKeepCashOnShardZeroForATraderWithAClientThatSeesOnlyThat()
+    {
+        try (GavelClient released = GavelClient.connect(venue.context("buyer").connectionId(1)))
+        {
+            assertEquals(List.of("AAA"), released.instruments().stream().map(Listing::symbol).toList());
+            assertEquals(List.of("AAA", "BBB", "CCC"), buyer.instruments().stream().map(Listing::symbol).toList());
+            assertEquals(RejectReason.INSUFFICIENT_BALANCE, buy("BBB", 1).rejectReason());
+
+            await(buyer.shards().moveFunds(buyerAccount, "USD", BigDecimal.TEN, 0, 1));
+            assertEquals(ExecType.NEW, buy("BBB", 1).execType());
+        }
+    }
+
+    @Test
+    void shouldKillOnEachShardWithoutACourier()
+    {
+        buy("BBB", 1);
+        venue.stopCourier();
+
+        done(operator.risk().kill(Scope.ACCOUNT, buyerAccount));
+        assertEquals(List.of(), await(buyer.openOrders(0)));
+        assertEquals(RejectReason.ACCOUNT_KILLED, buy("CCC", 1).rejectReason());
+
+        venue.startCourier();
+        done(operator.risk().release(Scope.ACCOUNT, buyerAccount));
+        assertEquals(ExecType.NEW, buy("CCC", 1).execType());
+    }
+
+    @Test
+    void shouldMoveAnAssetWithItsHoldersPricesLimitsAndRequestKeys()
+    {
+        done(operator.ledger().deposit(sellerAccount, "AAA", BigDecimal.TEN, 7));
+        sell("AAA", 30);
+        buy("AAA", 10);
+        final RiskLimit limit = new RiskLimit(Scope.ACCOUNT, buyerAccount, LimitType.MAX_ORDER_LOTS, "AAA", 20, 0);
+        done(operator.risk().setLimit(limit));
+
+        venue.move("AAA", 2);
+
+        done(operator.ledger().deposit(sellerAccount, "AAA", BigDecimal.TEN, 7));
+        assertEquals(List.of(10, 500), List.of(balance(buyerAccount, "AAA"), balance(sellerAccount, "AAA")));
+        assertEquals(500, await(seller.shard(2).account(sellerAccount)).balance("AAA").available().intValueExact());
+        assertEquals(List.of(limit), await(buyer.limits(Scope.ACCOUNT, buyerAccount)));
+        assertEquals(1_000, await(buyer.tradingStates()).instruments().get(2).lastPriceTicks());
+        assertEquals(RejectReason.ORDER_LOTS_LIMIT, buy("AAA", 21).rejectReason());
+        assertEquals(2, buyer.shards().placement().map().shardOfOrder(buy("AAA", 20).orderId()));
+    }
+
+    @Test
+    void shouldCopyChangesOfInstrumentsOnAnyShard()
+    {
+        done(operator.instruments().setTickAndLot("BBB", new BigDecimal("0.05"), BigDecimal.ONE));
+        done(operator.instruments().delist("CCC"));
+        done(operator.corporateActions().changeSymbol("BBB", "DDD", LedgerDesk.NO_KEY));
+
+        assertEquals(List.of("AAA", "DDD"), buyer.instruments().stream().map(Listing::symbol).toList());
+        assertEquals(ExecType.NEW, buy("DDD", 1).execType());
+        assertEquals(RejectReason.INSTRUMENT_DELISTED, buy("CCC", 1).rejectReason());
+    }
+}
