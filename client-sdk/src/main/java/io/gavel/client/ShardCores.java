@@ -102,6 +102,14 @@ final class ShardCores implements ShardLinks, AutoCloseable
         fresh = question.ask();
     }
 
+    /** Asks for the map. The news of a change comes only behind the answer to the command that made it. */
+    CompletableFuture<Placement> refresh()
+    {
+        onShardsChanged();
+
+        return fresh;
+    }
+
     /** Waits for the map, and a little for the shards: the others must stay usable while one is down. */
     void awaitStart()
     {

@@ -17,6 +17,7 @@ import io.gavel.schema.SettleDebtEncoder;
 import io.gavel.venue.Asset;
 import io.gavel.venue.Members;
 import io.gavel.venue.ShardMap;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -125,14 +126,14 @@ public final class ShardDesk
         AdminChecks.check(list.length() <= AddShardEncoder.membersLength(),
             "members of " + list.length() + " characters: expected at most " + AddShardEncoder.membersLength());
 
-        return operator(0)
-            .submit(message(new AddShardEncoder()).venueId(venueId).members(list).slotRanges(slotRanges).why(why));
+        return changeMap(
+            message(new AddShardEncoder()).venueId(venueId).members(list).slotRanges(slotRanges).why(why));
     }
 
     /** Takes {@link #add} back, while the shard is not filled yet. */
     public CompletableFuture<AdminReport> cancelAdd()
     {
-        return operator(0).submit(message(new RemoveShardEncoder()).why(why));
+        return changeMap(message(new RemoveShardEncoder()).why(why));
     }
 
     /**
@@ -141,7 +142,7 @@ public final class ShardDesk
      */
     public CompletableFuture<AdminReport> move(final String asset, final int shardId)
     {
-        return operator(0).submit(
+        return changeMap(
             message(new MoveAssetEncoder()).assetId(route.core().asset(asset).assetId()).shardId(shardId).why(why));
     }
 
@@ -175,6 +176,11 @@ public final class ShardDesk
         return operator(shardId).submit(
             message(new SettleDebtEncoder()).accountId(accountId).assetId(route.core().asset(asset).assetId())
             .why(why));
+    }
+
+    private CompletableFuture<AdminReport> changeMap(final MessageEncoderFlyweight command)
+    {
+        return operator(0).submit(command).thenCompose((report) -> cores.refresh().thenApply((known) -> report));
     }
 
     private GavelOperator operator(final int shardId)
