@@ -14,6 +14,7 @@ import io.gavel.reporter.report.ReportException;
 import io.gavel.reporter.report.Rows;
 import io.gavel.reporter.report.Selection;
 import io.gavel.reporter.report.Sheet;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Answers queries from a reporter's ledger. Any number of threads and processes may, also while it is written. */
 public final class Reports
@@ -33,9 +38,17 @@ public final class Reports
 
     private final Database database;
     private final Path file;
+    // Of the shards from 1 on.
+    private final List<Reports> others;
 
     Reports(final Database database, final Path file)
     {
+        this(database, file, List.of());
+    }
+
+    private Reports(final Database database, final Path file, final List<Reports> others)
+    {
+        this.others = others;
         this.database = database;
         this.file = file;
     }
@@ -59,6 +72,23 @@ public final class Reports
                 "expected " + POSTGRESQL + "host/database?user=name, with the password in ~/.pgpass");
         }
         return new Reports(new PostgresDatabase(place), null);
+    }
+
+    /**
+     * The reports of a whole venue, whose shard 0 has this ledger.
+     *
+     * @param places of the other shards' ledgers, as for {@link #at}, by shard id.
+     * @throws IllegalArgumentException unless the ids count from 1 without holes.
+     */
+    public Reports withShards(final Map<Integer, String> places)
+    {
+        if (places.size() >= ShardMap.SHARDS_MAX ||
+            !IntStream.rangeClosed(1, places.size()).allMatch(places::containsKey))
+        {
+            throw new IllegalArgumentException(
+                "expected each shard from 1 on, and no other, but has " + new TreeSet<>(places.keySet()));
+        }
+        return new Reports(database, file, new TreeMap<>(places).values().stream().map(Reports::at).toList());
     }
 
     /** Whether a note says that a report lacks events of its days. */

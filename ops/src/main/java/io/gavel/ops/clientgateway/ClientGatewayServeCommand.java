@@ -13,6 +13,7 @@ import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.report.ReportsPlace;
+import io.gavel.ops.report.ShardReportsOption;
 import io.gavel.reporter.Reports;
 import io.gavel.reporter.serve.OwnReports;
 import io.gavel.trading.ClientGateway;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +69,9 @@ public final class ClientGatewayServeCommand extends ServerCommand
     @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = ReportsPlace.class,
         description = "The reporter's directory or database, from which traders then get their own reports.")
     private Reports reports;
+
+    @Mixin
+    private ShardReportsOption shardReports;
 
     @Option(names = "--replay-all",
         description = "Fill blank records with all events that the venue has, however long that takes (default: " +
@@ -194,7 +199,8 @@ public final class ClientGatewayServeCommand extends ServerCommand
         settings.recordsBytes = kept.bytes();
         settings.consumer = consumer.name();
         settings.replaysAll = replaysAll;
-        settings.reports = reports == null ? null : new OwnReports(reports);
+        final Reports ofVenue = shardReports.join(reports, Map.of(), output);
+        settings.reports = ofVenue == null ? null : new OwnReports(ofVenue);
         settings.patience = patience;
         server.applyTo(settings, data, output);
         applyGroups(settings);

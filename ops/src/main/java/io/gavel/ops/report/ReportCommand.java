@@ -50,6 +50,9 @@ public final class ReportCommand extends VenueCommand
         description = "The reporter's directory or database (default: the one that the venue's file names).")
     private String place;
 
+    @Mixin
+    private ShardReportsOption shardReports;
+
     @Option(names = "--format", paramLabel = "FORMAT",
         description = "table, csv, json or html (default: by the ending of --output, else table).")
     private String format;
@@ -236,7 +239,8 @@ public final class ReportCommand extends VenueCommand
         {
             throw output.wrongArgument("name the reporter's directory or database by --reports");
         }
-        return Reports.at(named);
+        return shardReports.join(
+            Reports.at(named), null != place ? Map.of() : venue.venue(output).shardReports(), output);
     }
 
     private Format format()

@@ -149,7 +149,7 @@ public final class VenueOptions
             isPasswordGiven() || passwords.containsKey(name) ? password(output, name) : Secrets.ask(name)));
         return new VenueFile(known.members(), known.gateway(), known.clientGateway(), passwords,
             participant == null ? known.defaultParticipant() : participant, known.fixDirectory(), known.reports(),
-            known.otherGroups());
+            known.otherGroups(), known.shardReports());
     }
 
     /** Whether the call itself names a participant or a password. */
@@ -264,7 +264,7 @@ public final class VenueOptions
         }
         return check(gateway == null ? read :
             new VenueFile(read.members(), gateway, read.clientGateway(), read.passwords(), read.defaultParticipant(),
-            read.fixDirectory(), read.reports(), read.otherGroups()),
+            read.fixDirectory(), read.reports(), read.otherGroups(), read.shardReports()),
             name, output);
     }
 

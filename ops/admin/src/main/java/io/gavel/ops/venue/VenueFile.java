@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
  * @param fixDirectory       of the client gateway's FIX sessions, or null. A relative one starts beside the file.
  * @param reports            the reporter's directory or JDBC URL, or null. A relative directory starts beside the file.
  * @param otherGroups        addresses of the client gateways of further groups, one of each.
+ * @param shardReports       the same as {@code reports} for each shard from 1 on, by its id.
  */
 public record VenueFile(
     String members, URI gateway, URI clientGateway, Map<String, String> passwords, String defaultParticipant,
-    Path fixDirectory, String reports, List<URI> otherGroups)
+    Path fixDirectory, String reports, List<URI> otherGroups, Map<Integer, String> shardReports)
 {
     /** The name of the participant that is there from the start. */
     public static final String OPERATOR = "operator";
@@ -62,6 +64,23 @@ public record VenueFile(
     {
         passwords = Map.copyOf(passwords);
         otherGroups = List.copyOf(otherGroups);
+        shardReports = Map.copyOf(shardReports);
+    }
+
+    /** Without the reporters of further shards. */
+    public VenueFile(
+        final String members, final URI gateway, final URI clientGateway, final Map<String, String> passwords,
+        final String defaultParticipant, final Path fixDirectory, final String reports, final List<URI> otherGroups)
+    {
+        this(members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups,
+            Map.of());
+    }
+
+    /** The same with the reporters of the shards from 1 on. */
+    public VenueFile withShardReports(final Map<Integer, String> places)
+    {
+        return new VenueFile(
+            members, gateway, clientGateway, passwords, defaultParticipant, fixDirectory, reports, otherGroups, places);
     }
 
     /** With one group of client gateways, or none. */
@@ -119,14 +138,21 @@ public record VenueFile(
         }
         Optional.ofNullable(properties.getProperty(OPERATOR_PASSWORD))
             .ifPresent(password -> passwords.put(OPERATOR, password));
-        final String reports = stripped(properties, REPORTS);
+        final Map<Integer, String> shardReports = properties.stringPropertyNames().stream()
+            .filter(key -> key.matches(Pattern.quote(REPORTS) + "\\.(0|[1-9][0-9]?)")).collect(Collectors.toMap(
+            key -> Integer.valueOf(key.substring(REPORTS.length() + 1)),
+            key -> place(file, stripped(properties, key))));
         return new VenueFile(members, uri(properties, GATEWAY), uri(properties, CLIENT_GATEWAY), passwords,
             stripped(properties, PARTICIPANT), !properties.containsKey(FIX_DIRECTORY) ? null :
             file.toAbsolutePath().resolveSibling(stripped(properties, FIX_DIRECTORY)),
-            null == reports || reports.startsWith("jdbc:") ? reports :
-            file.toAbsolutePath().resolveSibling(reports).toString(),
+            place(file, stripped(properties, REPORTS)),
             Stream.of(properties.getProperty(OTHER_GROUPS, "").split("[,\\s]+")).filter(text -> !text.isEmpty())
-                .map(text -> uri(OTHER_GROUPS, text)).toList());
+                .map(text -> uri(OTHER_GROUPS, text)).toList(), shardReports);
+    }
+
+    private static String place(final Path file, final String text)
+    {
+        return null == text || text.startsWith("jdbc:") ? text : file.toAbsolutePath().resolveSibling(text).toString();
     }
 
     private static String stripped(final Properties properties, final String key)
@@ -169,6 +195,7 @@ public record VenueFile(
             otherGroups.isEmpty() ? null : otherGroups.stream().map(URI::toString).collect(Collectors.joining(",")));
         setIfKnown.accept(FIX_DIRECTORY, fixDirectory);
         setIfKnown.accept(REPORTS, reports);
+        shardReports.forEach((shardId, place) -> properties.setProperty(REPORTS + "." + shardId, place));
         setIfKnown.accept(PARTICIPANT, defaultParticipant);
         for (final Map.Entry<String, String> entry : passwords.entrySet())
         {

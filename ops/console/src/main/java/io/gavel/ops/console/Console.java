@@ -116,7 +116,9 @@ public final class Console implements Monitored, AutoCloseable
         views.add(new ParticipantsView());
         views.add(new OrdersView(settings.events));
         final boolean isOfFile = settings.reports == null && settings.venue.reports() != null;
-        views.add(new ReportsView(isOfFile ? Reports.at(settings.venue.reports()) : settings.reports, members));
+        views.add(new ReportsView(isOfFile ?
+            Reports.at(settings.venue.reports()).withShards(settings.venue.shardReports()) : settings.reports,
+            members));
         views.add(new ClusterView(overview, settings));
         views.add(new DrillsView(settings));
         final AuditAdapter adapter =

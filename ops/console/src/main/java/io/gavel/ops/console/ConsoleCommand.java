@@ -8,6 +8,7 @@ import io.gavel.ops.cli.ServerCommand;
 import io.gavel.ops.cli.ServerOptions;
 import io.gavel.ops.cli.StoreSizeConverter;
 import io.gavel.ops.report.ReportsPlace;
+import io.gavel.ops.report.ShardReportsOption;
 import io.gavel.reporter.Reports;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /** Runs a console in the foreground, until it is asked to end. */
 @Command(name = "console", description = "Serve the web application for operators and risk officers.")
@@ -43,6 +45,9 @@ public final class ConsoleCommand extends ServerCommand
     @Option(names = "--reports", paramLabel = "DIR|JDBC-URL", converter = ReportsPlace.class,
         description = "The reporter's directory or database (default: the one that the venue's file names).")
     private Reports reports;
+
+    @Mixin
+    private ShardReportsOption shardReports;
 
     @Option(names = "--session-idle", defaultValue = "30m", paramLabel = "DURATION",
         description = "A session that nobody uses ends after this time (default: ${DEFAULT-VALUE}).")
@@ -75,7 +80,9 @@ public final class ConsoleCommand extends ServerCommand
         settings.directory = data != null ? data : Path.of(System.getProperty("user.home"), ".local", "state", "gavel",
             "console-" + settings.venue.members().split(",")[0].replaceAll("[^\\w.]", "-"));
         settings.connectionId = venue.connectionId(output, settings.connectionId);
-        settings.reports = reports;
+        settings.reports = reports != null || settings.venue.reports() == null ?
+            shardReports.join(reports, Map.of(), output) :
+            shardReports.join(Reports.at(settings.venue.reports()), settings.venue.shardReports(), output);
         settings.sessionIdle = sessionIdle;
         settings.retention = StoreSizeConverter.retention("--audit-days", auditDays, auditBytes, output);
         cluster.applyTo(settings, output);
