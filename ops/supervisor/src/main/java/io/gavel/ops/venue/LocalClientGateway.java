@@ -72,6 +72,7 @@ public final class LocalClientGateway
         {
             arguments.add("--reports=" + venue.reporter().data());
         }
+        arguments.addAll(shardOptions(venue));
         arguments.addAll(context.clientGatewayOptions);
         if (hasAuthority())
         {
@@ -86,6 +87,31 @@ public final class LocalClientGateway
         Secrets.write(file(".arguments"), String.join("\n", arguments));
         children.addService(process);
         children.launch(process);
+    }
+
+    private List<String> shardOptions(final LocalVenue venue)
+    {
+        final List<String> options = new ArrayList<>();
+        for (int id = 1; id < venue.shardCount(); id++)
+        {
+            if (context.withGateway)
+            {
+                options.add("--shard-market-data=" + id + "=" + venue.shard(id).gatewayUri());
+            }
+            if (context.withReporter)
+            {
+                options.add("--shard-reports=" + id + "=" + venue.shard(id).reporter().data());
+            }
+        }
+        return options;
+    }
+
+    /** For its next start. */
+    void setShards(final LocalVenue venue) throws IOException
+    {
+        final List<String> arguments = new ArrayList<>(Files.readAllLines(file(".arguments")));
+        shardOptions(venue).stream().filter(option -> !arguments.contains(option)).forEach(arguments::add);
+        Secrets.write(file(".arguments"), String.join("\n", arguments));
     }
 
     /** For its next start. */

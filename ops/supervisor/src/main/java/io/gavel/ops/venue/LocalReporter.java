@@ -25,12 +25,13 @@ public final class LocalReporter
     private final Path arguments;
     private final ChildProcess process;
 
-    LocalReporter(final Path data, final VenueContext context, final VenueChildren children, final String followerKey)
+    LocalReporter(final String name, final Path data, final VenueContext context, final VenueChildren children,
+        final String followerKey)
     {
         this.data = data.toAbsolutePath();
         this.children = children;
         arguments = Path.of(this.data + ".arguments");
-        process = new ChildProcess(data.getFileName().toString(), "256m", VenueChild.COMMAND, arguments,
+        process = new ChildProcess(name, "256m", VenueChild.COMMAND, arguments,
             Path.of(this.data + ".log"),
             new NodePlacement().environment(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey), context.aotCache());
     }

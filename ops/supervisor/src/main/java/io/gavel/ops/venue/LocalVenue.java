@@ -1,10 +1,12 @@
 package io.gavel.ops.venue;
 
 import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.watch.VenueStatus;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
 import io.gavel.venue.ProcessDirectory;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,13 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
  * A whole venue on this machine: processes of nodes and gateways as children of this JVM, on free ports of the
  * loopback address unless a node is placed elsewhere, in a temporary directory. The children end with this object, with
  * this JVM and, by their standard input, when this JVM is killed.
+ *
+ * <p>Where the venue has several shards, the methods for nodes, gateway and reporter mean shard 0. The others are
+ * reached by {@link #shard}.
  *
  * <p>Any thread may call.
  */
@@ -32,9 +39,17 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     private static final String PREFIX = "gavel-venue-";
     private static final String HOST = "127.0.0.1";
     private static final long POLL_MS = 50;
+    // The operator's connections, below those of the couriers. A newer session of a connection ends the older.
+    private static final int SET_UP_CONNECTION_ID = 8;
+    private static final int SHARD_CONNECTION_ID = 7;
 
     private final VenueContext context;
-    private final ProcessDirectory directory;
+    private final Path directory;
+    // Null in a further shard, which lives in the directory of the first.
+    private final ProcessDirectory owned;
+    // By id. A further shard has only itself.
+    private final List<LocalVenue> shards = new CopyOnWriteArrayList<>();
+    private final List<LocalCourier> couriers = new CopyOnWriteArrayList<>();
     private volatile Members members;
     // Of all nodes that it has started, by their addresses. A later node at an address takes the place of the earlier.
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
@@ -51,10 +66,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     {
     }
 
-    private LocalVenue(final VenueContext context, final ProcessDirectory directory)
+    private LocalVenue(final VenueContext context, final ProcessDirectory owned, final LocalVenue first)
     {
         this.context = context;
-        this.directory = directory;
+        this.owned = owned;
+        directory = first == null ? owned.path() : first.directory.resolve("shard" + first.shards.size());
+        shards.add(this);
         final int base = FreePorts.blocks(context.nodes + 1);
         final List<Members.Node> addresses = new ArrayList<>();
         for (int i = 0; i < context.nodes; i++)
@@ -68,8 +85,10 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         final URI clientUri = context.clientGatewayOptions == null ? null :
             URI.create("http://" + client.host + ":" + client.basePortOr(gatewayUri.getPort() + 1));
         clientGateway = clientUri == null ? null :
-            new LocalClientGateway("client-gateway", context, children, directory.path(), clientUri);
-        configurations = new VenueConfigurations(context, directory, members, gatewayUri, clientGateway);
+            new LocalClientGateway("client-gateway", context, children, directory, clientUri);
+        configurations = first == null ?
+            new VenueConfigurations(context, directory, members, gatewayUri, clientGateway) :
+            new VenueConfigurations(context, directory, members, gatewayUri, first.configurations, first.shards.size());
     }
 
     /**
@@ -92,7 +111,8 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public static LocalVenue start(final VenueContext context) throws IOException, InterruptedException
     {
-        final LocalVenue venue = new LocalVenue(context, ProcessDirectory.create(context.directoryParent, PREFIX));
+        final LocalVenue venue =
+            new LocalVenue(context, ProcessDirectory.create(context.directoryParent, PREFIX), null);
         Runtime.getRuntime().addShutdownHook(venue.shutdownHook);
         try
         {
@@ -115,6 +135,37 @@ public final class LocalVenue implements Supervisor, AutoCloseable
 
     private void startChildren() throws IOException, InterruptedException
     {
+        startNodes();
+        while (shards.size() < context.shards)
+        {
+            newShard().startNodes();
+        }
+        context.progress("waiting for " + context.nodes + " nodes to elect a leader");
+        awaitLeader(context.startTimeout);
+        for (int id = 1; id < shards.size(); id++)
+        {
+            join(shards.get(id));
+        }
+        for (final LocalVenue shard : shards)
+        {
+            shard.startFollowers();
+        }
+        if (hasClientGateway())
+        {
+            try (GavelClient operator = connectOperator())
+            {
+                clientGateway.start(this, operator);
+            }
+            clientGateway.awaitReady(context.startTimeout);
+        }
+        for (final LocalVenue shard : shards)
+        {
+            shard.awaitFollowers();
+        }
+    }
+
+    private void startNodes() throws IOException
+    {
         for (final Members.Node node : members.nodes())
         {
             children.addNode(addSlot("node" + node.nodeId(), node, members, context.node(node.nodeId())));
@@ -126,10 +177,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         configurations.writeVenueFile();
         if (context.withGateway)
         {
-            context.gatewayPreparation.prepare(Files.createDirectory(directory.path().resolve("gateway")));
+            context.gatewayPreparation.prepare(Files.createDirectory(directory.resolve("gateway")));
         }
-        context.progress("waiting for " + context.nodes + " nodes to elect a leader");
-        awaitLeader(context.startTimeout);
+        }
+
+    private void startFollowers() throws IOException
+    {
         if (context.withGateway)
         {
             children.setGateway(configurations.gateway());
@@ -139,25 +192,112 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         {
             reporter = addReporter(LocalReporter.NAME);
         }
-        if (hasClientGateway())
-        {
-            try (GavelClient operator = connectOperator())
-            {
-                clientGateway.start(this, operator);
-            }
-            clientGateway.awaitReady(context.startTimeout);
         }
+
+    private void awaitFollowers() throws InterruptedException
+    {
         if (context.withGateway)
         {
             awaitGateway(context.startTimeout);
         }
     }
 
+    private LocalVenue newShard() throws IOException
+    {
+        final LocalVenue shard = new LocalVenue(context.ofShard(shards.size()), null, this);
+        Files.createDirectory(shard.directory);
+        children.addShard(shard.children);
+        shards.add(shard);
+        return shard;
+    }
+
+    private void join(final LocalVenue shard) throws IOException, InterruptedException
+    {
+        while (couriers.size() < context.couriers)
+        {
+            addCourier();
+        }
+        shard.awaitLeader(context.startTimeout);
+        shard.context.progress("waiting for the courier to fill it");
+        try (GavelClient blank = shard.connectOperator();
+            GavelClient operator = GavelClient.connect(operator(SET_UP_CONNECTION_ID).allShards()))
+        {
+            VenueOptions.done(operator.shards().add(
+                VenueOptions.await(blank.epochs()).venueId(), shard.members.toString(), slotRanges(context.shards)));
+            final CompletableFuture<Void> settled = operator.shards().settled();
+            new Patience(context.startTimeout, POLL_MS).await(settled::isDone, () -> new IllegalStateException(
+                "a shard was not filled in " + context.startTimeout.toSeconds() + " s: " + obituaries()));
+            VenueOptions.await(settled);
+        }
+    }
+
+    /** How many ranges of order slots each further shard gets, in a venue that starts with so many. */
+    static int slotRanges(final int shardCount)
+    {
+        return shardCount * 2 <= ShardMap.SHARDS_MAX ? 2 : 1;
+    }
+
+    /**
+     * Starts one more cluster and makes it a shard. The first one starts the couriers too. Client gateways learn where
+     * its market data and its reports are at their next start.
+     *
+     * @return the shard, filled with reference data, whose gateway answers.
+     */
+    public LocalVenue addShard() throws IOException, InterruptedException
+    {
+        synchronized (shards)
+        {
+            final LocalVenue shard = newShard();
+            shard.startNodes();
+            join(shard);
+            shard.startFollowers();
+            shard.awaitFollowers();
+            if (hasClientGateway())
+            {
+                clientGateway.setShards(this);
+            }
+            return shard;
+        }
+    }
+
+    /** 1 where the venue has no shards. */
+    public int shardCount()
+    {
+        return shards.size();
+    }
+
+    /**
+     * The nodes, the gateway and the reporter of one shard. Shard 0 is this object. Another has a directory and a
+     * venue's file of its own, and ends with this venue.
+     */
+    public LocalVenue shard(final int shardId)
+    {
+        return shards.get(shardId);
+    }
+
+    /** Starts one more courier. Returns at once. */
+    public LocalCourier addCourier() throws IOException
+    {
+        synchronized (couriers)
+        {
+            final LocalCourier added = new LocalCourier(couriers.size(), venueFile(), context, children);
+            added.start();
+            couriers.add(added);
+            return added;
+        }
+    }
+
+    /** Those that were started, dead ones too. */
+    public List<LocalCourier> couriers()
+    {
+        return List.copyOf(couriers);
+    }
+
     private ChildProcess addSlot(final String name, final Members.Node node, final Members list,
         final NodePlacement placement) throws IOException
     {
         final ChildProcess process = configurations.node(name, node, list, placement);
-        slots.put(node.address(), new Slot(process, placement, placement.dataDirOr(directory.path().resolve(name))));
+        slots.put(node.address(), new Slot(process, placement, placement.dataDirOr(directory.resolve(name))));
         return process;
     }
 
@@ -313,7 +453,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         throws IOException, InterruptedException
     {
         final LocalClientGateway added = new LocalClientGateway(
-            name, context, children, directory.path(), URI.create("http://" + HOST + ":" + FreePorts.blocks(1)));
+            name, context, children, directory, URI.create("http://" + HOST + ":" + FreePorts.blocks(1)));
         added.start(this, operator);
         added.awaitReady(context.startTimeout);
         return added;
@@ -329,7 +469,8 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public LocalReporter addReporter(final String name) throws IOException
     {
         final LocalReporter added =
-            new LocalReporter(directory.path().resolve(name), context, children, configurations.followerKey());
+            new LocalReporter(
+            configurations.nameOf(name), directory.resolve(name), context, children, configurations.followerKey());
         added.start(members, children.reporterSpaceMinBytes());
         return added;
     }
@@ -341,7 +482,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
      */
     public long addService(final String name, final List<String> arguments) throws IOException
     {
-        final String file = directory.path().resolve(name.replace(' ', '-')).toString();
+        final String file = directory.resolve(name.replace(' ', '-')).toString();
         final Path config = Path.of(file + ".arguments");
         Files.writeString(config, String.join("\n", arguments) + "\n--venue=" + venueFile());
         final ChildProcess process = new ChildProcess(
@@ -351,11 +492,20 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         return process.pid();
     }
 
-    /** Logs on as the operator, on connection 0, which no command of a person uses. */
+    /**
+     * Logs on as the operator, on connection 0, which no command of a person uses. The client uses all shards if the
+     * venue has some by now. That of a further {@link #shard} sees this shard alone, on another connection.
+     */
     public GavelClient connectOperator()
     {
-        return GavelClient.connect(new GavelClient.Context().members(members.toString())
-            .participant(VenueFile.OPERATOR).password(operatorPassword()).connectTimeout(context.startTimeout));
+        final GavelClient.Context logon = operator(owned == null ? SHARD_CONNECTION_ID : 0);
+        return GavelClient.connect(shards.size() > 1 ? logon.allShards() : logon);
+    }
+
+    private GavelClient.Context operator(final int connectionId)
+    {
+        return new GavelClient.Context().members(members.toString()).participant(VenueFile.OPERATOR)
+            .password(operatorPassword()).connectionId(connectionId).connectTimeout(context.startTimeout);
     }
 
     /** The operator's secret: a copy. */
@@ -379,7 +529,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     /** Where the venue lives: data, configurations and a log of each process. */
     public Path directory()
     {
-        return directory.path();
+        return directory;
     }
 
     /** The file by which commands find this venue: absolute path. */
@@ -525,18 +675,18 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         try
         {
             children.end();
-            if (context.keep)
+            if (owned != null && context.keep)
             {
-                directory.keep();
+                owned.keep();
             }
-            else
+            else if (owned != null)
             {
-                directory.close();
+                owned.close();
             }
         }
         catch (final IOException e)
         {
-            throw new UncheckedIOException("cannot clean up " + directory.path(), e);
+            throw new UncheckedIOException("cannot clean up " + directory, e);
         }
     }
 }

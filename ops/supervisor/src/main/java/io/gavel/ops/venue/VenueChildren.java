@@ -14,6 +14,8 @@ final class VenueChildren
     private final List<ChildProcess> nodes = new CopyOnWriteArrayList<>();
     private final List<ChildProcess> services = new CopyOnWriteArrayList<>();
     private volatile ChildProcess gateway;
+    // Of the further shards.
+    private final List<VenueChildren> shards = new CopyOnWriteArrayList<>();
     private boolean isEnding;
 
     /**
@@ -39,6 +41,22 @@ final class VenueChildren
     void addService(final ChildProcess process)
     {
         services.add(process);
+    }
+
+    /** Takes a further shard's processes in: they are kept and ended with these. */
+    synchronized void addShard(final VenueChildren shard)
+    {
+        if (isEnding)
+        {
+            throw new IllegalStateException("the venue is closed");
+        }
+        shards.add(shard);
+    }
+
+    private synchronized void refuseStarts()
+    {
+        isEnding = true;
+        shards.forEach(VenueChildren::refuseStarts);
     }
 
     /** These are the nodes from now on. Those that were, and are not, still end with the others. */
@@ -88,7 +106,7 @@ final class VenueChildren
      */
     synchronized void end()
     {
-        isEnding = true;
+        refuseStarts();
         final List<ChildProcess> children = all();
         children.forEach(ChildProcess::terminate);
         boolean wasInterrupted = false;
@@ -132,6 +150,7 @@ final class VenueChildren
             children.add(gateway);
         }
         children.addAll(services);
+        shards.forEach(shard -> children.addAll(shard.all()));
         return children;
     }
 }

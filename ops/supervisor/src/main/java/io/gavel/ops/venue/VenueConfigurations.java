@@ -5,7 +5,6 @@ import io.gavel.ops.cli.Secrets;
 import io.gavel.process.Jvm;
 import io.gavel.venue.ArchiveCredentials;
 import io.gavel.venue.Members;
-import io.gavel.venue.ProcessDirectory;
 import io.gavel.venue.ScramSha256;
 
 import java.io.IOException;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
 final class VenueConfigurations
 {
     private final VenueContext context;
-    private final ProcessDirectory directory;
+    private final Path directory;
     private Members members;
     private final URI gateway;
     private final LocalClientGateway clientGateway;
@@ -28,6 +27,8 @@ final class VenueConfigurations
     // Empty where the nodes derive it.
     private final String randomFollowerKey;
     private String defaultParticipant;
+    // Before the names of its processes.
+    private final String prefix;
 
     /**
      * Makes up the operator's password.
@@ -38,7 +39,7 @@ final class VenueConfigurations
      */
     VenueConfigurations(
         final VenueContext context,
-        final ProcessDirectory directory,
+        final Path directory,
         final Members members,
         final URI gateway,
         final LocalClientGateway clientGateway)
@@ -48,6 +49,7 @@ final class VenueConfigurations
         this.members = members;
         this.gateway = gateway;
         this.clientGateway = clientGateway;
+        prefix = "";
         final String password = Secrets.random();
         passwords.put(VenueFile.OPERATOR, password);
         operatorVerifier = Secrets.verifier(password.toCharArray()).format();
@@ -55,6 +57,27 @@ final class VenueConfigurations
         final boolean isOfThisBuild =
             members.nodes().stream().allMatch(node -> context.node(node.nodeId()).build.isEmpty());
         randomFollowerKey = isOfThisBuild ? ArchiveCredentials.newFollowerKey() : "";
+    }
+
+    /** Of a further shard, which has the secrets of the first. */
+    VenueConfigurations(final VenueContext context, final Path directory, final Members members, final URI gateway,
+        final VenueConfigurations first, final int shardId)
+    {
+        this.context = context;
+        this.directory = directory;
+        this.members = members;
+        this.gateway = gateway;
+        clientGateway = null;
+        prefix = "shard " + shardId + " ";
+        passwords.put(VenueFile.OPERATOR, new String(first.operatorPassword()));
+        operatorVerifier = first.operatorVerifier;
+        randomFollowerKey = first.randomFollowerKey;
+    }
+
+    /** A process of this shard, as a person knows it. */
+    String nameOf(final String process)
+    {
+        return prefix + process;
     }
 
     /** The operator's secret: a copy. */
@@ -77,7 +100,7 @@ final class VenueConfigurations
         properties.setProperty("gavel.node.id", Integer.toString(node.nodeId()));
         properties.setProperty("gavel.members", list.toString());
         properties.setProperty("gavel.data.dir",
-            placement.dataDirOr(directory.path().resolve(name)).toString());
+            placement.dataDirOr(directory.resolve(name)).toString());
         properties.setProperty("gavel.operator.verifier", operatorVerifier);
         if (!randomFollowerKey.isEmpty())
         {
@@ -90,10 +113,10 @@ final class VenueConfigurations
         }
         context.nodeProperties.forEach(properties::setProperty);
         placement.properties.forEach(properties::setProperty);
-        final Path config = directory.path().resolve(name + ".properties");
+        final Path config = directory.resolve(name + ".properties");
         VenueFile.store(properties, config, "Node " + node.nodeId());
-        return new ChildProcess("node " + node.nodeId(), context.nodeHeap, VenueChild.NODE, config,
-            directory.path().resolve(name + ".log"), placement, context.aotCache());
+        return new ChildProcess(nameOf("node " + node.nodeId()), context.nodeHeap, VenueChild.NODE, config,
+            directory.resolve(name + ".log"), placement, context.aotCache());
     }
 
     /** Writes the gateway's configuration: its process, not started. */
@@ -103,7 +126,7 @@ final class VenueConfigurations
         properties.setProperty("gavel.members", members.toString());
         properties.setProperty("gavel.gateway.http.host", gateway.getHost());
         properties.setProperty("gavel.gateway.http.port", Integer.toString(gateway.getPort()));
-        properties.setProperty("gavel.gateway.data.dir", directory.path().resolve("gateway").toString());
+        properties.setProperty("gavel.gateway.data.dir", directory.resolve("gateway").toString());
         if (clientGateway != null)
         {
             // All clients come from the client gateway's address, and it has limited them already.
@@ -112,12 +135,12 @@ final class VenueConfigurations
             properties.setProperty("gavel.gateway.limit.messages", "0");
         }
         context.gatewayProperties.forEach(properties::setProperty);
-        final Path config = directory.path().resolve("gateway.properties");
+        final Path config = directory.resolve("gateway.properties");
         VenueFile.store(properties, config, "Gateway");
         // Not in the file, as a gateway of an older build refuses keys that it does not know.
         context.gateway().environment.put(ArchiveCredentials.FOLLOWER_KEY_VARIABLE, followerKey());
-        return new ChildProcess("gateway", "256m", VenueChild.GATEWAY, config,
-            directory.path().resolve("gateway.log"), context.gateway(), context.aotCache());
+        return new ChildProcess(nameOf("gateway"), "256m", VenueChild.GATEWAY, config,
+            directory.resolve("gateway.log"), context.gateway(), context.aotCache());
     }
 
     /**
@@ -142,7 +165,7 @@ final class VenueConfigurations
         if (context.withGateway)
         {
             VenueFolder.rewrite(
-                directory.path().resolve("gateway.properties"), Map.of("gavel.members", list.toString()));
+                directory.resolve("gateway.properties"), Map.of("gavel.members", list.toString()));
         }
         if (clientGateway != null)
         {
@@ -164,6 +187,6 @@ final class VenueConfigurations
     /** The file by which commands find the venue: absolute path. */
     Path venueFile()
     {
-        return directory.path().resolve(VenueFile.NAME);
+        return directory.resolve(VenueFile.NAME);
     }
 }

@@ -2,6 +2,7 @@ package io.gavel.ops.venue;
 
 import io.gavel.gateway.itch.ItchSettings;
 import io.gavel.process.Jvm;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /** What a {@link LocalVenue} is started with. */
 public final class VenueContext
@@ -37,6 +39,11 @@ public final class VenueContext
     Path directoryParent = Path.of(System.getProperty("java.io.tmpdir"));
     private Path aotCache = Jvm.launcherCache();
     int nodes = 3;
+    int shards = 1;
+    int couriers = 1;
+    private ObjIntConsumer<VenueContext> shardSetUp = (context, id) ->
+    {
+    };
     boolean withGateway = true;
     boolean keep;
 
@@ -45,6 +52,53 @@ public final class VenueContext
     {
         nodes = count;
         return this;
+    }
+
+    /** How many clusters there are: 1 by default. Each has as many nodes, and a gateway and a reporter as the first. */
+    public VenueContext shards(final int count)
+    {
+        if (count < 1 || count > ShardMap.SHARDS_MAX)
+        {
+            throw new IllegalArgumentException(count + " shards: expected 1 to " + ShardMap.SHARDS_MAX);
+        }
+        shards = count;
+        return this;
+    }
+
+    /**
+     * Changes the context of each further shard before it starts, also of one that is added later. That context has
+     * this one's settings for every node and for the gateway, but none of its placements.
+     */
+    public VenueContext eachShard(final ObjIntConsumer<VenueContext> setUp)
+    {
+        shardSetUp = setUp;
+        return this;
+    }
+
+    /** How many couriers start with the second shard: 1 to 4; the default is 1. */
+    public VenueContext couriers(final int count)
+    {
+        if (count < 1 || count > LocalCourier.COUNT_MAX)
+        {
+            throw new IllegalArgumentException(count + " couriers: expected 1 to " + LocalCourier.COUNT_MAX);
+        }
+        couriers = count;
+        return this;
+    }
+
+    VenueContext ofShard(final int shardId)
+    {
+        final VenueContext shard = new VenueContext().nodes(nodes).nodeHeap(nodeHeap).withGateway(withGateway)
+            .startTimeout(startTimeout).aotCache(aotCache).progress(line -> progress("shard " + shardId + ": " + line));
+        shard.withReporter = withReporter;
+        shard.nodeProperties.putAll(nodeProperties);
+        shard.gatewayProperties.putAll(gatewayProperties);
+        if (gatewayProperties.containsKey(ItchSettings.DESTINATIONS))
+        {
+            shard.withItch();
+        }
+        shardSetUp.accept(shard, shardId);
+        return shard;
     }
 
     /** Whether there is a gateway: the default is true. */
