@@ -36,7 +36,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +83,8 @@ public final class WebServer implements AutoCloseable
         public int port;
         /** The market data gateway; null to serve no market data. */
         public URI marketData;
+        /** The market data gateways of further shards, by shard id from 1. It is read at each use, so it may grow. */
+        public Map<Integer, URI> shardMarketData = new ConcurrentHashMap<>();
         /** Null for none. */
         public SSLContext tls;
         /** Whether a port with TLS also takes clients without. */

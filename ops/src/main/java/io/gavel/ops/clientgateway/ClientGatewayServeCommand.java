@@ -20,6 +20,7 @@ import io.gavel.trading.ClientGateway;
 import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.records.Coverage;
+import io.gavel.venue.ShardMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,6 +30,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,10 @@ public final class ClientGatewayServeCommand extends ServerCommand
     @Option(names = "--market-data", paramLabel = "URL",
         description = "The market data gateway, whose data and page are then served here too.")
     private URI marketData;
+
+    @Option(names = "--shard-market-data", paramLabel = "ID=URL",
+        description = "The market data gateway of a further shard. Repeat it for each; --market-data is shard 0's.")
+    private Map<Integer, URI> shardMarketData = new TreeMap<>();
 
     @Option(names = "--records", paramLabel = "JDBC-URL",
         description = "A PostgreSQL database for orders and executions (default: a file in --data).")
@@ -169,10 +175,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
             throw output.wrongArgument(
                 "--records: expected jdbc:postgresql://host/database?user=name, with the password in ~/.pgpass");
         }
-        if (marketData != null && (marketData.getHost() == null || !marketData.toString().matches("https?://.*")))
-        {
-            throw output.wrongArgument("--market-data " + marketData + ": expected http://host:port/");
-        }
+        checkMarketData(output);
         final ClientGateway.Settings settings = new ClientGateway.Settings();
         settings.masterKey = readMasterKey(masterKey, "--master-key-file", output);
         if (previousMasterKey != null)
@@ -194,6 +197,7 @@ public final class ClientGatewayServeCommand extends ServerCommand
             });
         settings.directory = data;
         settings.marketData = marketData;
+        settings.shardMarketData = shardMarketData;
         settings.recordsUrl = records;
         settings.recordsDays = kept.days();
         settings.recordsBytes = kept.bytes();
@@ -227,6 +231,27 @@ public final class ClientGatewayServeCommand extends ServerCommand
             throw output.wrongArgument("expected " + option + " together with --fix-port");
         }
         return settings;
+    }
+
+    private void checkMarketData(final Output output)
+    {
+        if (marketData != null && !isHttp(marketData))
+        {
+            throw output.wrongArgument("--market-data " + marketData + ": expected http://host:port/");
+        }
+        shardMarketData.forEach((id, url) ->
+        {
+            if (marketData == null || id < 1 || id >= ShardMap.SHARDS_MAX || !isHttp(url))
+            {
+                throw output.wrongArgument("--shard-market-data " + id + "=" + url + ": expected a shard from 1 to " +
+                    (ShardMap.SHARDS_MAX - 1) + " and http://host:port/, together with --market-data for shard 0");
+            }
+        });
+    }
+
+    private static boolean isHttp(final URI url)
+    {
+        return url.getHost() != null && url.toString().matches("https?://.*");
     }
 
     private void applyGroups(final ClientGateway.Settings settings) throws IOException
