@@ -11,6 +11,7 @@ import io.gavel.monitoring.MonitorServer;
 import io.gavel.monitoring.MonitorServer.Page;
 import io.gavel.monitoring.Monitored;
 import io.gavel.venue.Members;
+import io.gavel.venue.ShardPage;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,6 +32,7 @@ record NodeMonitor(
         {
             return new MonitorServer(new InetSocketAddress(node.host(), node.statusPort()), "node", this, Map.of(
                 "/status", this::statusPage,
+                ShardPage.PATH, this::shardsPage,
                 "/health", this::healthPage,
                 "/health/leader", () -> Page.health(isReady() && "LEADER".equals(status.role()))), host.pages());
         }
@@ -46,6 +48,15 @@ record NodeMonitor(
     {
         final String json = status.json();
         return null == json ? Page.error(503, "STOPPING", "the node is stopping") : Page.json(200, json);
+    }
+
+    private Page shardsPage()
+    {
+        // Until its start is over, the node may have noted a map of the log that it replays.
+        final boolean isCurrent = isReady() && figures.startTimes().isOver(StartTimes.Phase.LOG);
+        return figures.shards().map().map((map) -> new Page(200, "text/plain; charset=utf-8",
+            map.text() + ShardPage.ELECTED + "=" + isCurrent + "\n"))
+            .orElseGet(() -> Page.error(503, "STARTING", "the node has not loaded its state yet"));
     }
 
     private Page healthPage()
@@ -77,6 +88,7 @@ record NodeMonitor(
         figures.results().register(meters);
         figures.tables().register(meters);
         figures.capacity().register(meters);
+        figures.shards().register(meters);
         figures.commandTimes().register(meters);
         meters.counter("gavel_engine_messages_total", "Commands, queries and resumes.", figures::commandCount);
         meters.counter("gavel_engine_trades_total", "Trades.", figures::trades);

@@ -5,6 +5,7 @@ import io.gavel.cluster.metrics.CapacityUse;
 import io.gavel.cluster.metrics.CommandCounts;
 import io.gavel.cluster.metrics.CommandTimes;
 import io.gavel.cluster.metrics.Hops;
+import io.gavel.cluster.metrics.ShardFigures;
 import io.gavel.cluster.metrics.TableUse;
 import io.gavel.cluster.warmup.WarmUp;
 import io.gavel.engine.Behaviour;
@@ -33,6 +34,7 @@ final class NodeStats
     private final CommandCounts results = new CommandCounts();
     private final TableUse tables = new TableUse();
     private final CapacityUse capacity = new CapacityUse();
+    private final ShardFigures shards = new ShardFigures();
     private final StartTimes startTimes;
     private final AtomicLong serviceLogPosition = new AtomicLong();
     private final AtomicLong eventSeq = new AtomicLong();
@@ -119,6 +121,11 @@ final class NodeStats
     CapacityUse capacity()
     {
         return capacity;
+    }
+
+    ShardFigures shards()
+    {
+        return shards;
     }
 
     TableUse tables()

@@ -176,6 +176,7 @@ final class NodeStatus implements AutoCloseable
         figures.snapshotTimes().appendTo(json);
         figures.startTimes().appendTo(json);
         figures.warmUp().appendTo(json);
+        figures.shards().appendTo(json);
         return json
             .append(",\"logon\":").append(logon())
             .append(",\"strict\":").append(strictness.isStrict())

@@ -35,8 +35,8 @@ import io.gavel.ops.dropcopy.DropCopyCommand;
 import io.gavel.ops.explain.ExplainCommand;
 import io.gavel.ops.fix.FixCommand;
 import io.gavel.ops.itch.ItchCommand;
-import io.gavel.ops.maker.VenueMakerCommand;
 import io.gavel.ops.kafka.KafkaExportCommand;
+import io.gavel.ops.maker.VenueMakerCommand;
 import io.gavel.ops.market.BustCommand;
 import io.gavel.ops.market.CalendarCommand;
 import io.gavel.ops.market.CloseDayCommand;
@@ -57,6 +57,8 @@ import io.gavel.ops.risk.KillCommand;
 import io.gavel.ops.risk.LimitCommand;
 import io.gavel.ops.risk.ReleaseCommand;
 import io.gavel.ops.sandbox.SandboxCommand;
+import io.gavel.ops.shard.CourierCommand;
+import io.gavel.ops.shard.ShardCommand;
 import io.gavel.ops.shell.ShellCommand;
 import io.gavel.ops.storage.AuditCommand;
 import io.gavel.ops.storage.DescribeCommand;
@@ -152,6 +154,8 @@ import java.util.function.Function;
         UpgradeCommand.class,
         RestoreCommand.class,
         RebuildNodeCommand.class,
+        ShardCommand.class,
+        CourierCommand.class,
         MembersCommand.class,
         PromoteCommand.class,
         PurgeCommand.class,

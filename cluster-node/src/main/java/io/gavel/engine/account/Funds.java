@@ -139,6 +139,12 @@ public final class Funds extends RowTable
         return netSent.get(assetId);
     }
 
+    /** In how many assets there are debts. */
+    public int assetsOwed()
+    {
+        return debts.size();
+    }
+
     public long debtMinorIn(final int assetId)
     {
         return debts.get(assetId);

@@ -192,6 +192,7 @@ public final class ShardAdapter
     {
         final long cursor = query.cursor();
         final boolean waits = 0 != query.waits();
+        shards.courierCalls += query.waits();
         if (query.targetShardId() < 0 || query.targetShardId() >= shards.count())
         {
             return INVALID_SHARD;
@@ -339,6 +340,7 @@ public final class ShardAdapter
         {
             return INVALID_SHARD;
         }
+        shards.courierCalls += query.waits();
         final Peer other = shards.get(query.shardId());
         final long cursor = query.cursor();
         final boolean waits = 0 != query.waits();

@@ -36,6 +36,8 @@ public final class Shards
     public long termsCursor;
     /** On shard 0: the restores of the one sequence. */
     public Epochs merged = Epochs.NONE;
+    /** Counts the questions that only a running courier asks. It is for monitoring, and no part of the state. */
+    public long courierCalls;
 
     private final List<Peer> peers = new ArrayList<>();
     // By asset: its shard, and above that a bit for each former one.

@@ -78,6 +78,15 @@ public final class Examples
         restore --from /var/backups/gavel --to node0,node1,node2
         restore --from backup --also survivor --to node0,node1,node2 --gateway http://host1:8091/
         rebuild-node --config node1.properties
+        shard add 10.0.1.1:9000,10.0.1.2:9000,10.0.1.3:9000
+        shard add --cancel
+        shard list
+        shard move AAPL 1 --dry-run
+        shard move AAPL 1 --why "balancing the load"
+        shard reconcile
+        shard settle 7 USD --why "debt of the restore"
+        shard fund 7 5000.00 USD --to 1
+        courier --venue venue --metrics-port 9107
         members list --venue venue
         members set host1,host2,host3,host4,host5 --venue venue
         members replace host3 host4 --venue venue

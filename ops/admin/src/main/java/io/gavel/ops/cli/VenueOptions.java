@@ -391,7 +391,31 @@ public final class VenueOptions
     private GavelClient connect(final Output output, final String name, final ExecutionListener listener)
         throws IOException
     {
-        final GavelClient.Context logon = context(output, name, CONNECTION_ID).executionListener(listener);
+        return connect(output, name, context(output, name, CONNECTION_ID).executionListener(listener).allShards());
+    }
+
+    /** Logs on as an operator to one cluster alone, which need not be of this venue. */
+    public GavelClient connectCluster(final Output output, final String nodes) throws IOException
+    {
+        return connect(output, operatorName(output), operatorContext(output, CONNECTION_ID).members(nodes));
+    }
+
+    /** How an operator logs on, but for the password: on {@code --connection}, or else the given one. */
+    public GavelClient.Context operatorContext(final Output output, final int connection) throws IOException
+    {
+        return context(output, operatorName(output), connection);
+    }
+
+    /** The members of the venue, once it has been found. They are those of shard 0. */
+    public String firstMembers()
+    {
+        return file.members();
+    }
+
+    /** Logs on with the password of the participant whom the context names. */
+    public GavelClient connect(final Output output, final String name, final GavelClient.Context logon)
+        throws IOException
+    {
         final List<String> readings = passwordReadings(output, name);
         for (int i = 0; true; i++)
         {

@@ -1,0 +1,113 @@
+package io.gavel.cluster.metrics;
+
+import io.gavel.engine.Venue;
+import io.gavel.engine.shard.Shards;
+import io.gavel.monitoring.LogFormat;
+import io.gavel.monitoring.Meters;
+import io.gavel.venue.ShardMap;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Where this cluster stands among the shards of its venue, noted by the service's thread and read by any. */
+public final class ShardFigures
+{
+    private static final Figures UNSHARDED = new Figures(ShardMap.NONE, 0, false, "", 0, List.of(), List.of());
+
+    // Null until the state has been looked at.
+    private volatile Figures figures;
+    private volatile long courierSeenNs = System.nanoTime();
+    private long courierCalls;
+
+    private record Figures(ShardMap map, long copies, boolean isRestored, String movingAsset, long assetsOwed,
+        List<Long> sentSeqs, List<Long> receivedSeqs)
+    {
+    }
+
+    /** Notes the figures of the one venue. */
+    public void look(final Venue venue)
+    {
+        final Shards shards = venue.shards();
+        if (courierCalls != shards.courierCalls)
+        {
+            courierCalls = shards.courierCalls;
+            courierSeenNs = System.nanoTime();
+        }
+        figures = !shards.isSharded() ? UNSHARDED : new Figures(shards.map(), shards.copies.cursor(),
+            shards.isRestored(), 0 == shards.moveId ? "" : venue.assets().symbols().symbol(shards.movingAssetId),
+            venue.accounts().funds().assetsOwed(),
+            IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).sentSeq).toList(),
+            IntStream.range(0, shards.count()).mapToObj((id) -> shards.get(id).receivedSeq).toList());
+    }
+
+    /** Nothing until the node has loaded its state. */
+    public Optional<ShardMap> map()
+    {
+        return Optional.ofNullable(figures).map(Figures::map);
+    }
+
+    private Figures known()
+    {
+        return Objects.requireNonNullElse(figures, UNSHARDED);
+    }
+
+    private long courierSilenceMs()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - courierSeenNs);
+    }
+
+    /** Adds the field {@code shard} after a comma, where the venue has shards. */
+    public void appendTo(final StringBuilder json)
+    {
+        final Figures now = known();
+        if (now.map.isSharded())
+        {
+            json.append(",\"shard\":{\"id\":").append(now.map.ownId())
+                .append(",\"map\":").append(LogFormat.quote(now.map.text()))
+                .append(",\"copies\":").append(now.copies).append(",\"restored\":").append(now.isRestored)
+                .append(",\"movingAsset\":").append(LogFormat.quote(now.movingAsset))
+                .append(",\"assetsOwed\":").append(now.assetsOwed)
+                .append(",\"sent\":").append(now.sentSeqs).append(",\"received\":").append(now.receivedSeqs)
+                .append(",\"courierSilenceMs\":").append(courierSilenceMs()).append('}');
+        }
+    }
+
+    /** Each has the label {@code shard}. A venue without shards has none of them. */
+    public void register(final Meters meters)
+    {
+        gauge(meters, "gavel_shard_copies", "Changes of reference data that the shard has; -1 while it is filled.",
+            (now) -> Math.max(-1, now.copies));
+        gauge(meters, "gavel_shard_restored", "1 from a restore until the shard is reconciled.",
+            (now) -> now.isRestored ? 1 : 0);
+        gauge(meters, "gavel_shard_moving", "1 while an asset moves.", (now) -> now.movingAsset.isEmpty() ? 0 : 1);
+        gauge(meters, "gavel_shard_assets_owed", "Assets in which accounts have debts.", Figures::assetsOwed);
+        gauge(meters, "gavel_shard_courier_silence_seconds", "Since when no courier has asked the shard.",
+            (now) -> TimeUnit.MILLISECONDS.toSeconds(courierSilenceMs()));
+        meters.gauges("gavel_shard_funds_sent", "Sendings of funds from one shard to another, such as 0>1.", "route",
+            () -> routes(true));
+        meters.gauges("gavel_shard_funds_received", "Those of them that are credited.", "route", () -> routes(false));
+    }
+
+    private void gauge(final Meters meters, final String name, final String help, final ToLongFunction<Figures> value)
+    {
+        meters.gauges(name, help, "shard", () ->
+        {
+            final Figures now = known();
+            return now.map.isSharded() ? Map.of(String.valueOf(now.map.ownId()), value.applyAsLong(now)) : Map.of();
+        });
+    }
+
+    private Map<String, Long> routes(final boolean isSent)
+    {
+        final Figures now = known();
+        final int own = now.map.ownId();
+        return IntStream.range(0, now.sentSeqs.size()).filter((id) -> id != own).boxed().collect(Collectors.toMap(
+            (id) -> isSent ? own + ">" + id : id + ">" + own, (isSent ? now.sentSeqs : now.receivedSeqs)::get));
+    }
+}

@@ -1,0 +1,151 @@
+package io.gavel.ops.shard;
+
+import io.gavel.client.AdminReport;
+import io.gavel.client.GavelClient;
+import io.gavel.client.GavelOperator;
+import io.gavel.client.LogonRefusedException;
+import io.gavel.engine.Behaviour;
+import io.gavel.ops.cli.AdminReports;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.Errors;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.Rejections;
+import io.gavel.ops.cli.SetupCommand;
+import io.gavel.ops.cli.ShardCalls;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.schema.RejectReason;
+import io.gavel.venue.Members;
+import io.gavel.venue.ShardMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes an empty cluster a shard, and fills it with the venue's reference data. */
+@Command(name = "add", description = "Make an empty cluster the next shard, or tell the venue a shard's new members.",
+    footer = {"", "The cluster must know the password of the participant 'operator', who gives this command.",
+        "Reference data can't change until the shard is filled. From then on the venue needs ./gavel courier."})
+final class ShardAddCommand extends SetupCommand
+    {
+    @Parameters(arity = "0..1", paramLabel = "MEMBERS", description = "The cluster's nodes, as HOST:PORT,...")
+    private String members;
+
+    @Option(names = "--slot-ranges", paramLabel = "N", defaultValue = "2",
+        description = "Room for open orders, in units of 1,048,576. The venue has 16, and shard 0 keeps those that " +
+        "are left (default: ${DEFAULT-VALUE}).")
+    private int slotRanges;
+
+    @Option(names = "--cancel", description = "Take back the shard that is not filled yet.")
+    private boolean isCancel;
+
+    @Mixin
+    private Timeout timeout;
+
+    private long venueId;
+    private boolean isEmpty;
+
+    @Override
+    protected void check() throws IOException
+    {
+        if (isCancel == (members != null))
+        {
+            throw output.wrongArgument("give either MEMBERS or --cancel");
+        }
+        output.checkRange("--slot-ranges", slotRanges, 1, ShardMap.SHARDS_MAX - 1);
+        if (!isCancel)
+        {
+            members = output.checked("MEMBERS", () -> Members.parse(members)).toString();
+            askCluster();
+        }
+    }
+
+    // Before the logon to the venue: if the cluster is a shard already, this session would end that one.
+    private void askCluster() throws IOException
+    {
+        try (GavelClient cluster = venue.connectCluster(output, members))
+        {
+            if (cluster.behaviourVersion() < Behaviour.NINTH)
+            {
+                throw new CommandFailure(
+                    "the cluster at " + members + " follows behaviour " + cluster.behaviourVersion() +
+                    ", and a shard needs " + Behaviour.NINTH + ": see ./gavel activate");
+            }
+            venueId = VenueOptions.await(cluster.epochs()).venueId();
+            isEmpty = VenueOptions.await(cluster.assets()).isEmpty() &&
+                VenueOptions.await(cluster.accounts()).isEmpty() &&
+                VenueOptions.await(cluster.operator().participants()).size() == 1;
+        }
+        catch (final LogonRefusedException e)
+        {
+            throw new CommandFailure("the cluster at " + members + " refuses " + venue.operatorName(output) + ": " +
+                "give " +
+                "this command as 'operator', and start its nodes with the verifier of that password", e);
+        }
+        catch (final InterruptedException e)
+        {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(Errors.describe(e), e);
+        }
+    }
+
+    @Override
+    protected void run(final GavelClient client, final GavelOperator operator) throws InterruptedException
+    {
+        final List<ShardMap.Shard> shards = client.shards().placement().map().shards();
+        final Optional<ShardMap.Shard> joining = shards.stream().filter(ShardMap.Shard::isJoining).findAny();
+        if (isCancel)
+        {
+            final int id = joining.orElseThrow(() -> new CommandFailure("no shard is being filled, and one that is " +
+                "filled stays: see ./gavel shard list")).shardId();
+            AdminReports.accepted(operator.shards().cancelAdd());
+            output.print(Output.object().put("cancelled", id),
+                "shard " + id + " is taken back; empty its nodes' directories before you add it again");
+            return;
+        }
+
+        final Optional<ShardMap.Shard> known = shards.stream().filter((each) -> each.venueId() == venueId).findAny();
+        if (venueId == VenueOptions.await(client.shard(0).epochs()).venueId())
+        {
+            throw output.wrongArgument(members + " is the venue's own first cluster: name an empty one");
+        }
+        if (known.isEmpty() && !isEmpty)
+        {
+            throw new CommandFailure("the cluster at " + members + " has participants, accounts or assets of its " +
+                "own: " +
+                "only an empty one can become a shard");
+        }
+        if (joining.isPresent() && !joining.equals(known))
+        {
+            throw new CommandFailure("shard " + joining.get().shardId() + " is not filled yet: repeat ./gavel shard " +
+                "add " +
+                joining.get().members() + ", or take it back by --cancel");
+        }
+        add(client, operator, known);
+    }
+
+    private void add(final GavelClient client, final GavelOperator operator, final Optional<ShardMap.Shard> known)
+        throws InterruptedException
+    {
+        final AdminReport report = VenueOptions.await(operator.shards().add(venueId, members, slotRanges));
+        if (report.isRejected() && report.rejectReason() != RejectReason.ALREADY_SO)
+        {
+            throw new CommandFailure(
+                report.rejectReason() != RejectReason.INVALID_SHARD ? Rejections.sentence(report.rejectReason()) :
+                "shard 0 can't spare " + slotRanges + " ranges of order slots: give fewer --slot-ranges");
+        }
+        final int id = known.map(ShardMap.Shard::shardId).orElse((int)report.resultId());
+        final boolean isNew = known.map(ShardMap.Shard::isJoining).orElse(true);
+        if (isNew)
+        {
+            output.progress("filling shard " + id + " with the venue's reference data");
+            ShardCalls.carry(client, output, timeout.duration);
+        }
+        output.print(Output.object().put("shardId", id).put("members", members), "shard " + id + " is at " + members +
+            (isNew ? "\nkeep ./gavel courier running, and give the shard assets by ./gavel shard move ASSET " + id :
+            ""));
+    }
+}

@@ -1,0 +1,42 @@
+package io.gavel.ops.shard;
+
+import io.gavel.client.GavelClient;
+import io.gavel.ops.cli.CommandFailure;
+import io.gavel.ops.cli.CommandGroup;
+import io.gavel.ops.cli.Output;
+import io.gavel.ops.cli.ShardCalls;
+import io.gavel.ops.cli.VenueOptions;
+import io.gavel.venue.Asset;
+import picocli.CommandLine.Command;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The commands for a venue of several clusters. */
+@Command(name = "shard", description = "Spread a venue's instruments over several clusters.",
+    subcommands = {ShardAddCommand.class, ShardListCommand.class, ShardMoveCommand.class, ReconcileCommand.class,
+        SettleCommand.class, FundCommand.class})
+public final class ShardCommand extends CommandGroup
+    {
+    /** Refuses an argument that names no shard of the venue. */
+    static void check(final GavelClient client, final int shardId, final String argument, final Output output)
+    {
+        if (!ShardCalls.isSharded(client))
+        {
+            throw new CommandFailure("this venue has no shards: ./gavel shard add gives it one");
+        }
+        output.checkRange(argument, shardId, 0, client.shards().placement().map().count() - 1);
+    }
+
+    static Map<Integer, Asset> assets(final GavelClient client) throws InterruptedException
+    {
+        return VenueOptions.await(client.assets()).stream().collect(Collectors.toMap(Asset::assetId, (each) -> each));
+    }
+
+    static Asset asset(final GavelClient client, final String symbol) throws InterruptedException
+    {
+        return assets(client).values().stream().filter((each) -> each.symbol().equals(symbol)).findAny()
+            .orElseThrow(
+            () -> new IllegalArgumentException("there is no asset " + symbol + ": see ./gavel asset list"));
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands that make several clusters one venue, and the courier between them. */
+package io.gavel.ops.shard;
