@@ -428,8 +428,8 @@ class DemoTest
         for (final JsonNode node : document.path("nodes"))
         {
             final long eventSeq = node.path("eventSeq").asLong();
-            assertEquals(summary.hash().eventSeq() + 1, node.path("stateHashEventSeq").asLong());
-            assertTrue(eventSeq > summary.hash().eventSeq() && eventSeq <= events, document::toString);
+            assertEquals(summary.shards().get(0).hash().eventSeq() + 1, node.path("stateHashEventSeq").asLong());
+            assertTrue(eventSeq > summary.shards().get(0).hash().eventSeq() && eventSeq <= events, document::toString);
         }
         assertFalse(summary.text().contains("problem"), summary.text());
     }

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gavel.client.GavelClient;
 import io.gavel.gateway.GatewayContext;
 import io.gavel.gateway.alerts.Users;
+import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.history.History;
 import io.gavel.ops.cli.Secrets;
+import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.console.Console;
 import io.gavel.ops.venue.GatewayStatus;
 import io.gavel.ops.venue.LocalClientGateway;
@@ -32,6 +34,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A venue on this machine with simulated traders in it. */
 final class Demo implements AutoCloseable
@@ -95,18 +100,21 @@ final class Demo implements AutoCloseable
         final Consumer<String> progress) throws IOException, InterruptedException
     {
         final String userKey = Secrets.random();
-        context.gatewayPreparation(directory ->
+        final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        final ObjIntConsumer<VenueContext> prepare = (shard, shardId) -> shard.gatewayPreparation(directory ->
         {
-            History.begin(directory, DemoHistory.until(
-                TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), symbols, new SplittableRandom(~seed)));
-            context.gatewayProperty(GatewayContext.USERS, Files.writeString(
+            final Map<Integer, List<Trade>> trades = DemoHistory.until(nowNs, symbols, new SplittableRandom(~seed));
+            trades.keySet().removeIf(instrumentId -> DemoMarket.shardOf(instrumentId - 1, context.shards()) != shardId);
+            History.begin(directory, trades);
+            shard.gatewayProperty(GatewayContext.USERS, Files.writeString(
                 directory.resolve("users"), Users.line(DemoAccounts.PERSON, userKey)).toString());
             if (!others.feeds().isEmpty())
             {
-                context.gatewayProperty(GatewayContext.FEEDS,
+                shard.gatewayProperty(GatewayContext.FEEDS,
                     Files.writeString(directory.resolve("feeds.properties"), others.feeds()).toString());
             }
         });
+        prepare.accept(context.eachShard(prepare), 0);
         final Demo demo = new Demo(seed, symbols, progress, userKey,
             LocalVenue.start(context.withFix().withReporter().startTimeout(START_TIMEOUT).progress(progress)), others);
         try
@@ -136,7 +144,10 @@ final class Demo implements AutoCloseable
         startNs = System.nanoTime();
         crowd.start();
         venue.clientGateway().awaitReady(START_TIMEOUT);
-        Optional.ofNullable(venue.reporter().awaitEvent(1, SETTLE_TIMEOUT)).ifPresent(progress);
+        for (final LocalVenue shard : venue.shards())
+        {
+            Optional.ofNullable(shard.reporter().awaitEvent(1, SETTLE_TIMEOUT)).ifPresent(progress);
+        }
         keeper = venue.keeper(progress);
     }
 
@@ -158,6 +169,16 @@ final class Demo implements AutoCloseable
         all.putAll(others.byName());
         broker = new DemoBroker(market, venue.directory().resolve("broker"));
         broker.start(all, settings);
+    }
+
+    /** A line for each shard; empty where the venue has none. */
+    String describeShards()
+    {
+        final int count = venue.shardCount();
+        return count == 1 ? "" : IntStream.range(0, count).mapToObj(id -> "Shard " + id + ": " +
+            IntStream.range(0, market.listings().size()).filter(index -> DemoMarket.shardOf(index, count) == id)
+            .mapToObj(index -> market.listings().get(index).symbol() + " ").collect(Collectors.joining()) +
+            "on the nodes " + venue.shard(id).members() + "\n").collect(Collectors.joining());
     }
 
     /** Lines about the retail broker; empty where there is none. */
@@ -228,22 +249,29 @@ final class Demo implements AutoCloseable
     String liveLine() throws InterruptedException
     {
         final DemoTotals.Counts counts = crowd.counts();
-        final Optional<Integer> leader = venue.leader();
+        final List<String> leaders = new ArrayList<>();
+        long events = 0;
+        for (final LocalVenue shard : venue.shards())
+        {
+            leaders.add(shard.leader().map(nodeId -> "leader node " + nodeId).orElse("no leader"));
+            events += newestEventSeq(shard);
+        }
         return String.format("%4d s  %,d orders  %,d trades  %,.0f USD  %,d events  %s",
             TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs), counts.orders(), counts.newestMatchId(),
-            counts.turnover(), newestEventSeq(), leader.isPresent() ? "leader node " + leader.get() : "no leader");
+            counts.turnover(), events, String.join(", ", leaders));
     }
 
-    private long newestEventSeq() throws InterruptedException
+    private static long newestEventSeq(final LocalVenue shard) throws InterruptedException
     {
-        return Math.max(0, VenueStatus.ask(venue.members(), null).highest(NodeStatus::eventSeq));
+        return Math.max(0, VenueStatus.ask(shard.members(), null).highest(NodeStatus::eventSeq));
     }
 
     /** What keeps the demo from going on: one line, or null where all is well. */
     String failure()
     {
         // The venue trades without its reporter.
-        if (keeper.restarts() - venue.reporter().restarts() > RESTARTS_MAX)
+        if (keeper.restarts() - venue.shards().stream().mapToInt(shard -> shard.reporter().restarts())
+            .sum() > RESTARTS_MAX)
         {
             return "more than " + RESTARTS_MAX + " restarts: see the logs in " + venue.directory();
         }
@@ -261,24 +289,51 @@ final class Demo implements AutoCloseable
         final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         final List<String> problems = new ArrayList<>();
         new Patience(SETTLE_TIMEOUT, 20).await(() -> crowd.counts().commands() == crowd.counts().answers());
-        final StateHash hash;
-        try (GavelClient operator = venue.connectOperator())
-        {
-            hash = StateHash.ask(operator, venue.members(), SETTLE_TIMEOUT);
-        }
-        final long eventSeq = newestEventSeq();
-        final Optional<JsonNode> gateway = GatewayStatus.statusAt(venue.gatewayUri(), eventSeq, SETTLE_TIMEOUT);
         final DemoTotals.Counts counts = crowd.counts();
         check(problems, failure() == null, "a trader or a process failed: " + failure());
         check(problems, counts.newestMatchId() > 0, "nothing was traded");
         check(problems, counts.commands() == counts.answers(), "of " + counts.commands() + " commands " +
             counts.answers() + " were answered");
-        check(problems, hash.areEqual(), "the nodes' state hashes differ, or a node does not answer");
-        check(problems, gateway.isPresent(), "the gateway does not answer");
+        final List<DemoSummary.Shard> shards = new ArrayList<>();
+        for (final LocalVenue shard : venue.shards())
+        {
+            final List<String> own = new ArrayList<>();
+            final String name = venue.shardCount() > 1 ? "shard " + shards.size() + ": " : "";
+            shards.add(finish(shard, own));
+            own.forEach(problem -> problems.add(name + problem));
+        }
+        final long eventSeq = shards.stream().mapToLong(DemoSummary.Shard::eventSeq).sum();
         check(problems, awaitRecords(eventSeq), "the client gateway's records did not reach event " + eventSeq);
         check(problems, others.areFollowedBy(venue.gatewayUri(), market, SETTLE_TIMEOUT),
             "the gateway has no current quote of another venue");
-        Optional.ofNullable(venue.reporter().awaitEvent(eventSeq, SETTLE_TIMEOUT)).ifPresent(problems::add);
+        check(problems, venue.shardCount() == 1 || areFundsAtRest(),
+            "funds stay in transit between the shards, or an account has a debt");
+        return new DemoSummary(seed, elapsedMs, market.listings().size(), counts, shards, restarts(), problems);
+    }
+
+    private boolean areFundsAtRest() throws InterruptedException
+    {
+        try (GavelClient operator = venue.connectOperator())
+        {
+            return new Patience(SETTLE_TIMEOUT, 50).await(
+                () -> VenueOptions.await(operator.shards().totals()).stream()
+                .allMatch(total -> total.netSentMinor() == 0 && total.debtMinor() == 0));
+        }
+    }
+
+    private static DemoSummary.Shard finish(final LocalVenue shard, final List<String> problems)
+        throws InterruptedException
+    {
+        final StateHash hash;
+        try (GavelClient operator = shard.connectOperator())
+        {
+            hash = StateHash.ask(operator, shard.members(), SETTLE_TIMEOUT);
+        }
+        final long eventSeq = newestEventSeq(shard);
+        final Optional<JsonNode> gateway = GatewayStatus.statusAt(shard.gatewayUri(), eventSeq, SETTLE_TIMEOUT);
+        check(problems, hash.areEqual(), "the nodes' state hashes differ, or a node does not answer");
+        check(problems, gateway.isPresent(), "the gateway does not answer");
+        Optional.ofNullable(shard.reporter().awaitEvent(eventSeq, SETTLE_TIMEOUT)).ifPresent(problems::add);
         gateway.ifPresent(status ->
         {
             check(problems, status.path("eventSeq").asLong() >= eventSeq, "the gateway is at event " +
@@ -292,8 +347,7 @@ final class Demo implements AutoCloseable
             check(problems, status.path("staleBooks").asLong(-1) == 0, "of the gateway's books " +
                 status.path("staleBooks").asLong(-1) + " contradict the events");
         });
-        return new DemoSummary(seed, elapsedMs, market.listings().size(), counts, eventSeq, hash,
-            gateway.orElse(null), restarts(), problems);
+        return new DemoSummary.Shard(eventSeq, hash, gateway.orElse(null));
     }
 
     private static void check(final List<String> problems, final boolean holds, final String problem)

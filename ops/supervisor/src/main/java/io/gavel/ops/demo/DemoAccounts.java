@@ -6,6 +6,8 @@ import io.gavel.ops.apply.Plan;
 import io.gavel.ops.cli.Secrets;
 import io.gavel.ops.cli.VenueOptions;
 import io.gavel.ops.venue.LocalVenue;
+import io.gavel.ops.venue.Shares;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,14 +49,17 @@ final class DemoAccounts
         /** How a simulated trader logs on as this participant. */
         GavelClient.Context at(final LocalVenue venue)
         {
-            return new GavelClient.Context().members(venue.members().toString()).participant(name).password(password)
+            final GavelClient.Context context = new GavelClient.Context()
+                .members(venue.members().toString()).participant(name).password(password)
                 .connectTimeout(Duration.ofSeconds(30)).backPressureTimeout(Duration.ofSeconds(1));
+            return venue.shardCount() > 1 ? context.allShards() : context;
         }
     }
 
     /** Everybody pays fees but the simulated traders, who would run out of money in a long demo. */
     void setUp(final List<String> simulated) throws IOException, InterruptedException
     {
+        spread();
         line("assets:\n  - {symbol: %s, decimals: 4}", DemoMarket.CURRENCY);
         market.listings().forEach(each -> line("  - {symbol: %s, decimals: %d}", each.base(), each.decimals()));
         line("instruments:");
@@ -72,6 +77,27 @@ final class DemoAccounts
             line("fixSessions:\n  - {compId: %s, participant: %s, apiKeyOnly: true}", FIX_COMP_ID, PERSON);
         }
         apply("market.yaml");
+    }
+
+    // An asset that moves before it is listed keeps its instrument's id, by which the made-up history goes.
+    private void spread() throws InterruptedException
+    {
+        for (int i = 0; i < market.listings().size(); i++)
+        {
+            final DemoMarket.Listing listing = market.listings().get(i);
+            final int shardId = DemoMarket.shardOf(i, venue.shardCount());
+            if (shardId > 0)
+            {
+                Shares.addAsset(operator.operator().because("demo"), listing.base(), listing.decimals());
+                VenueOptions.done(operator.shards().move(listing.base(), shardId));
+                VenueOptions.await(operator.shards().settled());
+            }
+        }
+    }
+
+    ShardMap shardMap()
+    {
+        return venue.shardCount() > 1 ? operator.shards().placement().map() : ShardMap.NONE;
     }
 
     /** Adds one more participant who has as much as the person. */

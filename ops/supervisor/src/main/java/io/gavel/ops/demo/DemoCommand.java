@@ -33,6 +33,7 @@ public final class DemoCommand extends GavelCommand
 {
     private static final long LINE_MS = 5_000;
     private static final long POLL_MS = 100;
+    private static final int SHARDS_MAX = 4;
 
     @Option(names = "--for", paramLabel = "DURATION",
         description = "End after this time of trading, with a summary (default: run until Ctrl-C).")
@@ -49,6 +50,10 @@ public final class DemoCommand extends GavelCommand
     @Option(names = "--venues", paramLabel = "N", defaultValue = "1",
         description = "Venues, 1 to 5. The others have one node, and are followed by ITCH (default: ${DEFAULT-VALUE}).")
     private int venues;
+
+    @Option(names = "--shards", paramLabel = "N", defaultValue = "1",
+        description = "Clusters of three nodes that share the instruments, 1 to 4 (default: ${DEFAULT-VALUE}).")
+    private int shards;
 
     @Option(names = "--seed", paramLabel = "N", description = "Of everything random (default: a new one, printed).")
     private Long seed;
@@ -75,6 +80,12 @@ public final class DemoCommand extends GavelCommand
         output.checkRange("--symbols", symbols, 1, DemoMarket.symbolsMax());
         output.checkRange("--rate", rate, 1, Crowd.RATE_MAX);
         output.checkRange("--venues", venues, 1, 1 + DemoVenues.NAMES.size());
+        output.checkRange("--shards", shards, 1, SHARDS_MAX);
+        if (shards > 1 && venues > 1)
+        {
+            throw output.wrongArgument(
+                "the other venues send their feeds to one gateway: leave out --venues or --shards");
+        }
         try (others)
         {
             others.start(venues - 1, isKept, hasBroker, this::progress);
@@ -85,8 +96,10 @@ public final class DemoCommand extends GavelCommand
     private int runDemo() throws IOException, InterruptedException
     {
         final long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
-        output.progress("seed " + chosen + "; starting three nodes, two gateways and the reporter");
-        final VenueContext context = new VenueContext().keep(isKept).withItch()
+        output.progress("seed " + chosen + "; starting " + (shards == 1 ? "three nodes, two gateways and the reporter" :
+            shards + " shards, each with three nodes, a gateway and a reporter, then a courier and the client " +
+            "gateway"));
+        final VenueContext context = new VenueContext().shards(shards).keep(isKept).withItch()
             .withClientGateway(isTls ? new String[]{ "--tls-self-signed" } : new String[0]);
         try (Demo demo = Demo.start(chosen, symbols, rate, context, others, this::progress))
         {
@@ -176,7 +189,7 @@ public final class DemoCommand extends GavelCommand
             context.gatewayProperty(ItchSettings.REQUEST_PORT) + ", snapshots on port " +
             context.gatewayProperty(ItchSettings.SNAPSHOT_PORT) + "\n" +
             (venues > 1 ? "Other venues: " + access.url() + "/v1/consolidated/AAPL\n" + others.describe() : "") +
-            demo.describeBroker() +
+            demo.describeShards() + demo.describeBroker() +
             "Try, in another terminal:\n" +
             "  ./gavel status\n" +
             "  ./gavel book AAPL --live\n" +

@@ -7,6 +7,7 @@ import io.gavel.client.UnknownSymbolException;
 import io.gavel.ops.cli.Errors;
 import io.gavel.ops.venue.LocalVenue;
 import io.gavel.sandbox.crowd.Crowd;
+import io.gavel.venue.ShardMap;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,13 +47,14 @@ final class DemoCrowd implements AutoCloseable
         this.progress = progress;
         final List<String> names = Crowd.names(pairs);
         accounts.setUp(names);
+        final ShardMap shards = accounts.shardMap();
         final List<Crowd.Logon> logons = new ArrayList<>();
         for (final String name : names)
         {
             final GavelClient.Context context = accounts.funded(name).at(venue).errorHandler(e -> onError(name, e));
             logons.add(listener -> GavelClient.connect(context.executionListener(report ->
             {
-                totals.onReport(report);
+                totals.onReport(report, shards.shardOfOrder(report.orderId()));
                 listener.onExecution(report);
             })));
         }

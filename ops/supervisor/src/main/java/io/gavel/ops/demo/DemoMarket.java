@@ -50,6 +50,12 @@ final class DemoMarket
             .map(each -> new FairValue(each.symbol(), new BigDecimal(each.price()), random.nextLong())).toList();
     }
 
+    /** The shard on which the instrument of an index is listed. */
+    static int shardOf(final int index, final int shardCount)
+    {
+        return index % shardCount;
+    }
+
     /** How many instruments there can be: 10. */
     static int symbolsMax()
     {

@@ -39,6 +39,8 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     private static final String PREFIX = "gavel-venue-";
     private static final String HOST = "127.0.0.1";
     private static final long POLL_MS = 50;
+    // The client gateway serves the SDK on a port for each shard.
+    private static final int SDK_PORTS_IN_BLOCK = 6;
     // The operator's connections, below those of the couriers. A newer session of a connection ends the older.
     private static final int SET_UP_CONNECTION_ID = 8;
     private static final int SHARD_CONNECTION_ID = 7;
@@ -72,7 +74,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         this.owned = owned;
         directory = first == null ? owned.path() : first.directory.resolve("shard" + first.shards.size());
         shards.add(this);
-        final int base = FreePorts.blocks(context.nodes + 1);
+        final int base = FreePorts.blocks(context.nodes + (context.shards > SDK_PORTS_IN_BLOCK ? 2 : 1));
         final List<Members.Node> addresses = new ArrayList<>();
         for (int i = 0; i < context.nodes; i++)
         {
@@ -207,6 +209,7 @@ public final class LocalVenue implements Supervisor, AutoCloseable
         final LocalVenue shard = new LocalVenue(context.ofShard(shards.size()), null, this);
         Files.createDirectory(shard.directory);
         children.addShard(shard.children);
+        configurations.addShard(shards.size(), shard.directory);
         shards.add(shard);
         return shard;
     }
@@ -273,6 +276,12 @@ public final class LocalVenue implements Supervisor, AutoCloseable
     public LocalVenue shard(final int shardId)
     {
         return shards.get(shardId);
+    }
+
+    /** All of them, by id. */
+    public List<LocalVenue> shards()
+    {
+        return List.copyOf(shards);
     }
 
     /** Starts one more courier. Returns at once. */

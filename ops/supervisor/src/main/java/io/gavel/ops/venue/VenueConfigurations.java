@@ -27,6 +27,7 @@ final class VenueConfigurations
     // Empty where the nodes derive it.
     private final String randomFollowerKey;
     private String defaultParticipant;
+    private final Map<Integer, String> shardReports = new TreeMap<>();
     // Before the names of its processes.
     private final String prefix;
 
@@ -175,13 +176,23 @@ final class VenueConfigurations
         writeVenueFile();
     }
 
+    /** Names a further shard's reports in the venue's file. */
+    synchronized void addShard(final int shardId, final Path shardDirectory) throws IOException
+    {
+        if (context.withReporter)
+        {
+            shardReports.put(shardId, shardDirectory.getFileName().resolve(LocalReporter.NAME).toString());
+            writeVenueFile();
+        }
+    }
+
     /** Writes the file by which commands find the venue. */
     synchronized void writeVenueFile() throws IOException
     {
         new VenueFile(members.toString(), context.withGateway ? gateway : null,
             clientGateway == null ? null : URI.create(clientGateway.url()), passwords, defaultParticipant,
             clientGateway != null && clientGateway.hasFix() ? clientGateway.fixDirectory() : null,
-            context.withReporter ? LocalReporter.NAME : null).write(venueFile());
+            context.withReporter ? LocalReporter.NAME : null).withShardReports(shardReports).write(venueFile());
     }
 
     /** The file by which commands find the venue: absolute path. */

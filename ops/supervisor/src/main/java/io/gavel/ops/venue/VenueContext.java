@@ -86,6 +86,12 @@ public final class VenueContext
         return this;
     }
 
+    /** How many clusters start: as set last. */
+    public int shards()
+    {
+        return shards;
+    }
+
     VenueContext ofShard(final int shardId)
     {
         final VenueContext shard = new VenueContext().nodes(nodes).nodeHeap(nodeHeap).withGateway(withGateway)
