@@ -593,6 +593,7 @@
         <field name="timeNs" id="2" type="int64" description="log time"/>
         <field name="shardId" id="3" type="int32" description="of this shard"/>
         <field name="shardCount" id="4" type="int32" description="0 where the venue has no shards"/>
+        <field name="firstVenueId" id="5" type="int64" description="the id of shard 0, which names the venue"/>
     </sbe:message>
 
     <sbe:message name="EventsMerged" id="93" sinceVersion="10" description="Private, on shard 0: a shard&apos;s further events come next in the one sequence of the venue">
@@ -602,5 +603,10 @@
         <field name="shardId" id="4" type="int32"/>
         <field name="epoch" id="5" type="int32" description="of that shard"/>
         <field name="mergedEpoch" id="6" type="int32"/>
+    </sbe:message>
+
+    <sbe:message name="DayClosed" id="94" sinceVersion="10" description="Private, on shards from 1 on: an operator has closed the day, of which only shard 0 has an AdminReport">
+        <field name="eventSeq" id="1" type="int64" description="contiguous from 1, the same on every node"/>
+        <field name="timeNs" id="2" type="int64" description="log time"/>
     </sbe:message>
 </sbe:messageSchema>

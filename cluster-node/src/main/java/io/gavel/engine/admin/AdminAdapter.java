@@ -36,6 +36,7 @@ import io.gavel.schema.*;
 import io.gavel.schema.AddShardDecoder;
 import io.gavel.schema.ChangeSymbolDecoder;
 import io.gavel.schema.DayRollSetEncoder;
+import io.gavel.schema.DayClosedEncoder;
 import io.gavel.schema.DelistInstrumentDecoder;
 import io.gavel.schema.EndMoveDecoder;
 import io.gavel.schema.MoveAssetDecoder;
@@ -314,6 +315,10 @@ public final class AdminAdapter
             case CloseDayDecoder.TEMPLATE_ID ->
             {
                 answer(venue.orders().openDayCount(), NONE);
+                if (isCopy())
+                {
+                    events.begin(new DayClosedEncoder());
+                }
                 calendars.closeDay();
             }
             case TakeSnapshotDecoder.TEMPLATE_ID ->

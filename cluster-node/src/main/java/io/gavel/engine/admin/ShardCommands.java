@@ -445,7 +445,8 @@ public final class ShardCommands
     {
         if (shards.ownId < ShardMap.SHARDS_MAX)
         {
-            admin.events.begin(new ShardsChangedEncoder()).shardId(shards.ownId).shardCount(shards.count());
+            admin.events.begin(new ShardsChangedEncoder()).shardId(shards.ownId).shardCount(shards.count())
+                .firstVenueId(shards.isSharded() ? shards.get(0).venueId : venue.lineage().venueId());
             admin.events.tellAllSessions();
         }
     }

@@ -13,6 +13,7 @@ import io.gavel.schema.SnapshotDayRollDecoder;
 import io.gavel.schema.SnapshotEndDecoder;
 import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.schema.SnapshotEventPositionDecoder;
+import io.gavel.schema.SnapshotFundsDecoder;
 import io.gavel.schema.SnapshotGroupDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
@@ -20,6 +21,8 @@ import io.gavel.schema.SnapshotMarketDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotParticipantDecoder;
 import io.gavel.schema.SnapshotParticipantEncoder;
+import io.gavel.schema.SnapshotShardDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.schema.SnapshotStatisticsDecoder;
 import io.gavel.schema.SnapshotTradingDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
@@ -45,7 +48,8 @@ final class SnapshotRecords implements FragmentHandler
         SnapshotLoggedActionDecoder.TEMPLATE_ID);
     private static final Set<Integer> PRIVATE = Set.of(SnapshotEpochDecoder.TEMPLATE_ID,
         SnapshotAccountsDecoder.TEMPLATE_ID, SnapshotBalancesDecoder.TEMPLATE_ID, SnapshotMarketDecoder.TEMPLATE_ID,
-        SnapshotBracketsDecoder.TEMPLATE_ID, SnapshotDayRollDecoder.TEMPLATE_ID, SnapshotGroupDecoder.TEMPLATE_ID);
+        SnapshotBracketsDecoder.TEMPLATE_ID, SnapshotDayRollDecoder.TEMPLATE_ID, SnapshotGroupDecoder.TEMPLATE_ID,
+        SnapshotShardsDecoder.TEMPLATE_ID, SnapshotShardDecoder.TEMPLATE_ID, SnapshotFundsDecoder.TEMPLATE_ID);
 
     private final boolean isPrivate;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
