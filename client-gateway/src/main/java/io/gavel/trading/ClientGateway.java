@@ -14,6 +14,7 @@ import io.gavel.trading.http.WebServer;
 import io.gavel.trading.keys.MasterKey;
 import io.gavel.trading.records.Records;
 import io.gavel.trading.relay.SdkRelay;
+import io.gavel.trading.relay.ShardRelays;
 import io.gavel.trading.service.TradingService;
 import io.gavel.trading.v1.TraderReports;
 import io.gavel.trading.v1.TradingRoutes;
@@ -37,6 +38,8 @@ public final class ClientGateway implements Monitored, AutoCloseable
     private final WebServer server;
     private final FixAcceptor fix;
     private final SdkRelay relay;
+    // Null without the first.
+    private ShardRelays shardRelays;
     private final Path directory;
     private volatile boolean isDraining;
 
@@ -140,7 +143,14 @@ public final class ClientGateway implements Monitored, AutoCloseable
                 }
                 return dialects;
             });
-            return new ClientGateway(directory, session, fix, relay, server);
+            final ClientGateway gateway = new ClientGateway(directory, session, fix, relay, server);
+            if (relay != null)
+            {
+                gateway.shardRelays = new ShardRelays(settings, relay.port());
+                session.watchShards(gateway.shardRelays::follow);
+            }
+
+            return gateway;
         }
         catch (final IOException | RuntimeException e)
         {
@@ -191,7 +201,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
     public void closeExcept(final SocketAddress client)
     {
         server.closeExcept(client);
-        CloseHelper.closeAll(relay, fix, session);
+        CloseHelper.closeAll(shardRelays, relay, fix, session);
     }
 
     /**
@@ -203,6 +213,7 @@ public final class ClientGateway implements Monitored, AutoCloseable
         final long endNs = System.nanoTime() + time.toNanos();
         isDraining = true;
         Optional.ofNullable(relay).ifPresent(SdkRelay::disconnect);
+        Optional.ofNullable(shardRelays).ifPresent(ShardRelays::disconnect);
         Optional.ofNullable(fix).ifPresent(FixAcceptor::logOut);
         server.drain(time);
         Optional.ofNullable(fix).ifPresent(acceptor -> acceptor.close(Duration.ofNanos(endNs - System.nanoTime())));
@@ -239,6 +250,6 @@ public final class ClientGateway implements Monitored, AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(relay, fix, server, session);
+        CloseHelper.closeAll(shardRelays, relay, fix, server, session);
     }
 }

@@ -15,6 +15,12 @@ public interface EmbeddedVenue
     /** All events, from the first. */
     EventSource events();
 
+    /** Those of one shard, where it has some. */
+    default EventSource events(final int shardId)
+    {
+        return events();
+    }
+
     /** The log's time. It may stand still, or jump ahead. */
     Clock clock();
 

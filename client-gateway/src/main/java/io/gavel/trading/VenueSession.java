@@ -5,9 +5,14 @@ import io.gavel.client.GavelClient;
 import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
 import io.gavel.client.Recovery;
+import io.gavel.client.ShardDesk;
 import io.gavel.client.VenueRestore;
 import io.gavel.events.EventSource;
+import io.gavel.events.MergedFeed;
+import io.gavel.events.ShardSources;
 import io.gavel.format.UnknownFormatException;
+import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedDriver;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.gateway.projection.Retention;
@@ -17,6 +22,7 @@ import io.gavel.trading.keys.Keys;
 import io.gavel.trading.link.VenueLink;
 import io.gavel.trading.records.Coverage;
 import io.gavel.trading.records.Records;
+import io.gavel.trading.records.ShardConsumers;
 import io.gavel.trading.service.Listings;
 import io.gavel.trading.service.Lookups;
 import io.gavel.trading.service.Subscriptions;
@@ -27,14 +33,19 @@ import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
 import io.gavel.venue.Members;
 import io.gavel.venue.NamedConsumer;
+import io.gavel.venue.ShardMap;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Logs on to a venue, follows its events into the records, and builds the {@link TradingService} on both. */
 final class VenueSession implements AutoCloseable
@@ -45,12 +56,14 @@ final class VenueSession implements AutoCloseable
     // Null where the venue is a cluster.
     private final EmbeddedVenue embedded;
     private GavelClient client;
+    private ShardDesk shardDesk;
     private VenueLink link;
     private Listings listings;
     private Keys keys;
     private FeedDriver driver;
     private Records records;
     private NamedConsumer consumer;
+    private ShardConsumers shardConsumers;
     private Subscriptions subscriptions;
     // Null until the start has made the parts above.
     private volatile TradingService service;
@@ -76,14 +89,24 @@ final class VenueSession implements AutoCloseable
             }
             else
             {
-                openRecords(settings, embedded.events());
-                embedded.events().wakes(records.sleeper());
+                openRecords(settings,
+                    (shardId, from, listener, wantsSnapshot) -> embedded.events(shardId).apply(from, listener));
+                final Set<Integer> woken = ConcurrentHashMap.newKeySet();
+                client.shards().watch(map -> IntStream.range(0, map.count()).filter(woken::add)
+                    .forEach(shardId -> embedded.events(shardId).wakes(records.sleeper())));
             }
             subscriptions = new Subscriptions(link, records, keys);
             final Lookups lookups = new Lookups(link, records);
             service = new TradingService(
                 new Trading(link, listings, lookups, subscriptions), lookups, subscriptions, listings, keys);
             records.expectEpoch(link.epochs().current());
+            shardDesk.watch(map ->
+            {
+                if (map.merged().current() > link.epochs().current())
+                {
+                    link.newestSeq();
+                }
+            });
             atStart(keys.refreshAll());
             if (keys.isMasterKeyWrong() && !settings.acceptsUnopenedKeys)
             {
@@ -100,19 +123,76 @@ final class VenueSession implements AutoCloseable
 
     private void followNodes(final ClientGateway.Settings settings) throws IOException
     {
-        final Members members = Members.parse(settings.logon.members());
+        final Members first = Members.parse(settings.logon.members());
         final ArchiveCredentials credentials = settings.logon.archiveCredentials();
         driver = new FeedDriver(DriverDirectory.create(), "gavel-client-gateway");
-        openRecords(settings, (from, listener) -> (settings.replaysAll && from.eventSeq() == 0 ?
-            Projection.Stream.of(driver.aeron(), members, credentials) :
-            Projection.Stream.of(driver.aeron(), members, credentials, settings.replayMaxBytes)).apply(from, listener));
+        openRecords(settings, (shardId, from, listener, wantsSnapshot) ->
+        {
+            final Members members = shardId == 0 ? first : Members.parse(shards().shards().get(shardId).members());
+            final boolean replaysAll = settings.replaysAll && from.eventSeq() == 0;
+
+            // The one sequence of several shards can't skip what is purged.
+            return (replaysAll && !shards().isSharded() ? Projection.Stream.of(driver.aeron(), members, credentials) :
+                Projection.Stream.of(driver.aeron(), members, credentials,
+                wantsSnapshot ? 0 : replaysAll ? Long.MAX_VALUE : settings.replayMaxBytes)).apply(from, listener);
+        });
         driver.feeds(records.sleeper());
-        consumer = NamedConsumer.ofEvents(driver.aeron(), members, credentials,
-            ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory), records::position);
+        final String name = ConsumerPlace.nameOf(settings.consumer, "client-gateway", settings.directory);
+        consumer = NamedConsumer.ofEvents(driver.aeron(), first, credentials, name, records::position);
+        shardConsumers = new ShardConsumers(driver.aeron(), credentials, name, records);
+        client.shards().watch(shardConsumers::follow);
     }
 
-    private void openRecords(final ClientGateway.Settings settings, final EventSource events) throws IOException
+    private ShardMap shards()
     {
+        return shardDesk.placement().map();
+    }
+
+    /** Gives a listener the map of shards now and at each change, on a thread that may block. */
+    void watchShards(final Consumer<ShardMap> listener)
+    {
+        shardDesk.watch(map ->
+        {
+            if (map.isSharded())
+            {
+                CompletableFuture.runAsync(() -> listener.accept(map));
+            }
+        });
+    }
+
+    private interface Opener
+    {
+        Projection.Stream open(int shardId, Checkpoint from, EventListener listener, boolean wantsSnapshot);
+    }
+
+    private ShardSources sources(final Opener opener)
+    {
+        return new ShardSources()
+        {
+            @Override
+            public ShardMap map()
+            {
+                return shardDesk.freshPlacement().isDone() ? shards() : null;
+            }
+
+            @Override
+            public Projection.Stream open(
+                final int shardId, final Checkpoint from, final EventListener listener, final boolean wantsSnapshot)
+            {
+                return opener.open(shardId, from, listener, wantsSnapshot);
+            }
+
+            @Override
+            public void onUnmerged(final int shardId)
+            {
+                shardDesk.merge(shardId);
+            }
+        };
+    }
+
+    private void openRecords(final ClientGateway.Settings settings, final Opener opener) throws IOException
+    {
+        final EventSource events = new MergedFeed(sources(opener));
         final Retention kept = new Retention(settings.recordsDays, settings.recordsBytes);
         final Coverage coverage = new Coverage(settings.serves, settings.forgetsOthers);
         records = settings.recordsUrl == null ?
@@ -129,12 +209,14 @@ final class VenueSession implements AutoCloseable
             settings.logon.journal(settings.directory.resolve("journal")).recovery(Recovery.WITHDRAW);
         }
         client = GavelClient.connect(settings.logon
+            .mergedShards()
             .backPressure(BackPressure.FAIL)
             .restoreListener(this::onRestore)
             .recoveredCommandListener(command -> LOGGER.log(System.Logger.Level.INFO, "under way at the last end: " +
                 command.kind() + " " + command.clOrdId() + ", " + command.outcome())));
+        shardDesk = client.shards();
         link = new VenueLink(client, settings.patience, settings.clock, embedded == null ? null : embedded::onAnswer,
-            this::onEpoch);
+            this::onEpoch).onShards(shardDesk);
         final Identity self = atStart(link.self());
         if (self.role() != Role.GATEWAY)
         {
@@ -161,7 +243,8 @@ final class VenueSession implements AutoCloseable
             " is lost, with " + restore.lostReports() + " of this gateway's reports");
         if (service != null)
         {
-            records.expectEpoch(restore.epoch());
+            // The one sequence of several shards has epochs of its own, which the link learns.
+            records.expectEpoch(shards().isSharded() ? 0 : restore.epoch());
             link.newestSeq();
         }
     }
@@ -209,6 +292,6 @@ final class VenueSession implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(consumer, keys, client, subscriptions, records, driver);
+        CloseHelper.closeAll(shardConsumers, consumer, keys, client, subscriptions, records, driver);
     }
 }

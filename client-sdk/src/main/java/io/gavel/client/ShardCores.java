@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ final class ShardCores implements ShardLinks, AutoCloseable
     private final Consumer<Throwable> errorHandler;
     private final Map<Integer, Link> links = new ConcurrentHashMap<>();
     private final SharedQuestion<Placement> question = new SharedQuestion<>(this::askPlacement);
+    private final List<Consumer<ShardMap>> watchers = new CopyOnWriteArrayList<>();
     private volatile Placement placement = Placement.NONE;
     private volatile CompletableFuture<Placement> fresh = CompletableFuture.completedFuture(Placement.NONE);
     private volatile boolean isClosed;
@@ -131,6 +133,7 @@ final class ShardCores implements ShardLinks, AutoCloseable
         {
             // A client that is given the members of another shard is a client of that one alone.
             follow(told.map().ownId() == 0 ? told : Placement.NONE);
+            watchers.forEach((each) -> each.accept(placement.map()));
 
             return placement;
         });
@@ -152,6 +155,12 @@ final class ShardCores implements ShardLinks, AutoCloseable
                 links.get(id).thread.start();
             }
         }
+    }
+
+    void watch(final Consumer<ShardMap> watcher)
+    {
+        watchers.add(watcher);
+        watcher.accept(placement.map());
     }
 
     /** The map as it is known. */

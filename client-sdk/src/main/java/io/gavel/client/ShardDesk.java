@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -75,6 +76,15 @@ public final class ShardDesk
     public CompletableFuture<Placement> freshPlacement()
     {
         return cores.fresh();
+    }
+
+    /**
+     * Gives a listener the map now, and whenever it may have changed: then on the client's thread, so it must not
+     * block.
+     */
+    public void watch(final Consumer<ShardMap> listener)
+    {
+        cores.watch(listener);
     }
 
     /** Whether this client has a session with a shard now. */

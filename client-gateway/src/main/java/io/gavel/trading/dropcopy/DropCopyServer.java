@@ -15,6 +15,7 @@ import io.gavel.monitoring.Meters;
 import io.gavel.monitoring.Monitored;
 import io.gavel.process.Threads;
 import io.gavel.trading.records.Records;
+import io.gavel.trading.records.ShardConsumers;
 import io.gavel.trading.records.Updates;
 import io.gavel.venue.ConsumerPlace;
 import io.gavel.venue.DriverDirectory;
@@ -82,6 +83,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
     private WatchedVenue venue;
     private Records records;
     private NamedConsumer consumer;
+    private PolledShards shards;
+    private ShardConsumers shardConsumers;
     private Updates updates;
     private Gatekeeper gatekeeper;
     private ExecutorService logonThreads;
@@ -125,14 +128,17 @@ public final class DropCopyServer implements Monitored, AutoCloseable
         gatekeeper = Objects.requireNonNullElse(context.gatekeeper(), new ClusterGatekeeper(aeron, members));
         logonThreads = new ThreadPoolExecutor(0, LOGONS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
             new DefaultThreadFactory("drop-copy-logon", true));
+        shards = new PolledShards(members);
         venue = new WatchedVenue(() -> new EventFeed.Context().aeron(aeron).members(context.members())
             .credentials(context.credentials()).stopOnFailure().stopWhenPurged().onRestore(RestorePolicy.STOP),
-            this::firstPlace);
+            this::firstPlace, shards, context.replayedEventsMax());
         records = Records.launchReports(
             directory, context.retention(), context.coverage(), venue.listings::instrument, venue);
         driver.feeds(records.sleeper());
-        consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(),
-            ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory()), records::position);
+        final String name = ConsumerPlace.nameOf(context.consumer(), "drop-copy", context.directory());
+        consumer = NamedConsumer.ofEvents(aeron, context.members(), context.credentials(), name, records::position);
+        shardConsumers = new ShardConsumers(aeron, context.credentials(), name, records);
+        shards.listener(shardConsumers::follow);
         updates = new Updates(records, participantId -> {});
         listen();
     }
@@ -273,7 +279,8 @@ public final class DropCopyServer implements Monitored, AutoCloseable
             eventLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
         }
         end(logonThreads);
-        CloseHelper.quietCloseAll(membersWatch, consumer, updates, records, driver, directoryLock);
+        CloseHelper.quietCloseAll(
+            membersWatch, shards, shardConsumers, consumer, updates, records, driver, directoryLock);
     }
 
     private static void end(final ExecutorService threads)

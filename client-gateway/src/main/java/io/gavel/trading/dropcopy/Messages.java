@@ -6,6 +6,7 @@ import io.gavel.client.ExecutionReport;
 import io.gavel.trading.records.Execution;
 import io.gavel.venue.EnumNames;
 import io.gavel.venue.Listing;
+import io.gavel.venue.ShardMap;
 
 /** The JSON that a reader gets. */
 final class Messages
@@ -52,6 +53,15 @@ final class Messages
             .put("instrumentId", execution.origin().instrumentId());
         putAmounts(json, report);
         return json.put("liquidity", EnumNames.of(report.liquidity()));
+    }
+
+    /** The same with the order's shard, where the venue has some. The SDK's reports count for each shard. */
+    static ObjectNode execution(final Execution execution, final ShardMap shards)
+    {
+        final long orderId = execution.report().orderId();
+
+        return null == shards || !shards.isSharded() || orderId <= 0 ? execution(execution) :
+            execution(execution).put("shard", shards.shardOfOrder(orderId));
     }
 
     private static void putAmounts(final ObjectNode json, final ExecutionReport report)

@@ -29,6 +29,7 @@ final class ReaderSession implements Updates.Listener
 
     private Updates.Subscription subscription;
     private Epochs epochs;
+    private volatile int epoch;
     // The reader has all that it wants up to this id.
     private volatile long lastId;
     // The event that it has to reach to be live; 0 until the venue's end was seen.
@@ -59,21 +60,24 @@ final class ReaderSession implements Updates.Listener
             return;
         }
         epochs = venue.epochs();
-        if (null == epochs || venue.counters().node() < 0 || source.records().epoch() < logon.epoch())
+        epoch = null != epochs && venue.hasShards() ? Math.max(logon.epoch(), epochs.current()) : logon.epoch();
+        // Only the records' own feed knows where the one sequence of several shards ends.
+        if (null == epochs || venue.counters().node() < 0 || source.records().epoch() < epoch ||
+            venue.hasShards() && (epochs.current() < epoch || FROM_NOW == fromId && !venue.isLive()))
         {
             connection.later(() -> begin(participantId, fromId));
             return;
         }
-        lastId = FROM_NOW == fromId ? Epochs.id(logon.epoch(), newestSeq()) : fromId - 1;
+        lastId = FROM_NOW == fromId ? Epochs.id(epoch, newestSeq()) : fromId - 1;
         // The first id of an epoch also follows a lost one.
-        if (epochs.current() != logon.epoch() || epochs.isLost(lastId) && epochs.isLost(lastId + 1))
+        if (epochs.current() != epoch || epochs.isLost(lastId) && epochs.isLost(lastId + 1))
         {
             endAtRestore(epochs);
             return;
         }
         venue.logonChecks.add(logonCheck);
         checkLogon();
-        subscription = source.updates().subscribe(participantId, logon.epoch(), epochs.seq(lastId), this);
+        subscription = source.updates().subscribe(participantId, epoch, epochs.seq(lastId), this);
     }
 
     private long newestSeq()
@@ -94,7 +98,7 @@ final class ReaderSession implements Updates.Listener
     {
         // The venue's feed knows of a restore before the records have gone back.
         final Epochs now = venue.epochs();
-        return connection.isWritable() && null != now && now.current() == logon.epoch();
+        return connection.isWritable() && null != now && now.current() == epoch;
     }
 
     @Override
@@ -102,7 +106,7 @@ final class ReaderSession implements Updates.Listener
     {
         for (final Update update : updates)
         {
-            connection.send(Messages.execution((Execution)update));
+            connection.send(Messages.execution((Execution)update, venue.map()));
             lastId = update.eventId();
         }
         connection.flush();
@@ -146,7 +150,7 @@ final class ReaderSession implements Updates.Listener
         else
         {
             // Without a new epoch, nothing says which of the events the venue still has.
-            lastId = now.current() == logon.epoch() ? 0 : lastId;
+            lastId = now.current() == epoch ? 0 : lastId;
             endAtRestore(now);
         }
     }

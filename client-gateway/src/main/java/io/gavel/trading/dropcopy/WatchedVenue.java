@@ -3,19 +3,26 @@ package io.gavel.trading.dropcopy;
 import io.gavel.events.EventSource;
 import io.gavel.events.Listings;
 import io.gavel.events.LostEvents;
+import io.gavel.events.LostEventsException;
+import io.gavel.events.MergedFeed;
+import io.gavel.events.ShardSources;
 import io.gavel.events.TypedEvents;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
 import io.gavel.gateway.feed.FeedCounters;
 import io.gavel.gateway.feed.FeedState;
+import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.gateway.projection.Projection;
 import io.gavel.schema.EpochBeganDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.PasswordSetDecoder;
 import io.gavel.schema.RoleSetDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.schema.SnapshotEpochDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.venue.Epochs;
+import io.gavel.venue.ShardMap;
 import org.agrona.DirectBuffer;
 
 import java.util.Map;
@@ -28,8 +35,11 @@ import java.util.function.Supplier;
  * Gives the records their events, and notes on the way what records don't keep: the listings, the restores, and which
  * logons have ended. The records' thread writes it, and any thread may read.
  */
-final class WatchedVenue implements EventSource
+final class WatchedVenue implements EventSource, ShardSources
 {
+    // About what an event takes in a recording.
+    private static final int EVENT_BYTES = 48;
+
     final Listings listings = new Listings();
     /** Each is run after an event that may have ended a logon. */
     final Set<Runnable> logonChecks = ConcurrentHashMap.newKeySet();
@@ -46,14 +56,23 @@ final class WatchedVenue implements EventSource
         .on(new RoleSetDecoder(), set -> onChange(changedIds, set.participantId(), set.eventSeq()))
         .on(new ParticipantDisabledDecoder(), set -> onChange(disabledIds, set.participantId(), set.eventSeq()));
 
+    private final MergedFeed merged = new MergedFeed(this);
+    private final PolledShards shards;
+    private final long replayedBytesMax;
     private Epochs noted = Epochs.NONE;
     private volatile Epochs epochs;
     private volatile long surveyedSeq;
     private volatile FeedCounters counters = new FeedCounters();
 
     /** The function gives the place at which blank records begin, for the venue's newest event. */
-    WatchedVenue(final Supplier<EventFeed.Context> feeds, final LongFunction<Checkpoint> firstPlace)
+    WatchedVenue(
+        final Supplier<EventFeed.Context> feeds, final LongFunction<Checkpoint> firstPlace, final PolledShards shards,
+        final long replayedEventsMax)
     {
+        this.shards = shards;
+        replayedBytesMax = Math.min(replayedEventsMax, Long.MAX_VALUE / EVENT_BYTES) * EVENT_BYTES;
+        notes.on(new SnapshotShardsDecoder(), record -> shards.begin())
+            .on(new ShardsChangedDecoder(), event -> shards.begin());
         this.firstPlace = firstPlace;
         this.feeds = feeds;
     }
@@ -61,7 +80,21 @@ final class WatchedVenue implements EventSource
     /** Null while they are not known: at the start, and for a moment after a restore. */
     Epochs epochs()
     {
-        return epochs;
+        final ShardMap map = shards.map();
+
+        return null == epochs || null == map ? null : map.isSharded() ? map.merged() : epochs;
+    }
+
+    /** Whether events have their numbers in the one sequence of several shards. A logon has those of shard 0. */
+    boolean hasShards()
+    {
+        return null == shards.map() || shards.map().isSharded();
+    }
+
+    @Override
+    public ShardMap map()
+    {
+        return shards.map();
     }
 
     /** Of the feed that the records follow. */
@@ -78,7 +111,7 @@ final class WatchedVenue implements EventSource
     /** The newest event that was seen. The records may be far behind it. */
     long eventSeq()
     {
-        return Math.max(surveyedSeq, counters.eventSeq());
+        return hasShards() ? merged.deliveredSeq() : Math.max(surveyedSeq, counters.eventSeq());
     }
 
     boolean hasEnded(final Reader logon)
@@ -107,8 +140,27 @@ final class WatchedVenue implements EventSource
     @Override
     public Projection.Stream apply(final Checkpoint from, final EventListener records)
     {
+        if (null != from.merged())
+        {
+            shards.begin();
+        }
+
+        return merged.apply(from, records);
+    }
+
+    @Override
+    public Projection.Stream open(
+        final int shardId, final Checkpoint from, final EventListener records, final boolean wantsSnapshot)
+    {
+        final long bytesMax = wantsSnapshot ? 0 : replayedBytesMax;
+        if (shardId > 0)
+        {
+            return Projection.Stream.of(new EventFeed(feeds.get().members(shards.members(shardId)).from(from)
+                .beginWithPrivateSnapshot(bytesMax).nodesMax(1).listener(records)));
+        }
         noted = Epochs.NONE;
-        return new WatchedStream(from, records);
+
+        return new WatchedStream(from, records, bytesMax);
     }
 
     /** First surveys the venue from its newest snapshot on, as the records may begin behind what they depend on. */
@@ -118,8 +170,11 @@ final class WatchedVenue implements EventSource
         private final EventListener records;
         private EventFeed feed = new EventFeed(feeds.get().beginWithPrivateSnapshot(0).nodesMax(1).listener(notes));
 
-        private WatchedStream(final Checkpoint from, final EventListener records)
+        private final long bytesMax;
+
+        private WatchedStream(final Checkpoint from, final EventListener records, final long bytesMax)
         {
+            this.bytesMax = bytesMax;
             this.from = from;
             this.records = records;
             feed.onStart();
@@ -131,14 +186,38 @@ final class WatchedVenue implements EventSource
             if (null == epochs && feed.isLive())
             {
                 surveyedSeq = feed.checkpoint().eventSeq();
-                final Checkpoint begin = 0 == from.eventSeq() ? firstPlace.apply(surveyedSeq) : from;
+                final EventFeed.Context next = nextFeed();
                 feed.onClose();
-                feed = new EventFeed(feeds.get().from(begin).skipPurged().listener(this));
+                feed = new EventFeed(next.listener(this));
                 counters = feed.counters();
                 epochs = noted;
                 feed.onStart();
             }
             return feed.doWork();
+        }
+
+        // Only a reader for the one sequence bridges a purge, as that can't skip events.
+        private EventFeed.Context nextFeed()
+        {
+            if (records.bridgesPurge())
+            {
+                return feeds.get().from(from).beginWithPrivateSnapshot(bytesMax);
+            }
+            if (0 == from.eventSeq() && hasShards())
+            {
+                throw new LostEventsException(new LostEvents(0, 0, 0, Checkpoint.BEGINNING));
+            }
+
+            return feeds.get().from(0 == from.eventSeq() ? firstPlace.apply(surveyedSeq) : from).skipPurged();
+        }
+
+        @Override
+        public void onSnapshot(final VenueSnapshot snapshot)
+        {
+            if (records.bridgesPurge())
+            {
+                records.onSnapshot(snapshot);
+            }
         }
 
         @Override

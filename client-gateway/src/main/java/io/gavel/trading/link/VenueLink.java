@@ -2,8 +2,10 @@ package io.gavel.trading.link;
 
 import io.gavel.client.CommandRejectedException;
 import io.gavel.client.GavelClient;
+import io.gavel.client.GavelException;
 import io.gavel.client.Identity;
 import io.gavel.client.Report;
+import io.gavel.client.ShardDesk;
 import io.gavel.schema.RejectReason;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.SchemaVersion;
@@ -11,7 +13,7 @@ import io.gavel.venue.SchemaVersion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +23,10 @@ import java.util.function.IntConsumer;
 /** What goes over the gateway's session: commands get their deadline, and questions wait for them. For any thread. */
 public final class VenueLink
 {
-    private final Set<CompletableFuture<?>> unanswered = ConcurrentHashMap.newKeySet();
+    private static final int ANYBODY = -1;
+
+    // With the participant of each.
+    private final Map<CompletableFuture<?>, Integer> unanswered = new ConcurrentHashMap<>();
     private final Coalesced<Long> newestSeq = new Coalesced<>(this::askNewestSeq);
     private final VenueClock clock;
     private final Clock timeOfDay;
@@ -30,6 +35,8 @@ public final class VenueLink
     private final Duration patience;
     private final IntConsumer onEpoch;
     private volatile Epochs epochs = Epochs.NONE;
+    // Null where the client sees one cluster.
+    private ShardDesk shards;
 
     /** Stands between a client and an embedded venue's answer, which it may delay or lose. */
     public interface Delivery
@@ -50,6 +57,31 @@ public final class VenueLink
         this.onEpoch = onEpoch;
         this.client = client;
         this.patience = patience;
+    }
+
+    /** Before its first use: the client uses all shards. */
+    public VenueLink onShards(final ShardDesk desk)
+    {
+        shards = desk;
+
+        return this;
+    }
+
+    public boolean hasShards()
+    {
+        return shards != null && shards.placement().map().isSharded();
+    }
+
+    /** @throws GavelException where a shard is out of reach, so that the records may lack what it did last. */
+    public void requireAllShards()
+    {
+        for (int id = 1; hasShards() && id < shards.placement().map().count(); id++)
+        {
+            if (!shards.isConnected(id) && !shards.placement().map().shards().get(id).isJoining())
+            {
+                throw new GavelException("shard " + id + " is out of reach, and may have it: ask again");
+            }
+        }
     }
 
     public boolean isEmbedded()
@@ -94,7 +126,7 @@ public final class VenueLink
     {
         final GavelClient trader = client.onBehalfOf(participantId);
         final long askedNs = System.nanoTime();
-        return underWay(command.apply(
+        return underWay(participantId, command.apply(
             deadline == null || !knowsConditions() ? trader : trader.withDeadline(clock.toLogTime(deadline)))
             .thenApply(answer ->
             {
@@ -109,7 +141,13 @@ public final class VenueLink
     /** Lets questions wait for a command, or for what leads to one: the client library's queries would overtake it. */
     public <T> CompletableFuture<T> underWay(final CompletableFuture<T> answer)
     {
-        unanswered.add(answer);
+        return underWay(ANYBODY, answer);
+    }
+
+    /** The same for a participant's command. On a venue with shards, only his own questions wait for it. */
+    public <T> CompletableFuture<T> underWay(final int participantId, final CompletableFuture<T> answer)
+    {
+        unanswered.put(answer, participantId);
         return answer.whenComplete((value, failure) -> unanswered.remove(answer));
     }
 
@@ -123,7 +161,8 @@ public final class VenueLink
         final int participantId, final Function<GavelClient, CompletableFuture<T>> question)
     {
         final GavelClient trader = client.onBehalfOf(participantId);
-        return unanswered.isEmpty() ? question.apply(trader) : newestSeq().thenCompose(seq -> question.apply(trader));
+        return unanswered.isEmpty() ? question.apply(trader) :
+            (hasShards() ? answered(participantId) : newestSeq()).thenCompose(done -> question.apply(trader));
     }
 
     /** The venue's newest event, once it has answered the commands that are under way. */
@@ -132,11 +171,24 @@ public final class VenueLink
         return newestSeq.ask();
     }
 
+    /** The same for a participant's question. A shard that is down must not hold up those who don't trade on it. */
+    public CompletableFuture<Long> newestSeq(final int participantId)
+    {
+        return hasShards() ? answered(participantId).thenCompose(done -> newestSeq()) : newestSeq();
+    }
+
+    // A command that failed is told of to whoever sent it.
+    private CompletableFuture<Void> answered(final int participantId)
+    {
+        return CompletableFuture.allOf(unanswered.entrySet().stream()
+            .filter(each -> !hasShards() || each.getValue() == participantId).map(Map.Entry::getKey)
+            .toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
+            .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     private CompletableFuture<Long> askNewestSeq()
     {
-        // A command that failed is told of to whoever sent it.
-        return CompletableFuture.allOf(unanswered.toArray(CompletableFuture[]::new)).exceptionally(failure -> null)
-            .thenCompose(answered -> self()).thenApply(Identity::eventSeq)
+        return answered(ANYBODY).thenCompose(done -> self()).thenApply(Identity::eventSeq)
             .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
     }
 

@@ -139,7 +139,12 @@ final class Holdings
 
     long balanceMinor(final long accountId, final Asset asset)
     {
-        return balances.computeIfAbsent(new Key(accountId, asset.assetId()), key -> tables.unchanged().first(
+        return balanceMinor(accountId, asset.assetId());
+    }
+
+    private long balanceMinor(final long accountId, final int assetId)
+    {
+        return balances.computeIfAbsent(new Key(accountId, assetId), key -> tables.unchanged().first(
             row -> row.getLong(1), "SELECT minor FROM record_balances WHERE account_id = ? AND asset_id = ?",
             accountId, key.id()).orElse(owner(accountId).isComplete() ? 0L : UNKNOWN));
     }
@@ -265,11 +270,19 @@ final class Holdings
 
     private void add(final long accountId, final Asset asset, final long minor)
     {
-        final long before = isFollowed(accountId) ? balanceMinor(accountId, asset) : UNKNOWN;
+        add(accountId, asset.assetId(), minor);
+    }
+
+    /** Gives the balance after, which may be {@link #UNKNOWN}. */
+    long add(final long accountId, final int assetId, final long minor)
+    {
+        final long before = isFollowed(accountId) ? balanceMinor(accountId, assetId) : UNKNOWN;
         if (UNKNOWN != before && 0 != minor)
         {
-            onBalance(accountId, asset.assetId(), before + minor);
+            onBalance(accountId, assetId, before + minor);
         }
+
+        return UNKNOWN == before ? UNKNOWN : before + minor;
     }
 
     private void change(final long accountId, final Listing instrument, final UnaryOperator<Bought> change)

@@ -17,6 +17,11 @@ record MovementBody(
             from.hasRemaining() ? CorporateActionType.get(from.get()) : null);
     }
 
+    MovementBody withBalance(final long minor)
+    {
+        return new MovementBody(timeNs, accountId, assetId, amountMinor, minor, otherAccountId, epoch, corporateAction);
+    }
+
     byte[] bytes()
     {
         final int length = 5 * Long.BYTES + 2 * Integer.BYTES + (null == corporateAction ? 0 : 1);

@@ -18,6 +18,7 @@ import io.gavel.schema.ApiKeyRevokedDecoder;
 import io.gavel.schema.BalanceAdjustedDecoder;
 import io.gavel.schema.BehaviourActivatedDecoder;
 import io.gavel.schema.CorporateActionPaidDecoder;
+import io.gavel.schema.DebtChangedDecoder;
 import io.gavel.schema.EntitlementDecoder;
 import io.gavel.schema.ExecType;
 import io.gavel.schema.ExecutionReportDecoder;
@@ -30,6 +31,7 @@ import io.gavel.schema.OrderTermsDecoder;
 import io.gavel.schema.ParticipantDisabledDecoder;
 import io.gavel.schema.RejectReason;
 import io.gavel.schema.RoleSetDecoder;
+import io.gavel.schema.ShardsChangedDecoder;
 import io.gavel.schema.SnapshotEpochDecoder;
 import io.gavel.schema.TradeBustedDecoder;
 import io.gavel.schema.TradeCorrectedDecoder;
@@ -40,6 +42,7 @@ import io.gavel.trading.records.YoungOrders.OpenOrder;
 import io.gavel.venue.Epochs;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -50,7 +53,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Turns events into the rows of {@link Tables}. They go to the {@link LiveRows} at once, and to the database as one
@@ -98,6 +100,9 @@ final class RecordsWriter implements ProjectionWriter
     private int epoch;
     private long newestNs;
     private boolean isBehindGap;
+    // Whether the balances in events are those of one shard among several.
+    private boolean hasShards;
+    private long inexactSeq;
 
     /**
      * Goes on with what is there.
@@ -150,6 +155,8 @@ final class RecordsWriter implements ProjectionWriter
         final Checkpoint reached = Tables.REACHED.read(connection);
         eventSeq = reached.eventSeq();
         epoch = reached.epoch();
+        hasShards = null != reached.merged();
+        inexactSeq = 0;
         rewrites = sql.number("SELECT rewrites FROM record_state");
         newestNs = sql.number("SELECT last_ns FROM record_batches ORDER BY last_id DESC LIMIT 1");
         nextTerms = sql.first(row -> row.getBytes(1),
@@ -171,7 +178,8 @@ final class RecordsWriter implements ProjectionWriter
             completeFrom(newestNs);
         }
         if (ExecutionReportDecoder.TEMPLATE_ID == templateId &&
-            !participants.has(decoder.wrapAndApplyHeader(buffer, offset, header).participantId()))
+            (!participants.has(decoder.wrapAndApplyHeader(buffer, offset, header).participantId()) ||
+            RejectReason.NEEDS_FUNDS.value() == decoder.rejectReasonRaw()))
         {
             skipReport();
         }
@@ -198,7 +206,7 @@ final class RecordsWriter implements ProjectionWriter
         }
     }
 
-    /** Of another group's report it reads only the fee. */
+    /** Of another group's report it reads only the fee. A command that needs funds comes again. */
     private void skipReport()
     {
         nextTerms = ExecutionBody.EMPTY;
@@ -239,6 +247,7 @@ final class RecordsWriter implements ProjectionWriter
         skipTo(snapshot.place().eventSeq());
         sharedSeq = eventSeq;
         epoch = snapshot.place().epoch();
+        hasShards = null != snapshot.place().merged();
         newestNs = 0;
         final List<Row> imported = new ArrayList<>();
         for (final ExecutionBody body : new SnapshotImport(snapshot, holdings).read())
@@ -272,6 +281,8 @@ final class RecordsWriter implements ProjectionWriter
             .on(new FeeAccountSetDecoder(), set -> holdings.onFeeAccount(set.accountId()))
             .on(new BalanceAdjustedDecoder(), this::onAdjusted)
             .on(new TransferredDecoder(), this::onTransferred)
+            .on(new ShardsChangedDecoder(), changed -> hasShards = true)
+            .on(new DebtChangedDecoder(), this::onDebtChanged)
             .on(new TradeBustedDecoder(), this::onBusted)
             .on(new TradeCorrectedDecoder(), this::onCorrected)
             .on(new TradeReversedDecoder(), this::onReversed)
@@ -330,14 +341,15 @@ final class RecordsWriter implements ProjectionWriter
         {
             move(Tables.lastId(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.cashAssetId(),
                 event.cashMinor(), event.cashBalanceMinor(), 0, epoch, event.actionType()));
-            holdings.onBalance(event.payerAccountId(), event.cashAssetId(), event.payerBalanceMinor());
+            change(event.payerAccountId(), event.cashAssetId(), -event.cashMinor(), event.payerBalanceMinor());
             settle();
         }
     }
 
     private void onPaid(final CorporateActionPaidDecoder event)
     {
-        move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.payerAccountId(), event.cashAssetId(),
+        addMovement(Tables.id(eventSeq), 0,
+            new MovementBody(event.timeNs(), event.payerAccountId(), event.cashAssetId(),
             -event.paidMinor(), event.balanceMinor(), 0, epoch, event.actionType()));
         settle();
     }
@@ -495,13 +507,39 @@ final class RecordsWriter implements ProjectionWriter
             event.amountMinor(), event.toBalanceMinor(), event.fromAccountId(), epoch, null));
     }
 
+    private void onDebtChanged(final DebtChangedDecoder event)
+    {
+        move(Tables.id(eventSeq), new MovementBody(event.timeNs(), event.accountId(), event.assetId(),
+            event.deltaMinor(), event.balanceMinor(), 0, epoch, null));
+    }
+
     private void move(final long id, final MovementBody movement)
+    {
+        addMovement(id, movement.amountMinor(), movement);
+    }
+
+    private void addMovement(final long id, final long deltaMinor, final MovementBody movement)
     {
         if (holdings.isFollowed(movement.accountId()))
         {
-            holdings.onBalance(movement.accountId(), movement.assetId(), movement.balanceMinor());
-            addRow(id, holdings.participantId(movement.accountId()), 0, movement.bytes());
+            final long balanceMinor =
+                change(movement.accountId(), movement.assetId(), deltaMinor, movement.balanceMinor());
+            addRow(id, holdings.participantId(movement.accountId()), 0, movement.withBalance(balanceMinor).bytes());
         }
+    }
+
+    /** Gives the balance over all shards. Where purged events hide that, it gives the one that the event tells. */
+    private long change(final long accountId, final int assetId, final long deltaMinor, final long toldMinor)
+    {
+        if (!hasShards)
+        {
+            holdings.onBalance(accountId, assetId, toldMinor);
+
+            return toldMinor;
+        }
+        final long sumMinor = holdings.add(accountId, assetId, deltaMinor);
+
+        return Holdings.UNKNOWN == sumMinor ? toldMinor : sumMinor;
     }
 
     private void onBusted(final TradeBustedDecoder event)
@@ -580,8 +618,16 @@ final class RecordsWriter implements ProjectionWriter
     {
         final int addedRows = changes.rows.size();
         final long reachedNs = newestNs;
+        // Other gateways have other numbers for these events, so no stream may begin among them.
+        final long inexactBefore = inexactSeq;
+        inexactSeq = null == reached.merged() ? 0 : Math.min(reached.eventSeq(), reached.merged().exactAfterSeq());
+        final long forgottenSeq = inexactSeq > inexactBefore ? inexactSeq : 0;
         return takeChanges().andThen(sql ->
         {
+            if (forgottenSeq > 0)
+            {
+                Tables.forgetUpTo(sql, forgottenSeq);
+            }
             Sql.run("cannot commit", () ->
             {
                 trimmer.trim(addedRows, reachedNs);

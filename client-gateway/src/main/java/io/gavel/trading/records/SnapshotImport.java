@@ -15,10 +15,12 @@ import io.gavel.schema.SnapshotAccountsDecoder;
 import io.gavel.schema.SnapshotBalancesDecoder;
 import io.gavel.schema.SnapshotBracketsDecoder;
 import io.gavel.schema.SnapshotEpochDecoder;
+import io.gavel.schema.SnapshotFundsDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotMarketDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder.OrdersDecoder;
+import io.gavel.schema.SnapshotVenueDecoder;
 import io.gavel.schema.TimeInForce;
 import io.gavel.venue.Epochs;
 import org.agrona.collections.LongHashSet;
@@ -52,7 +54,15 @@ final class SnapshotImport
     private final Map<Integer, List<Lot>> lotsByAsset = new HashMap<>();
     private final LongHashSet entrySeqs = new LongHashSet();
     private final List<ExecutionBody> orders = new ArrayList<>();
+    private final Map<Held, Long> balances = new HashMap<>();
     private Epochs epochs = Epochs.NONE;
+    // The snapshots of several shards follow each other, and so do the numbers that their orders get here.
+    private long firstSeq;
+    private long endSeq;
+
+    private record Held(long accountId, int assetId)
+    {
+    }
 
     private record Bracket(long parentOrderId, long takeProfitTicks, long stopLossTicks, long stopLossLimitTicks)
     {
@@ -74,6 +84,12 @@ final class SnapshotImport
     {
         new TypedEvents()
             .on(new SnapshotEpochDecoder(), restore -> epochs = epochs.then(restore.epoch(), restore.afterSeq()))
+            .on(new SnapshotVenueDecoder(), this::onShard)
+            .on(new SnapshotBalancesDecoder(), record -> record.rows()
+            .forEach(row -> balances.merge(new Held(row.accountId(), row.assetId()), row.balanceMinor(), Long::sum)))
+            .on(new SnapshotFundsDecoder(), record -> record.rows().forEach(
+                row -> balances.merge(
+                new Held(row.accountId(), row.assetId()), row.sentLow() - row.receivedLow(), Long::sum)))
             .on(new SnapshotMarketDecoder(), market -> holdings.onFeeAccount(market.feeAccountId()))
             .on(new SnapshotAccountsDecoder(), record -> record.accounts()
                 .forEach(row -> holdings.onOwner(row.accountId(), row.participantId(), true)))
@@ -83,14 +99,16 @@ final class SnapshotImport
             .on(new SnapshotBracketsDecoder(), record -> record.orders().forEach(this::onBracket))
             .on(new SnapshotOrdersDecoder(), record -> record.orders().forEach(row ->
             {
-                entrySeqs.add(row.entrySeq());
+                entrySeqs.add(firstSeq + row.entrySeq());
                 row.skipClOrdId();
             }))
             .onSnapshot(snapshot);
 
         // These depend on records that come behind them.
+        balances.forEach(this::onBalance);
+        endSeq = 0;
         new TypedEvents()
-            .on(new SnapshotBalancesDecoder(), record -> record.rows().forEach(this::onBalance))
+            .on(new SnapshotVenueDecoder(), this::onShard)
             .on(new SnapshotOrdersDecoder(), record -> record.orders()
                 .forEach(row -> onOrder(record.instrumentId(), row)))
             .onSnapshot(snapshot);
@@ -104,14 +122,20 @@ final class SnapshotImport
             new Bracket(row.parentOrderId(), row.takeProfitTicks(), row.stopLossTicks(), row.stopLossLimitTicks()));
     }
 
-    private void onBalance(final SnapshotBalancesDecoder.RowsDecoder row)
+    private void onShard(final SnapshotVenueDecoder shard)
     {
-        holdings.onBalance(row.accountId(), row.assetId(), row.balanceMinor());
-        for (final Lot lot : lotsByAsset.getOrDefault(row.assetId(), List.of()))
+        firstSeq = endSeq;
+        endSeq += shard.eventSeq();
+    }
+
+    private void onBalance(final Held held, final long balanceMinor)
+    {
+        holdings.onBalance(held.accountId, held.assetId, balanceMinor);
+        for (final Lot lot : lotsByAsset.getOrDefault(held.assetId, List.of()))
         {
-            if (row.balanceMinor() >= lot.minor())
+            if (balanceMinor >= lot.minor())
             {
-                holdings.onHeldAtUnknownPrice(row.accountId(), lot.instrumentId(), row.balanceMinor() / lot.minor());
+                holdings.onHeldAtUnknownPrice(held.accountId, lot.instrumentId(), balanceMinor / lot.minor());
             }
         }
     }
@@ -126,9 +150,9 @@ final class SnapshotImport
         }
         final byte[] terms = terms(row);
         // The acceptance comes behind an order's terms. It had none where the next event is another order's.
-        final boolean hadTerms = 0 != terms.length && row.entrySeq() < snapshot.place().eventSeq() &&
-            !entrySeqs.contains(row.entrySeq() + 1);
-        final long eventSeq = row.entrySeq() + (hadTerms ? 1 : 0);
+        final boolean hadTerms = 0 != terms.length && firstSeq + row.entrySeq() < endSeq &&
+            !entrySeqs.contains(firstSeq + row.entrySeq() + 1);
+        final long eventSeq = firstSeq + row.entrySeq() + (hadTerms ? 1 : 0);
 
         final ExecutionReportEncoder report = acceptance(instrumentId, eventSeq, row);
         final byte[] accepted = bytes(report);

@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class Tables
 {
-    static final Progress REACHED = new Progress("record_reached", true);
+    static final Progress REACHED = new Progress("record_reached", true, true);
 
     /** About what a row of the database takes beside its body, with its indexes. */
     static final int ROW_BYTES = 150;
@@ -52,11 +52,13 @@ final class Tables
         {
             blockTables(database, connection);
             REACHED.epochStep().change().apply(connection);
-            // The copy is written as this build writes, so it needs the next step's tables.
+            // The copy is written as this build writes, so it needs the next steps' tables.
             leaveOutYoungOrders(database, connection);
+            REACHED.shardsStep().change().apply(connection);
             RowTables.copy(database, connection);
         }));
         steps.add(new Migration(false, connection -> leaveOutYoungOrders(database, connection)));
+        steps.add(REACHED.shardsStep());
         return new Schema(database, "records", "record_blocks", REACHED.table(), steps);
     }
 
@@ -150,7 +152,7 @@ final class Tables
     static void clear(final Database database, final Connection connection) throws SQLException
     {
         database.clear(connection, REACHED.table(), "record_blocks", "record_batches", "record_index", "record_aged",
-            "record_accounts", "record_balances", "record_positions");
+            "record_accounts", "record_balances", "record_positions", REACHED.table() + "_shards");
         Sql.update(connection, "UPDATE record_young SET first_id = 0");
         Sql.update(connection, "UPDATE record_state SET rewrites = rewrites + 1, forgotten_seq = 0, " +
             "fee_account_id = 0, next_terms = NULL, settled_seq = 0, complete_ns = 0, stored_bytes = 0");

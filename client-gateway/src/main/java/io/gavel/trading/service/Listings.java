@@ -205,6 +205,14 @@ public final class Listings
         return instrument;
     }
 
+    /** The shard that lists a symbol: 0 on a venue without shards, and for a symbol that is not known here. */
+    public int shardOf(final String symbol)
+    {
+        final Listing instrument = client.knownInstrument(symbol);
+
+        return instrument == null ? 0 : client.shards().placement().shardOf(instrument);
+    }
+
     /** The same, after a question to the venue where the symbol is new. */
     CompletableFuture<Listing> find(final String symbol)
     {

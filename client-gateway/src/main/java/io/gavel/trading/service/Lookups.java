@@ -17,6 +17,7 @@ import io.gavel.trading.records.RecordsReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -122,9 +123,16 @@ public final class Lookups
     public CompletableFuture<OrderRecord> order(final int participantId, final OrderId id)
     {
         return read(participantId, reader -> (id.clOrdId() == null ? reader.order(participantId, id.orderId()) :
-            reader.order(participantId, id.clOrdId())).orElseThrow(() -> reader.completeFrom()
+            reader.order(participantId, id.clOrdId())).or(this::noneOnAnyShard).orElseThrow(() -> reader.completeFrom()
             .map(time -> new CommandRejectedException(ORDER_NOT_KEPT + time, RejectReason.UNKNOWN_ORDER))
             .orElseGet(() -> rejected(RejectReason.UNKNOWN_ORDER))));
+    }
+
+    private Optional<OrderRecord> noneOnAnyShard()
+    {
+        link.requireAllShards();
+
+        return Optional.empty();
     }
 
     CompletableFuture<Execution> execution(final int participantId, final ExecutionReport report)
@@ -139,7 +147,7 @@ public final class Lookups
      */
     public <T> CompletableFuture<T> read(final int participantId, final Function<RecordsReader, T> question)
     {
-        return link.newestSeq()
+        return link.newestSeq(participantId)
             .thenCompose(eventSeq -> records.askBehind(participantId, eventSeq, patienceNs, question));
     }
 

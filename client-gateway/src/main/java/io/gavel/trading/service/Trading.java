@@ -114,7 +114,7 @@ public final class Trading
             lookups.accountId(participantId, request.accountId).thenApply(id -> new Placing(link, lookups,
                 participantId, id, request, request.toNewOrder(instrument, link.knowsConditions()), deadline)));
         final CompletableFuture<ExecutionReport> sent = placing.thenCompose(Placing::send);
-        return (placing.isDone() ? sent : link.underWay(sent)).thenCompose(link::delivered)
+        return (placing.isDone() ? sent : link.underWay(participantId, sent)).thenCompose(link::delivered)
             .thenCompose(answer -> placing.join().onAnswer(answer))
             .thenCompose(placed ->
                 updates.near(participantId, placed.acceptance().eventSeq()).thenApply(near -> placed));

@@ -10,11 +10,18 @@ package io.gavel.gateway.feed;
  *                 Behind a snapshot it is the snapshot's time, negated: that proves nothing, but finds a restore.
  * @param venueId  0 until an event or a snapshot has told it.
  * @param epoch    of that event, where the venue is known.
+ * @param merged   null unless the events are those of all shards in one sequence. The position is then shard 0's.
  */
-public record Checkpoint(long eventSeq, long position, long timeNs, long venueId, int epoch)
+public record Checkpoint(long eventSeq, long position, long timeNs, long venueId, int epoch, MergedPlace merged)
 {
     /** Before the first event. */
     public static final Checkpoint BEGINNING = new Checkpoint(0, 0);
+
+    /** A place in the events of one cluster. */
+    public Checkpoint(final long eventSeq, final long position, final long timeNs, final long venueId, final int epoch)
+    {
+        this(eventSeq, position, timeNs, venueId, epoch, null);
+    }
 
     /** A place that names no venue. */
     public Checkpoint(final long eventSeq, final long position, final long timeNs)

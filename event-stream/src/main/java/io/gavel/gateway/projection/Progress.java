@@ -1,7 +1,10 @@
 package io.gavel.gateway.projection;
 
 import io.gavel.gateway.feed.Checkpoint;
+import io.gavel.gateway.feed.MergedPlace;
+
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
@@ -9,9 +12,23 @@ import java.sql.SQLException;
  *
  * @param table    that has it, in one row.
  * @param hasEpoch whether the table's schema has the step {@link #epochStep()}.
+ * @param hasShards whether it has the step {@link #shardsStep()}.
  */
-public record Progress(String table, boolean hasEpoch)
+public record Progress(String table, boolean hasEpoch, boolean hasShards)
 {
+    /** A place in the events of one cluster. */
+    public Progress(final String table, final boolean hasEpoch)
+    {
+        this(table, hasEpoch, false);
+    }
+
+    /** Adds the place in each shard's events, which has a row only on a venue with shards. */
+    public Migration shardsStep()
+    {
+        return Migration.additive(
+            "CREATE TABLE IF NOT EXISTS " + table + "_shards (event_seq BIGINT NOT NULL, places TEXT NOT NULL)");
+    }
+
     /** A place that names no venue and no epoch. */
     public Progress(final String table)
     {
@@ -41,10 +58,15 @@ public record Progress(String table, boolean hasEpoch)
     /** Where the events stand that were committed. */
     public Checkpoint read(final Connection connection) throws SQLException
     {
-        return Sql.first(connection,
+        final Checkpoint place = Sql.first(connection,
             row -> new Checkpoint(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getInt(5)),
             "SELECT event_seq, position, time_ns, " + (hasEpoch ? "venue_id, epoch" : "0, 0") + " FROM " + tables())
             .orElse(Checkpoint.BEGINNING);
+
+        // A build without shards, or a store that was cleared, leaves the row of another event behind.
+        return !hasShards ? place : Sql.first(connection, row -> new Checkpoint(place.eventSeq(), place.position(),
+            place.timeNs(), place.venueId(), place.epoch(), MergedPlace.parse(row.getString(1))),
+            "SELECT places FROM " + table + "_shards WHERE event_seq = ?", place.eventSeq()).orElse(place);
     }
 
     /** Writes it, and commits all that was written with it. */
@@ -58,6 +80,16 @@ public record Progress(String table, boolean hasEpoch)
             Sql.update(connection,
                 "UPDATE " + table + "_epoch SET venue_id = ?, epoch = ? WHERE venue_id <> ? OR epoch <> ?",
                 reached.venueId(), reached.epoch(), reached.venueId(), reached.epoch());
+        }
+        if (hasShards && null != reached.merged())
+        {
+            Sql.update(connection, "DELETE FROM " + table + "_shards");
+            try (PreparedStatement row = connection.prepareStatement("INSERT INTO " + table + "_shards VALUES (?, ?)"))
+            {
+                row.setLong(1, reached.eventSeq());
+                row.setString(2, reached.merged().text());
+                row.executeUpdate();
+            }
         }
         connection.commit();
     }

@@ -7,6 +7,7 @@ import io.gavel.format.UnknownFormatException;
 import io.gavel.gateway.feed.Checkpoint;
 import io.gavel.gateway.feed.EventFeed;
 import io.gavel.gateway.feed.EventListener;
+import io.gavel.gateway.feed.MergedPlace;
 import io.gavel.gateway.feed.VenueSnapshot;
 import io.gavel.monitoring.Meters;
 import io.gavel.process.Threads;
@@ -76,6 +77,7 @@ public abstract class Projection<R> implements AutoCloseable
     private final CompletableFuture<UnknownFormatException> refusal = new CompletableFuture<>();
     private volatile long eventSeq;
     private volatile long position = -1;
+    private volatile MergedPlace merged;
     private volatile int epoch;
     private final AtomicInteger venueEpoch = new AtomicInteger();
     private volatile boolean isForgotten;
@@ -228,6 +230,14 @@ public abstract class Projection<R> implements AutoCloseable
     public final long position()
     {
         return position;
+    }
+
+    /** The same in the events of another shard than the first. */
+    public final long position(final int shardId)
+    {
+        final MergedPlace place = merged;
+
+        return position < 0 ? -1 : null == place ? 0 : place.part(shardId).place().position();
     }
 
     /** Of the last event that is committed. */
@@ -665,6 +675,7 @@ public abstract class Projection<R> implements AutoCloseable
         private void onCommitted(final Checkpoint reached)
         {
             eventSeq = reached.eventSeq();
+            merged = reached.merged();
             position = reached.position();
             epoch = reached.epoch();
             if (null != tail)
