@@ -24,7 +24,8 @@ export class Alerts
         this.market = null;
         this.all = [];
         this.fired = [];
-        this.lastTriggerId = null;
+        // The newest trigger's id of each shard.
+        this.lastTriggerIds = new Map();
         parts.toggle.addEventListener('click', () => this.open(parts.panel.hidden));
         parts.panel.addEventListener('keydown', event => 'Escape' === event.key && this.open(false));
         parts.form.addEventListener('submit', event =>
@@ -50,7 +51,7 @@ export class Alerts
     {
         sessionStorage.setItem(KEY, key);
         this.parts.key.reset();
-        this.lastTriggerId = null;
+        this.lastTriggerIds.clear();
         this.follow();
     }
 
@@ -59,9 +60,10 @@ export class Alerts
     {
         if (null !== this.key())
         {
+            const ids = [...this.lastTriggerIds.values()];
             this.listener.send({
                 op: 'subscribe', channel: 'alerts', token: this.key(),
-                ...(null === this.lastTriggerId ? {} : {after: this.lastTriggerId})
+                ...(0 === ids.length ? {} : {after: 1 === ids.length ? ids[0] : ids})
             });
             const answer = await this.request('GET', '?limit=' + AT_ONCE);
             this.all = answer?.alerts ?? this.all;
@@ -146,7 +148,8 @@ export class Alerts
     /** Takes a message of the stream. */
     take(message)
     {
-        this.lastTriggerId = message.triggerId;
+        const shard = message.shard ?? 0;
+        this.lastTriggerIds.set(shard, message.triggerId);
         if ('trigger' === message.type)
         {
             this.fired = [message, ...this.fired].slice(0, FIRED_SHOWN);

@@ -37,6 +37,8 @@
         <field name="baseAssetId" id="6" type="int32"/>
         <field name="quoteAssetId" id="7" type="int32"/>
         <field name="symbol" id="8" type="Symbol"/>
+        <field name="elsewhere" id="9" type="uint8" sinceVersion="10" description="1 where another shard lists it: here it only takes its id, and the same command delists it"/>
+        <field name="ownShardId" id="10" type="uint8" sinceVersion="10" description="of the cluster that emits this; 0 without shards"/>
     </sbe:message>
 
     <sbe:message name="OrderAdded" id="2" description="Public: an order rests at the tail of its level">

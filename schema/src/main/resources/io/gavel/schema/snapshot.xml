@@ -121,7 +121,7 @@
         <field name="quoteAssetId" id="5" type="int32"/>
         <field name="symbol" id="6" type="Symbol"/>
         <field name="delisted" id="7" type="uint8" sinceVersion="6" description="1 where a later instrument may have its symbol"/>
-        <field name="elsewhere" id="8" type="uint8" sinceVersion="10" description="1 where another shard lists it"/>
+        <field name="elsewhere" id="8" type="uint8" sinceVersion="10" description="1 where another shard lists it, 2 where another shard has delisted it"/>
     </sbe:message>
 
     <sbe:message name="SnapshotOrders" id="13" description="By ascending instrument, the book before the stops before those at the close before the trailing stops, buys before sells, in priority: best price first, oldest first">

@@ -227,6 +227,7 @@ final class ListingCommands
         if (instrument.trading().isElsewhere)
         {
             instrument.trading().isElsewhere = false;
+            instrument.trading().wasElsewhere = true;
             return;
         }
         events.begin(new InstrumentDelistedEncoder()).instrumentId(instrument.instrumentId())

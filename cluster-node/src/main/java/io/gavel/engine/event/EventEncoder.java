@@ -272,6 +272,11 @@ public final class EventEncoder
             .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId());
         venue.instruments().symbols().encode(instrument.instrumentId(), batch,
             event.offset() + InstrumentAddedEncoder.symbolEncodingOffset());
+        if (venue.shards().isSharded())
+        {
+            event.elsewhere((short)(venue.shards().isHome(instrument.baseAssetId()) ? 0 : 1))
+                .ownShardId((short)venue.shards().ownId);
+        }
     }
 
     public void auctionExecuted(

@@ -31,6 +31,8 @@ public final class TradingState
     public boolean isDelisted;
     /** Whether another shard lists it. Here it counts as delisted then. */
     public boolean isElsewhere;
+    /** Whether another shard listed it, and has delisted it since. */
+    public boolean wasElsewhere;
 
     /** The instrument whose symbol it took over, and the one that took its symbol over: 0 for none. */
     public int predecessorId;

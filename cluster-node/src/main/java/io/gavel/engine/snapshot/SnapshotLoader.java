@@ -388,6 +388,7 @@ public final class SnapshotLoader
             from.baseAssetId(), from.quoteAssetId(), from.tickSize(), from.lotSize()).trading();
         state.isDelisted = 1 == from.delisted();
         state.isElsewhere = 1 == from.elsewhere();
+        state.wasElsewhere = 2 == from.elsewhere();
     }
 
     private void loadOrders()

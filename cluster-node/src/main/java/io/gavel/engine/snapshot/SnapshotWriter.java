@@ -268,7 +268,8 @@ public final class SnapshotWriter extends RecordWriter
             final Instrument instrument = venue.instruments().get(id);
             begin(record).tickSize(instrument.tickSize()).lotSize(instrument.lotSize()).instrumentId(id)
                 .baseAssetId(instrument.baseAssetId()).quoteAssetId(instrument.quoteAssetId())
-                .delisted(flag(instrument.trading().isDelisted)).elsewhere(flag(instrument.trading().isElsewhere));
+                .delisted(flag(instrument.trading().isDelisted))
+                .elsewhere(instrument.trading().wasElsewhere ? 2 : flag(instrument.trading().isElsewhere));
             venue.instruments().symbols().encode(id, buffer, BODY + SnapshotInstrumentEncoder.symbolEncodingOffset());
             send(record);
         }

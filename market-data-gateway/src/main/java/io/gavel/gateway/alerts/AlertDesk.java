@@ -6,6 +6,7 @@ import io.gavel.gateway.book.Trade;
 import io.gavel.gateway.book.TradeHistory;
 import io.gavel.gateway.republish.ApiException;
 import io.gavel.gateway.republish.Json;
+import io.gavel.gateway.republish.ShardIds;
 import io.gavel.gateway.republish.TextFrame;
 import io.gavel.gateway.republish.TradeListener;
 import io.gavel.venue.Listing;
@@ -188,6 +189,8 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             }
         }
         store.forEachAlert(this::index);
+        // A power cut may have lost the step to a shard's ids.
+        nextTriggerId = Math.max(nextTriggerId, store.triggerIdMin() - store.triggerIdMin() % ShardIds.PER_SHARD);
         // Each id that is left out ends an old trigger's time, as if it had been given out.
         for (; nextTriggerId < store.triggerIdMin(); nextTriggerId++)
         {
@@ -511,6 +514,18 @@ public final class AlertDesk implements TradeListener, AutoCloseable
             store.put(alert);
             index(alert);
             return alert;
+        });
+    }
+
+    /** Gives later alerts and triggers ids from a shard's range, which no other shard's gateway uses. */
+    public CompletableFuture<Void> useIdsOf(final int shardId)
+    {
+        return 0 == shardId ? CompletableFuture.completedFuture(null) : ask(() ->
+        {
+            store.raiseAlertId(ShardIds.of(shardId, 0));
+            nextTriggerId = Math.max(nextTriggerId, ShardIds.of(shardId, 1));
+            store.finish(nextTriggerId);
+            return null;
         });
     }
 

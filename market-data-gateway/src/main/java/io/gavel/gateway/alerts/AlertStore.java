@@ -247,6 +247,12 @@ final class AlertStore implements AutoCloseable
         position.putLongOrdered(EVENT_SEQ, eventSeq);
     }
 
+    /** Later alerts get ids above this one. */
+    void raiseAlertId(final long id)
+    {
+        position.putLongOrdered(ALERT_ID, Math.max(id, position.getLong(ALERT_ID)));
+    }
+
     /** An id that no alert ever had. */
     long newAlertId()
     {

@@ -127,13 +127,15 @@ public final class CheckpointFile
             final ByteBuf head = read.get(0);
             final Checkpoint place = new Checkpoint(head.readLong(), head.readLong(), head.readLong());
             markets.read(head);
-            // Venue and epoch, and then corporate actions, come last, where the builds without them don't look.
+            // Venue and epoch, then corporate actions and the shard, come last, where the builds without them don't
+            // look.
             final Checkpoint checkpoint = !head.isReadable() ? place :
                 new Checkpoint(place.eventSeq(), place.position(), place.timeNs(), head.readLong(), head.readInt());
             if (head.isReadable())
             {
                 markets.actions().read(head);
             }
+            markets.shardId(head.isReadable() ? head.readInt() : 0);
             read.subList(1, read.size()).forEach(markets::readMarket);
             savedSeq = checkpoint.eventSeq();
             position = checkpoint.position();
@@ -225,7 +227,14 @@ public final class CheckpointFile
         final ByteBuf head = newPart();
         markets.write(head.writeLong(at.eventSeq()).writeLong(at.position()).writeLong(at.timeNs()));
         head.writeLong(at.venueId()).writeInt(at.epoch());
-        final Consumer<ByteBuf> actions = markets.actions().freeze();
+        final int shardId = markets.shardId();
+        final Consumer<ByteBuf> actions = markets.actions().freeze().andThen(to ->
+        {
+            if (0 != shardId)
+            {
+                to.writeInt(shardId);
+            }
+        });
         saving = CompletableFuture.runAsync(() -> save(head, actions, queue, at),
             task -> Threads.daemons("checkpoint").newThread(task).start());
         return true;

@@ -14,6 +14,8 @@ import java.util.Objects;
  */
 public final class Market
 {
+    private static final int ELSEWHERE = 2;
+
     private Listing instrument;
     private final OrderBook book;
     private final TradeHistory trades = new TradeHistory();
@@ -24,6 +26,8 @@ public final class Market
     private long timeNs;
     private boolean isConsistent = true;
     private boolean isDelisted;
+    // Invariant: a market of another shard is delisted here, and never had an order.
+    private boolean isElsewhere;
     // The last trade as a corporate action has left it, until the next trade; else null.
     private Trade adjustedLast;
 
@@ -62,7 +66,7 @@ public final class Market
         // These come last, so that the files of other markets stay as they were.
         if (isDelisted || null != adjustedLast)
         {
-            to.writeBoolean(isDelisted);
+            to.writeByte(isElsewhere ? ELSEWHERE : isDelisted ? 1 : 0);
         }
         if (null != adjustedLast)
         {
@@ -79,7 +83,9 @@ public final class Market
         auctions.read(from);
         trades.read(from);
         book.read(from);
-        isDelisted = from.isReadable() && from.readBoolean();
+        final int delisting = from.isReadable() ? from.readByte() : 0;
+        isDelisted = 0 != delisting;
+        isElsewhere = ELSEWHERE == delisting;
         adjustedLast = from.isReadable() ? Trade.read(from) : null;
     }
 
@@ -147,6 +153,18 @@ public final class Market
     void delist()
     {
         isDelisted = true;
+    }
+
+    void leaveToOtherShard()
+    {
+        isDelisted = true;
+        isElsewhere = true;
+    }
+
+    /** Whether it is another shard's, and only has its id here. */
+    public boolean isElsewhere()
+    {
+        return isElsewhere;
     }
 
     /** Whether it takes no more orders, for good. */

@@ -56,6 +56,8 @@ public final class Markets
     {
     };
 
+    private int shardId;
+
     /** No markets yet. */
     public Markets(final MarketListener listener)
     {
@@ -169,6 +171,11 @@ public final class Markets
             throw new InconsistentBookException("instrument " + instrument + " is added twice");
         }
         final Market market = add(new Market(instrument, event.eventSeq(), event.timeNs()));
+        if (1 == event.elsewhere())
+        {
+            market.leaveToOtherShard();
+        }
+        shardId = InstrumentAddedDecoder.ownShardIdNullValue() == event.ownShardId() ? 0 : event.ownShardId();
         if (null != predecessor)
         {
             listener.onSuccessor(predecessor, market);
@@ -276,6 +283,7 @@ public final class Markets
     /** Forgets everything: the events begin anew. */
     public void clear()
     {
+        shardId = 0;
         actions.clear();
         assets.clear();
         byId.clear();
@@ -496,11 +504,40 @@ public final class Markets
     /**
      * The newest market of a symbol, which may be delisted.
      *
-     * @return the market, or null.
+     * @return the market; null where there is none, or another shard has the symbol.
      */
     public Market market(final String symbol)
     {
-        return bySymbol.get(symbol);
+        return isElsewhere(symbol) ? null : bySymbol.get(symbol);
+    }
+
+    /** Whether the newest market of a symbol is another shard's. */
+    public boolean isElsewhere(final String symbol)
+    {
+        final Market newest = bySymbol.get(symbol);
+        return null != newest && newest.isElsewhere();
+    }
+
+    /** The newest market that a symbol has had on this shard, also where it has moved on; or null. */
+    public Market lastOwn(final String symbol)
+    {
+        Market market = bySymbol.get(symbol);
+        while (null != market && market.isElsewhere())
+        {
+            market = market.predecessor;
+        }
+        return market;
+    }
+
+    /** The shard whose markets these are, once it has an instrument; 0 without shards. */
+    public int shardId()
+    {
+        return shardId;
+    }
+
+    void shardId(final int id)
+    {
+        shardId = id;
     }
 
     /** A market by its instrument, or null. */

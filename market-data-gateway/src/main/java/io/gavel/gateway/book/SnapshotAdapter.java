@@ -5,6 +5,7 @@ import io.gavel.schema.SnapshotAssetDecoder;
 import io.gavel.schema.SnapshotInstrumentDecoder;
 import io.gavel.schema.SnapshotLoggedActionDecoder;
 import io.gavel.schema.SnapshotOrdersDecoder;
+import io.gavel.schema.SnapshotShardsDecoder;
 import io.gavel.schema.SnapshotStatisticsDecoder;
 import io.gavel.schema.SnapshotTradingDecoder;
 import io.gavel.schema.SnapshotVenueDecoder;
@@ -13,6 +14,8 @@ import io.gavel.venue.Asset;
 import io.gavel.venue.Listing;
 import org.agrona.DirectBuffer;
 
+import java.util.Set;
+
 /**
  * Fills markets with what a snapshot of the venue says. It has no trades, no auctions that are over, and not since when
  * and why an instrument is in its phase: none of these are known until the next event tells them.
@@ -20,6 +23,8 @@ import org.agrona.DirectBuffer;
 final class SnapshotAdapter
 {
     private static final int PLACE_BOOK = 1;
+    // Another shard lists it, or did.
+    private static final Set<Integer> ELSEWHERE = Set.of(1, 2);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotOrdersDecoder orders = new SnapshotOrdersDecoder();
@@ -51,6 +56,8 @@ final class SnapshotAdapter
             }
             case SnapshotLoggedActionDecoder.TEMPLATE_ID ->
                 markets.actions().onLogged(new SnapshotLoggedActionDecoder().wrapAndApplyHeader(record, 0, header));
+            case SnapshotShardsDecoder.TEMPLATE_ID ->
+                markets.shardId(new SnapshotShardsDecoder().wrapAndApplyHeader(record, 0, header).shardId());
             case SnapshotInstrumentDecoder.TEMPLATE_ID ->
                 onInstrument(new SnapshotInstrumentDecoder().wrapAndApplyHeader(record, 0, header));
             case SnapshotOrdersDecoder.TEMPLATE_ID -> onOrders(orders.wrapAndApplyHeader(record, 0, header));
@@ -73,6 +80,10 @@ final class SnapshotAdapter
         if (1 == record.delisted())
         {
             market.delist();
+        }
+        if (ELSEWHERE.contains((int)record.elsewhere()))
+        {
+            market.leaveToOtherShard();
         }
         markets.add(market);
     }

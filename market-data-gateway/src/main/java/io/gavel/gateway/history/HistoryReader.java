@@ -55,6 +55,11 @@ public final class HistoryReader
     {
     }
 
+    /** A split of an instrument, in the minute that starts at a time in epoch seconds. */
+    public record Split(int instrumentId, long minuteSeconds, int newShares, int oldShares)
+    {
+    }
+
     /** Whose rows are read, and how many of the answer's units are in a tick and in a lot of it. */
     private record Source(int instrumentId, long ticks, long lots)
     {
@@ -84,6 +89,12 @@ public final class HistoryReader
         return Sql.call("cannot read the splits", () ->
             new HistoryReader(connection, succession,
                 Splits.read(connection, sources(instrumentId).stream().map(Source::instrumentId).toList())));
+    }
+
+    /** The splits by which {@link #adjusted(int)} converts. */
+    public List<Split> splits(final int instrumentId)
+    {
+        return adjusted(instrumentId).splits.list();
     }
 
     /** The newest splits and dividends that have ended, newest first. */

@@ -75,6 +75,13 @@ final class Splits
         return new Splits(all);
     }
 
+    List<HistoryReader.Split> list()
+    {
+        return all.stream()
+            .map(each -> new HistoryReader.Split(each.instrumentId, each.minuteTime, each.newShares, each.oldShares))
+            .toList();
+    }
+
     /** Adjusts the candle of one trade. */
     Candle ofTrade(final long matchId, final Candle candle)
     {

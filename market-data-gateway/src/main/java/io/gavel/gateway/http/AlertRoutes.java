@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -132,7 +133,8 @@ final class AlertRoutes
             Webhooks.check(webhook);
         }
         final String symbol = text(body, "symbol");
-        return republisher.ask(desk -> desk.market(symbol).instrument())
+        return republisher.ask(desk -> Map.entry(desk.markets().shardId(), desk.market(symbol).instrument()))
+            .thenCompose(found -> alerts.desk().useIdsOf(found.getKey()).thenApply(done -> found.getValue()))
             .thenCompose(instrument -> alerts.desk().add(user, condition(instrument, kind, minutes, level),
                 pauseSeconds, 0 == expires ? Alert.NEVER : TimeUnit.SECONDS.toNanos(expires), webhook))
             .thenApplyAsync(AlertJson::alert, request.eventLoop());

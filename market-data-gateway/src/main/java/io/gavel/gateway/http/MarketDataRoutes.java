@@ -206,6 +206,16 @@ final class MarketDataRoutes
         });
     }
 
+    /** As {@link #askFresh}, also of a symbol that has moved to another shard. */
+    private <T> CompletableFuture<Answer<T>> askPast(final String symbol, final Function<Market, T> question)
+    {
+        return republisher.ask((desk) ->
+        {
+            desk.requireFresh(symbol, settings.staleMaxMs());
+            return answer(desk, desk.pastMarket(symbol), question);
+        });
+    }
+
     private static void instrument(final JsonGenerator json, final Listing instrument, final String outsideId)
         throws IOException
     {
@@ -250,8 +260,9 @@ final class MarketDataRoutes
     {
         final int limit =
             (int)request.number("limit", AUCTIONS_DEFAULT, 1, AuctionHistory.CAPACITY);
-        return ask(request.symbol(), request, (market) -> market.auctions().newest(limit),
-            (json, auctions) -> rows(json, "auctions", auctions, MarketJson::auction));
+        return askPast(request.symbol(), (market) -> market.auctions().newest(limit)).thenApplyAsync(
+            (auctions) -> Json.object((json) -> rows(json, "auctions", auctions, MarketJson::auction)),
+            request.eventLoop());
     }
 
     private CompletableFuture<String> statistics(final RestRequest request)
@@ -401,7 +412,7 @@ final class MarketDataRoutes
         final long cursor = request.number("cursor", Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
         final long after = request.number("after", -1, 0, Long.MAX_VALUE);
         final Times times = times(request);
-        return askFresh(symbol, NewestTrades::of).thenCompose(newest ->
+        return askPast(symbol, NewestTrades::of).thenCompose(newest ->
         {
             final CompletableFuture<Kept<Page<Trade>>> found = after < 0 ? newest(newest, cursor, times, limit) :
                 askHistory(newest, reader -> page(reader.of(newest.what().succession()).tradesAfter(
@@ -565,6 +576,29 @@ final class MarketDataRoutes
     {
     }
 
+    /**
+     * A page, and what a client gateway needs to join it with those of other shards.
+     *
+     * @param splits null where that is not asked for.
+     */
+    private record Part<T>(HistoryReader.Page<T> page, int instrumentId, List<HistoryReader.Split> splits)
+    {
+        void write(final JsonGenerator json) throws IOException
+        {
+            if (null != splits)
+            {
+                json.writeNumberField("instrumentId", instrumentId);
+                Json.objects(json, "splits", splits, split ->
+                {
+                    json.writeNumberField("instrumentId", split.instrumentId());
+                    json.writeNumberField("time", split.minuteSeconds());
+                    json.writeNumberField("newShares", split.newShares());
+                    json.writeNumberField("oldShares", split.oldShares());
+                });
+            }
+        }
+    }
+
     /** Asks the history for a page of rows, up to the venue's time, as soon as it has the market's last event. */
     private <T> CompletableFuture<String> history(
         final RestRequest request,
@@ -580,14 +614,21 @@ final class MarketDataRoutes
         final Times times = times(request);
         final long cursor = request.number("cursor", isForward ? times.fromSeconds() : times.toSeconds(), 0, TIME_MAX);
         final CompletableFuture<Answer<Now>> fresh =
-            askFresh(symbol, market -> new Now(market.succession(), republisher.candles(market).timeSeconds()));
-        return fresh.thenCompose(now -> askHistory(now, reader ->
-            question.apply(reader.of(now.what().succession()),
-                new Span(now.instrument().instrumentId(), isForward ? cursor : times.fromSeconds(),
-                Math.min(isForward ? times.toSeconds() : cursor, now.what().seconds() + aheadSeconds + 1), limit)))
+            askPast(symbol, market -> new Now(market.succession(), republisher.candles(market).timeSeconds()));
+        final boolean isPart = 1 == request.number("part", 0, 0, 1);
+
+        return fresh.thenCompose(now -> askHistory(now, stored ->
+        {
+            final HistoryReader reader = stored.of(now.what().succession());
+            final int id = now.instrument().instrumentId();
+            final Span span = new Span(id, isForward ? cursor : times.fromSeconds(),
+                Math.min(isForward ? times.toSeconds() : cursor, now.what().seconds() + aheadSeconds + 1), limit);
+            return new Part<>(question.apply(reader, span), id, isPart ? reader.splits(id) : null);
+        })
             .thenApplyAsync(kept -> Json.object(json ->
             {
-                final HistoryReader.Page<T> page = kept.found();
+                final HistoryReader.Page<T> page = kept.found().page();
+                kept.found().write(json);
                 json.writeStringField("symbol", symbol);
                 head.write(json);
                 json.writeBooleanField("stale", now.stale() || history(now).eventSeq() < now.eventSeq());

@@ -212,8 +212,11 @@ final class StreamHandler extends SimpleChannelInboundHandler<WebSocketFrame> im
             return;
         }
         remove(subscriptions.remove(name(topic)));
-        error("INSTRUMENT_CHANGED", "the subscription to " + name(topic) + " has ended, as its symbol, tick or lot " +
-            "may be another: ask GET /v1/instruments, and subscribe again");
+        final String why = topic.hasMoved() ? "another shard has it now: subscribe there" :
+            "its symbol, tick or lot may be another: ask GET /v1/instruments, and subscribe again";
+        send(TextFrame.of(Json.endMessage(topic.hasMoved() ? "INSTRUMENT_MOVED" : "INSTRUMENT_CHANGED",
+            "the subscription to " + name(topic) + " has ended, as " + why, topic.key().symbol())));
+        flushFrames();
     }
 
     private void remove(final Topic topic)

@@ -65,6 +65,9 @@ final class EventTranslator
         .on(new TradeCorrectedDecoder(), this::onTradeCorrected)
         .on(new EpochBeganDecoder(), (event) -> beginSession(event.timeNs(), 1 + event.epoch() % RESTORE_VARIANTS));
 
+    // The instrument of another shard that was added last. The same command delists it, which is no omission.
+    private int elsewhereId;
+
     /** Goes on from a state, which it owns from now on. */
     EventTranslator(final SessionState state, final MessageStore store, final ItchCounters counters)
     {
@@ -114,7 +117,10 @@ final class EventTranslator
         markets.read(snapshot);
         for (int id = 1; null != markets.market(id); id++)
         {
-            restore(markets.market(id));
+            if (!markets.market(id).isElsewhere())
+            {
+                restore(markets.market(id));
+            }
         }
         final int variant = 1 + RESTORE_VARIANTS + (int)(snapshot.place().eventSeq() % SNAPSHOT_VARIANTS);
         new TypedEvents()
@@ -166,6 +172,12 @@ final class EventTranslator
 
     private void onInstrumentAdded(final InstrumentAddedDecoder event)
     {
+        if (1 == event.elsewhere())
+        {
+            // Its own shard's line has its locate.
+            elsewhereId = event.instrumentId();
+            return;
+        }
         final Listing listing = new Listing(event.instrumentId(), event.symbol(), state.assets.get(event.baseAssetId()),
             state.assets.get(event.quoteAssetId()), event.tickSize(), event.lotSize());
         final Stock stock = list(listing, TradingPhase.CONTINUOUS, false);
@@ -191,7 +203,7 @@ final class EventTranslator
     private void onInstrumentRenamed(final InstrumentRenamedDecoder event)
     {
         final Stock stock = state.stocks.get(event.instrumentId());
-        if (fits(null != stock))
+        if (null != stock)
         {
             update(stock.with(stock.listing().withSymbol(event.symbol()))).writeDirectory(sink, state.timestampNs);
         }
@@ -200,7 +212,7 @@ final class EventTranslator
     private void onInstrumentDelisted(final InstrumentDelistedDecoder event)
     {
         final Stock stock = state.stocks.get(event.instrumentId());
-        if (fits(null != stock))
+        if (event.instrumentId() != elsewhereId && fits(null != stock))
         {
             update(stock.delisted()).writeState(sink, state.timestampNs);
         }
@@ -209,7 +221,7 @@ final class EventTranslator
     private void onPhaseChanged(final TradingPhaseChangedDecoder event)
     {
         final Stock stock = state.stocks.get(event.instrumentId());
-        if (fits(null != stock))
+        if (event.instrumentId() != elsewhereId && fits(null != stock))
         {
             update(stock.with(event.phase())).writeState(sink, state.timestampNs);
         }

@@ -187,6 +187,18 @@ public final class Json
         });
     }
 
+    /** An error on the WebSocket that ends a subscription to a symbol. */
+    public static String endMessage(final String code, final String message, final String symbol)
+    {
+        return object((json) ->
+        {
+            json.writeStringField("type", "error");
+            json.writeStringField("error", code);
+            json.writeStringField("message", message);
+            json.writeStringField("symbol", symbol);
+        });
+    }
+
     /** An error on the WebSocket. */
     public static String errorMessage(final String code, final String message)
     {

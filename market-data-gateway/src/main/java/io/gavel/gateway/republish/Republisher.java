@@ -511,6 +511,13 @@ public final class Republisher implements EventListener, MarketListener
         return market;
     }
 
+    /** As {@link #market(String)}, for its history: a symbol that has moved to another shard keeps that here. */
+    public Market pastMarket(final String symbol)
+    {
+        final Market own = markets.lastOwn(symbol);
+        return null == own ? market(symbol) : own;
+    }
+
     /** Whether only our own venue could list a symbol. */
     private boolean isOwn(final String symbol)
     {
@@ -534,6 +541,11 @@ public final class Republisher implements EventListener, MarketListener
         {
             return new ApiException(503, "NOT_READY", "the gateway has not caught up with the venue, and does not " +
                 "know '" + symbol + "' yet: try again later");
+        }
+        if (markets.isElsewhere(symbol))
+        {
+            return new ApiException(404, "UNKNOWN_SYMBOL", "'" + symbol + "' is on another shard than " +
+                markets.shardId() + ": ask that shard's market data gateway, or a client gateway");
         }
         return new ApiException(404, "UNKNOWN_SYMBOL",
             "no instrument '" + symbol + "' is traded here: GET /v1/instruments lists those that are" +

@@ -37,6 +37,7 @@ public abstract class Topic
     private long askedNs;
     // Whether it is among those that are looked at with the next tick.
     boolean isChanged;
+    boolean hasMoved;
 
     Topic(final Market market, final Key key, final long epoch, final StreamMessages messages)
     {
@@ -52,6 +53,12 @@ public abstract class Topic
     public final Key key()
     {
         return key;
+    }
+
+    /** For a loop that was told of its end: whether its symbol has moved to another shard. */
+    public boolean hasMoved()
+    {
+        return hasMoved;
     }
 
     /** Any thread: counts a subscription in, by 1, or out, by -1. */

@@ -235,7 +235,8 @@ final class Topics
         byKey.remove(key);
         paces.get(old.pace).changed.remove(old);
         old.close();
-        final StreamClient.Start next = null == successor || StreamFormat.JSON != key.format() ? null :
+        old.hasMoved = null != successor && successor.isElsewhere();
+        final StreamClient.Start next = null == successor || old.hasMoved || StreamFormat.JSON != key.format() ? null :
             start(successor, key.format(), key.channel(), key.depth(), key.intervalMs(), -1, -1);
         loops.forEach(loop -> loop.replace(old, next));
     }
